@@ -511,14 +511,14 @@ var mutants = []mutant{
 	},
 	{
 		name: "restored-key-is-posted", promise: "S53",
-		pkg: apiKey, fn: "external.dropWithdrawn", edit: returns("$4", "nil"),
+		pkg: apiKey, fn: "external.dropWithdrawn", edit: returns("$3", "nil"),
 		test: "TestShortLives", testPkg: life,
 	},
 
 	// A product's withdrawal needs only the provider.
 	{
 		name: "veto-spares-key", promise: "R10",
-		pkg: "internal/controller/apikey", fn: "external.suspended", edit: returns("$1.Spec.Suspended"),
+		pkg: apiKey, fn: "external.suspended", edit: returns("e.cr.Spec.Suspended"),
 		test: "TestProductWithdraws",
 	},
 	{

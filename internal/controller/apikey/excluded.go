@@ -43,7 +43,7 @@ func (m *memory) closable() *scheduling.Closable[apiKey] {
 			if err != nil {
 				return err
 			}
-			return (&external{Env: env, memory: m}).closeAll(ctx, cr)
+			return (&external{Env: env, memory: m, cr: cr}).closeAll(ctx)
 		},
 	}
 }
@@ -60,16 +60,16 @@ func decideEnding(cr apiKey, now time.Time) *scheduling.Ending {
 }
 
 // closeAll deletes the resource's valid keys of the parent in status. A holder stays, as nobody knows its value.
-func (e *external) closeAll(ctx context.Context, cr apiKey) error {
-	at := &cr.Status.AtProvider
-	if !cr.Status.Deployed || !e.Target.Matches(at.Endpoint, at.GatewayID) {
+func (e *external) closeAll(ctx context.Context) error {
+	at := &e.cr.Status.AtProvider
+	if !e.cr.Status.Deployed || !e.Target.Matches(at.Endpoint, at.GatewayID) {
 		return scheduling.Unproven()
 	}
-	s, err := e.readKeysInStatus(ctx, cr)
+	s, err := e.readKeysInStatus(ctx)
 	if err != nil {
 		return err
 	}
-	if err := e.recordStale(ctx, cr, s); err != nil {
+	if err := e.recordStale(ctx, s); err != nil {
 		return err
 	}
 	if keys := s.keys.all(); slices.ContainsFunc(keys, worksAt(e.Now())) {
@@ -87,7 +87,7 @@ func (e *external) closeAll(ctx context.Context, cr apiKey) error {
 		at.CreationStamp, at.Pending, at.Retiring = nil, nil, nil
 	}
 	// This only sets StaleAtRouter. The repair would update the parent, which an excluded namespace must not do.
-	e.planRepair(ctx, cr, s)
+	e.planRepair(ctx, s)
 	if slices.ContainsFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return !n.Ended }) {
 		return scheduling.Blocked(errors.New("the key is deleted, but the router may still accept it; allow the namespace again, and see the condition StaleAtRouter"))
 	}
@@ -95,25 +95,25 @@ func (e *external) closeAll(ctx context.Context, cr apiKey) error {
 }
 
 // readKeysInStatus reads the resource's keys, whichever name and parent the spec and the annotations have.
-func (e *external) readKeysInStatus(ctx context.Context, cr apiKey) (step, error) {
-	l, _ := loadRecords(cr) // The records can only add a stale name, and must not block the deletion.
-	l.id, l.action = idInStatus(cr), manage
+func (e *external) readKeysInStatus(ctx context.Context) (step, error) {
+	l, _ := loadRecords(e.cr) // The records can only add a stale name, and must not block the deletion.
+	l.id, l.action = idInStatus(e.cr), manage
 	listed, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
 	if l.parentMissing = gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
 		return step{}, err
 	}
-	l.keys = slices.DeleteFunc(listed, func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(cr, k) })
+	l.keys = slices.DeleteFunc(listed, func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
 	l.family = l.keys
-	v, _ := e.readValue(ctx, cr, l) // An unreadable value must not block the deletion either.
+	v, _ := e.readValue(ctx, l) // An unreadable value must not block the deletion either.
 	return step{location: l, value: v, keys: decideKeys(l, v, "")}, nil
 }
 
 // recordStale stores newly found stale names, before the deletion of the keys erases the evidence.
-func (e *external) recordStale(ctx context.Context, cr apiKey, s step) error {
-	known := encodeStale(cr)
-	if e.trackStale(cr, s); encodeStale(cr) == known || s.keys.current() == nil {
+func (e *external) recordStale(ctx context.Context, s step) error {
+	known := encodeStale(e.cr)
+	if e.trackStale(s); encodeStale(e.cr) == known || s.keys.current() == nil {
 		return nil
 	}
-	e.setBaseline(cr, s.id, s.keys.current().Name, e.issuedAt(cr, s, s.keys.current()))
-	return persist.RecordOwnership(ctx, e.Kube, cr)
+	e.setBaseline(s.id, s.keys.current().Name, e.issuedAt(s, s.keys.current()))
+	return persist.RecordOwnership(ctx, e.Kube, e.cr)
 }

@@ -35,21 +35,21 @@ import (
 
 // endAccess reports a suspended or expired key. The gateway has no suspension, and accepts no expiry
 // in the past, so the keys that are still valid there have to be deleted.
-func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *time.Time) step {
+func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) step {
 	p, reason, remedy := rules.Problemf(v1alpha1.ReasonSuspended, "the key is suspended"), plan.Suspended, "remove spec.suspended"
 	if e.Veto.Cause != "" {
 		p, remedy = rules.Problemf(v1alpha1.ReasonWithdrawn, "the key is suspended, because %s", e.Veto.Cause), ""
-	} else if !cr.Spec.Suspended {
+	} else if !e.cr.Spec.Suspended {
 		p, reason = rules.Problemf(v1alpha1.ReasonExpired, "the key expired at %s", expiry.UTC().Format(time.RFC3339)), plan.Expired
 		remedy = "rotate the key, or else set a longer spec.forProvider.expiresIn, which revives the old value"
-		if cr.Spec.ForProvider.ExpiresIn == nil {
+		if e.cr.Spec.ForProvider.ExpiresIn == nil {
 			remedy = "rotate the key and then set a later spec.forProvider.expiresAt; a later time alone revives the old value"
 		}
-		if s.value.lost && cr.Spec.ForProvider.ExpiresIn != nil {
+		if s.value.lost && e.cr.Spec.ForProvider.ExpiresIn != nil {
 			remedy = "change the annotation " + v1alpha1.AnnotationRotateToken + ", which generates a new value"
 		}
 		if !s.exists {
-			cr.Status.AtProvider.ExpiresAt = conditions.Seconds(*expiry)
+			e.cr.Status.AtProvider.ExpiresAt = conditions.Seconds(*expiry)
 		}
 	}
 	remove, valid := s.keys.old, slices.ContainsFunc(s.keys.all(), worksAt(e.Now()))
@@ -59,21 +59,21 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 	if len(remove) > 0 && e.mayEndAccess() {
 		s.remove, s.reason = names(remove), reason
 	}
-	s, _ = e.planRepair(ctx, cr, s)
+	s, _ = e.planRepair(ctx, s)
 	switch {
 	case valid:
 		p.Message += ", but is valid until it is deleted at the gateway; that needs Delete and Update in spec.managementPolicies"
-	case mayAcceptEarlierValues(cr):
+	case mayAcceptEarlierValues(e.cr):
 		p.Message += ", but the router may still accept it; see the condition StaleAtRouter"
 	default:
 		if remedy != "" {
 			p.Message += "; to restore access, " + remedy
 		}
-		if cr.GetCondition(v1alpha1.TypeApplied).Message != p.Message {
-			e.Recorder.Event(cr, event.Normal(event.Reason(p.Reason), "Access has ended: "+p.Message))
+		if e.cr.GetCondition(v1alpha1.TypeApplied).Message != p.Message {
+			e.Recorder.Event(e.cr, event.Normal(event.Reason(p.Reason), "Access has ended: "+p.Message))
 		}
 	}
-	p.SetConditions(cr)
+	p.SetConditions(e.cr)
 	s.exists = true // So that Crossplane creates no key.
 	return s
 }
@@ -81,9 +81,9 @@ func (e *external) endAccess(ctx context.Context, cr apiKey, s step, expiry *tim
 // staysExpired reports whether a generated value was lost after its lifetime, as in a rebuild from Git.
 // A loss must not renew the lifetime, so only a rotation on request brings a new value then. To notice
 // that request, it keeps status.atProvider.handledRotation up to date, which no publication does meanwhile.
-func (e *external) staysExpired(cr apiKey, s step) bool {
-	at, p := &cr.Status.AtProvider, cr.Spec.ForProvider
-	issuedAt := e.issuedAt(cr, s, s.keys.current())
+func (e *external) staysExpired(s step) bool {
+	at, p := &e.cr.Status.AtProvider, e.cr.Spec.ForProvider
+	issuedAt := e.issuedAt(s, s.keys.current())
 	if !s.exists && at.IssuedAt != nil {
 		issuedAt = at.IssuedAt.Time // A restored Secret has the time of an earlier value.
 	}
@@ -92,27 +92,27 @@ func (e *external) staysExpired(cr apiKey, s step) bool {
 	}
 	// Without the Secret, only status knows the last request. Without both, the manifest's request may be
 	// long past, and only its next change counts.
-	requested := cr.Annotations[v1alpha1.AnnotationRotateToken]
-	if s.value.lost && !cr.Status.Deployed && !accessEnded(cr) {
+	requested := e.cr.Annotations[v1alpha1.AnnotationRotateToken]
+	if s.value.lost && !e.cr.Status.Deployed && !accessEnded(e.cr) {
 		at.HandledRotation = requested
 	} else if !s.value.lost && s.value.connection != nil {
 		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
 	}
-	return s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(cr.Status.PastRotations, requested))
+	return s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(e.cr.Status.PastRotations, requested))
 }
 
 // shortenExpiry returns a step for a key that the gateway would accept for longer than the spec says, and
 // that no other write corrects: an old key, or the published key while the next value is unusable. The
 // gateway then enforces the expiry of both values, even while the provider is down.
-func (e *external) shortenExpiry(cr apiKey, s step) (_ step, needed bool) {
+func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 	keys := s.keys.old
 	if s.value.problem != nil {
 		keys = s.keys.all()
-	} else if cr.Spec.Rotation == nil && s.keys.desired == nil {
+	} else if e.cr.Spec.Rotation == nil && s.keys.desired == nil {
 		return s, false // The new value replaces all keys at once.
 	}
 	for _, k := range keys {
-		expiry, outlives := e.outlivesSpec(cr, k)
+		expiry, outlives := e.outlivesSpec(k)
 		secret, passed := s.value.valueOf(k), outlives && !expiry.After(e.Now())
 		switch {
 		case !outlives:
@@ -136,18 +136,18 @@ func (e *external) shortenExpiry(cr apiKey, s step) (_ step, needed bool) {
 }
 
 // outlivesSpec returns the expiry that the spec gives a key's value, and whether the key is valid beyond it.
-func (e *external) outlivesSpec(cr apiKey, k gateway.APIKey) (expiry *time.Time, outlives bool) {
-	expiry = convert.APIKeyExpiry(cr.Spec.ForProvider, issueOf(k))
+func (e *external) outlivesSpec(k gateway.APIKey) (expiry *time.Time, outlives bool) {
+	expiry = convert.APIKeyExpiry(e.cr.Spec.ForProvider, issueOf(k))
 	return expiry, expiry != nil && worksAt(e.Now())(k) && worksAt(*expiry)(k)
 }
 
 func (e *external) mayEndAccess() bool { return e.Policies.ShouldDelete() && e.Policies.ShouldUpdate() }
 
 // suspended reports whether the spec or the product suspends the key.
-func (e *external) suspended(cr apiKey) bool { return cr.Spec.Suspended || e.Veto.Cause != "" }
+func (e *external) suspended() bool { return e.cr.Spec.Suspended || e.Veto.Cause != "" }
 
 // suspends reports whether the keys are to be deleted, whatever else is wrong with the spec.
-func (e *external) suspends(cr apiKey) bool { return e.suspended(cr) && e.mayEndAccess() }
+func (e *external) suspends() bool { return e.suspended() && e.mayEndAccess() }
 
 func accessEnded(cr apiKey) bool {
 	r := cr.GetCondition(v1alpha1.TypeApplied).Reason
@@ -159,10 +159,10 @@ func accessEnded(cr apiKey) bool {
 var expiryNotices = []time.Duration{24 * time.Hour, 7 * 24 * time.Hour}
 
 // announceExpiry warns of an expiry, unless a scheduled rotation renews the key first.
-func (e *external) announceExpiry(cr apiKey) {
-	at, remedy := cr.Status.AtProvider, "rotate the key, or set spec.rotation.every so that the overlap ends at least five minutes before the expiry"
-	switch p := cr.Spec.ForProvider; {
-	case at.ExpiresAt == nil, convert.APIKeyIsRenewed(cr):
+func (e *external) announceExpiry() {
+	at, remedy := e.cr.Status.AtProvider, "rotate the key, or set spec.rotation.every so that the overlap ends at least five minutes before the expiry"
+	switch p := e.cr.Spec.ForProvider; {
+	case at.ExpiresAt == nil, convert.APIKeyIsRenewed(e.cr):
 		return
 	case p.ExpiresIn == nil:
 		remedy = "set a later spec.forProvider.expiresAt"
@@ -171,8 +171,8 @@ func (e *external) announceExpiry(cr apiKey) {
 	}
 	for _, notice := range expiryNotices {
 		if due := at.ExpiresAt.Add(-notice); !e.Now().Before(due) {
-			if last, _ := e.announced.Swap(cr.UID, due.Unix()); last != due.Unix() {
-				e.Recorder.Event(cr, event.Warning("ExpiresSoon", errors.Errorf("the key expires at %s; to keep access, %s", at.ExpiresAt.UTC().Format(time.RFC3339), remedy)))
+			if last, _ := e.announced.Swap(e.cr.UID, due.Unix()); last != due.Unix() {
+				e.Recorder.Event(e.cr, event.Warning("ExpiresSoon", errors.Errorf("the key expires at %s; to keep access, %s", at.ExpiresAt.UTC().Format(time.RFC3339), remedy)))
 			}
 			return
 		}

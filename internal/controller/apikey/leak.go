@@ -107,46 +107,46 @@ func mayHave(k gateway.APIKey, v gateway.Secret, known []gateway.Secret) bool {
 }
 
 // storeNewLeaks stores a report before anything is done about it, since the annotation may go at any time.
-func (e *external) storeNewLeaks(ctx context.Context, cr apiKey) error {
+func (e *external) storeNewLeaks(ctx context.Context) error {
 	if !e.NewLeak || e.Confirming || e.leaksStored {
 		return nil
 	}
 	e.leaksStored = true
-	return persist.StoreLeaks(ctx, e.Kube, cr, cr.Status.Leaks)
+	return persist.StoreLeaks(ctx, e.Kube, e.cr, e.cr.Status.Leaks)
 }
 
 // planWithLeaks is planAction for a resource that has leaks. Their keys are deleted, and the router is repaired,
 // whatever else is wrong. Located is the error of locate.
-func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, located error) (step, error) {
+func (e *external) planWithLeaks(ctx context.Context, l location, located error) (step, error) {
 	var p *rules.Problem
 	if located != nil && (l.action == "" || !errors.As(located, &p)) {
 		return step{}, located // The keys are unknown.
 	}
-	s, err := e.planLeaks(ctx, cr, l)
+	s, err := e.planLeaks(ctx, l)
 	if err != nil || s.reason == plan.Leaked {
 		return s, err
 	}
-	if len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+	if len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
 		// The proof may be the deletion of another key, which does not enqueue this resource.
 		scheduling.KeepPolling(ctx)
 	}
 	if err = located; err == nil {
-		s, err = e.planAction(ctx, cr, l)
+		s, err = e.planAction(ctx, l)
 	}
-	if applied := cr.GetCondition(v1alpha1.TypeApplied); e.leakElsewhere != "" && errors.As(err, &p) {
+	if applied := e.cr.GetCondition(v1alpha1.TypeApplied); e.leakElsewhere != "" && errors.As(err, &p) {
 		p.Message, p.RetryWithin = e.leakElsewhere+"; "+p.Message, e.Options.PollInterval
 	} else if e.leakElsewhere != "" && err == nil && applied.Status == corev1.ConditionTrue {
-		conditions.Set(cr, applied.WithMessage(e.leakElsewhere))
+		conditions.Set(e.cr, applied.WithMessage(e.leakElsewhere))
 	}
-	if !errors.As(err, &p) || !cr.Status.Deployed {
+	if !errors.As(err, &p) || !e.cr.Status.Deployed {
 		return s, err
 	}
-	s, until := e.planRepair(ctx, cr, step{location: l, exists: true})
-	if p.Reason == v1alpha1.ReasonCredentialLeaked && mayAcceptEarlierValues(cr) {
+	s, until := e.planRepair(ctx, step{location: l, exists: true})
+	if p.Reason == v1alpha1.ReasonCredentialLeaked && mayAcceptEarlierValues(e.cr) {
 		p.Message += "; the router may still accept the leaked value, see the condition StaleAtRouter"
 	}
 	if s.reason != "" && e.Policies.ShouldUpdate() {
-		p.SetConditions(cr)
+		p.SetConditions(e.cr)
 		return s, nil
 	}
 	if !until.IsZero() {
@@ -156,25 +156,25 @@ func (e *external) planWithLeaks(ctx context.Context, cr apiKey, l location, loc
 }
 
 // planLeaks returns a step that deletes the leaked keys, if there are any.
-func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, error) {
-	known, err := e.knownValues(ctx, cr)
+func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
+	known, err := e.knownValues(ctx)
 	if err != nil {
 		return step{}, err
 	}
 	importable := func(v gateway.Secret) bool {
-		return meta.GetExternalName(cr) != "" && convert.EndsLikeAPIKey(v, &l.keys[0])
+		return meta.GetExternalName(e.cr) != "" && convert.EndsLikeAPIKey(v, &l.keys[0])
 	}
 	if l.action == adopt && !slices.ContainsFunc(known, importable) {
 		l.keys = nil // The key is somebody else's.
 	}
-	e.trackStale(cr, step{location: l})
-	e.leakElsewhere = e.describeOtherKeys(ctx, cr, l, known)
-	conclusive := e.leakElsewhere == "" && !e.routerMayBeStale(cr, l)
-	f := decideLeaks(cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return !isInStatus(cr, k) }, conclusive)
-	if err := e.closeLeaks(ctx, cr, l, f); err != nil || len(f.keys) == 0 {
+	e.trackStale(step{location: l})
+	e.leakElsewhere = e.describeOtherKeys(ctx, l, known)
+	conclusive := e.leakElsewhere == "" && !e.routerMayBeStale(l)
+	f := decideLeaks(e.cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return !isInStatus(e.cr, k) }, conclusive)
+	if err := e.closeLeaks(ctx, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err
 	}
-	v, err := e.readValue(ctx, cr, l)
+	v, err := e.readValue(ctx, l)
 	if err != nil {
 		return step{}, err
 	}
@@ -184,7 +184,7 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {
 		return step{}, e.recheck(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
 	}
-	if err := e.storeStale(ctx, cr, s); err != nil {
+	if err := e.storeStale(ctx, s); err != nil {
 		return step{}, err
 	}
 	s.remove = names(f.keys)
@@ -193,14 +193,14 @@ func (e *external) planLeaks(ctx context.Context, cr apiKey, l location) (step, 
 			s.remove = append(s.remove, k.Holder)
 		}
 	}
-	e.deletesLeak, e.refused = true, v.isRefused(l.keys, e.Now()) || hasLeaked(cr, v.stored(keyValue))
-	conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the provider is ending a leaked value"))
+	e.deletesLeak, e.refused = true, v.isRefused(l.keys, e.Now()) || hasLeaked(e.cr, v.stored(keyValue))
+	conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the provider is ending a leaked value"))
 	return s, nil
 }
 
 // describeOtherKeys returns "" unless a key that is not this resource's may have a leaked value. It does not
 // name that key, which may be another tenant's.
-func (e *external) describeOtherKeys(ctx context.Context, cr apiKey, l location, known []gateway.Secret) string {
+func (e *external) describeOtherKeys(ctx context.Context, l location, known []gateway.Secret) string {
 	const note = "a key that is not this ApiKey's may have the leaked value, so first report the leak on that key's ApiKey or, if kubectl apiplatform doctor finds no owner, delete that key at the gateway"
 	isOthers := func(k gateway.APIKey) bool { return named(l.keys, k.Name) == nil && worksAt(e.Now())(k) }
 	// A key of this name may be this resource's from before a rebuild.
@@ -208,12 +208,12 @@ func (e *external) describeOtherKeys(ctx context.Context, cr apiKey, l location,
 		return note
 	}
 	// A user's value can be older than the resource, as after a rename or a migration.
-	open := leak.Record(cr.Status.Leaks).Open()
+	open := leak.Record(e.cr.Status.Leaks).Open()
 	leaked := slices.DeleteFunc(slices.Clone(known), func(v gateway.Secret) bool { return !open.Has(v.Reveal()) })
 	mayBeLeaked := func(k gateway.APIKey) bool {
 		return slices.ContainsFunc(leaked, func(v gateway.Secret) bool { return mayHave(k, v, known) })
 	}
-	if cr.Spec.ForProvider.APIKeySecretRef == nil || len(leaked) == 0 || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
+	if e.cr.Spec.ForProvider.APIKeySecretRef == nil || len(leaked) == 0 || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
 		return ""
 	}
 	all, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
@@ -227,14 +227,14 @@ func (e *external) describeOtherKeys(ctx context.Context, cr apiKey, l location,
 }
 
 // storeStale records the stale names before a deletion erases the evidence.
-func (e *external) storeStale(ctx context.Context, cr apiKey, s step) error {
-	if e.trackStale(cr, s); len(cr.Status.AtProvider.Stale) == 0 {
+func (e *external) storeStale(ctx context.Context, s step) error {
+	if e.trackStale(s); len(e.cr.Status.AtProvider.Stale) == 0 {
 		return nil
 	}
-	before, deployed := *cr.Status.AtProvider.DeepCopy(), cr.Status.Deployed
-	err := e.show(ctx, cr, s)
+	before, deployed := *e.cr.Status.AtProvider.DeepCopy(), e.cr.Status.Deployed
+	err := e.show(ctx, s)
 	if deployed {
-		cr.Status.AtProvider = before // A regained key counts as leaked only while status does not know it.
+		e.cr.Status.AtProvider = before // A regained key counts as leaked only while status does not know it.
 	}
 	if p := (*rules.Problem)(nil); errors.As(err, &p) {
 		return nil
@@ -243,36 +243,36 @@ func (e *external) storeStale(ctx context.Context, cr apiKey, s step) error {
 }
 
 // closeLeaks stores the states of the leaks at once, because a create discards the status in memory.
-func (e *external) closeLeaks(ctx context.Context, cr apiKey, l location, f leakFinding) error {
-	if slices.Equal(cr.Status.Leaks, f.leaks) {
+func (e *external) closeLeaks(ctx context.Context, l location, f leakFinding) error {
+	if slices.Equal(e.cr.Status.Leaks, f.leaks) {
 		return nil
 	}
-	if err := persist.StoreLeaks(ctx, e.Kube, cr, f.leaks); err != nil {
+	if err := persist.StoreLeaks(ctx, e.Kube, e.cr, f.leaks); err != nil {
 		return err
 	}
-	cr.Status.Leaks = f.leaks
-	if f.unexplained && e.NewLeak && cr.Status.AtProvider.ID != "" && !e.deletesLeak {
-		e.Recorder.Event(cr, event.Warning("LeakUnknown", errors.Errorf("the annotation %s reports a value that this ApiKey does not have, so it ends no key; "+
+	e.cr.Status.Leaks = f.leaks
+	if f.unexplained && e.NewLeak && e.cr.Status.AtProvider.ID != "" && !e.deletesLeak {
+		e.Recorder.Event(e.cr, event.Warning("LeakUnknown", errors.Errorf("the annotation %s reports a value that this ApiKey does not have, so it ends no key; "+
 			"find the value's owner with kubectl apiplatform whose", v1alpha1.AnnotationLeaked)))
 	}
-	if cr.Status.Deployed {
-		e.planRepair(ctx, cr, step{location: l}) // Sets StaleAtRouter, even if the replacement fails.
+	if e.cr.Status.Deployed {
+		e.planRepair(ctx, step{location: l}) // Sets StaleAtRouter, even if the replacement fails.
 	}
 	return nil
 }
 
 // knownValues returns the values in the resource's Secrets, whether or not it may use them.
-func (e *external) knownValues(ctx context.Context, cr apiKey) (known []gateway.Secret, err error) {
+func (e *external) knownValues(ctx context.Context) (known []gateway.Secret, err error) {
 	var v value
-	if connectionsecret.Name(cr) != "" {
-		if v.connection, err = connectionsecret.Read(ctx, e.Kube, cr); err != nil {
+	if connectionsecret.Name(e.cr) != "" {
+		if v.connection, err = connectionsecret.Read(ctx, e.Kube, e.cr); err != nil {
 			return nil, err
 		}
 	}
 	known = []gateway.Secret{v.stored(keyValue), v.stored(keyNext), v.stored(keyPrevious)}
-	if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
+	if ref := e.cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 		s := &corev1.Secret{}
-		if err := e.Kube.Get(ctx, client.ObjectKey{Namespace: cr.Namespace, Name: ref.Name}, s); client.IgnoreNotFound(err) != nil {
+		if err := e.Kube.Get(ctx, client.ObjectKey{Namespace: e.cr.Namespace, Name: ref.Name}, s); client.IgnoreNotFound(err) != nil {
 			return nil, errors.Wrapf(err, "cannot read Secret %q", ref.Name)
 		}
 		text, _ := savedtext.Token(string(s.Data[cmp.Or(ref.Key, keyValue)])) // Empty if unusable.
@@ -282,27 +282,27 @@ func (e *external) knownValues(ctx context.Context, cr apiKey) (known []gateway.
 }
 
 // dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.
-func (e *external) dropLeaked(ctx context.Context, cr apiKey, l location, v value) (value, error) {
-	at, c := &cr.Status.AtProvider, connectionsecret.Change{Data: map[string][]byte{}}
+func (e *external) dropLeaked(ctx context.Context, l location, v value) (value, error) {
+	at, c := &e.cr.Status.AtProvider, connectionsecret.Change{Data: map[string][]byte{}}
 	for _, key := range []string{keyValue, keyNext, keyPrevious} {
-		if hasLeaked(cr, v.stored(key)) {
+		if hasLeaked(e.cr, v.stored(key)) {
 			c.Data[key] = nil
 		}
 	}
-	if last := cmp.Or(v.stored(keyValue), v.leaked); hasLeaked(cr, last) && at.ValueChecksum == "" {
+	if last := cmp.Or(v.stored(keyValue), v.leaked); hasLeaked(e.cr, last) && at.ValueChecksum == "" {
 		// With the key and the published value gone, only this shows that the next own value is a new one.
-		at.ValueChecksum = ownChecksum(cr, value{secret: last})
+		at.ValueChecksum = ownChecksum(e.cr, value{secret: last})
 	}
 	if len(c.Data) == 0 {
 		return v, nil
 	}
-	if _, ok := c.Data[keyNext]; ok && cr.Spec.ForProvider.APIKeySecretRef == nil {
+	if _, ok := c.Data[keyNext]; ok && e.cr.Spec.ForProvider.APIKeySecretRef == nil {
 		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: at.HandledRotation} // The rotation starts again.
 	}
-	if _, err := connectionsecret.Write(ctx, e.Kube, cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
+	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
 		return v, err
 	}
-	return e.readValue(ctx, cr, l)
+	return e.readValue(ctx, l)
 }
 
 // ownValueLeaked is the problem of a Secret with a leaked value, given the keys that are left.

@@ -81,27 +81,27 @@ func loadRecords(cr apiKey) (location, error) {
 
 // locate reads the key that the records name. It turns to the key that the spec names only if the
 // resource does not own the former, and cannot get it from a pending create.
-func (e *external) locate(ctx context.Context, cr apiKey) (location, error) {
-	l, err := loadRecords(cr)
+func (e *external) locate(ctx context.Context) (location, error) {
+	l, err := loadRecords(e.cr)
 	if err == nil {
-		l.spec, err = e.resolveParent(ctx, cr, l.id.Parent)
+		l.spec, err = e.resolveParent(ctx, l.id.Parent)
 	}
 	if err != nil {
 		return l, err
 	}
-	desired := gateway.APIKeyID{Parent: l.spec.APIKeyParent, Name: cmp.Or(meta.GetExternalName(cr), l.id.Name, cr.GetName())}
+	desired := gateway.APIKeyID{Parent: l.spec.APIKeyParent, Name: cmp.Or(meta.GetExternalName(e.cr), l.id.Name, e.cr.GetName())}
 	if l.id.Name != "" {
-		if l, err = e.read(ctx, cr, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(cr) || l.action == manage && e.suspends(cr) {
+		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.suspends() {
 			return l, err
 		}
 		if l.action == manage {
 			return l, rules.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; restore them, or delete this object and create another one", l.id)
 		}
-		if err := e.awaitCreate(cr, l); err != nil {
+		if err := e.awaitCreate(l); err != nil {
 			return l, err
 		}
-		meta.RemoveAnnotations(cr, v1alpha1.AnnotationBaseline, v1alpha1.AnnotationCreateAttempt)
-		clearStatus(cr)
+		meta.RemoveAnnotations(e.cr, v1alpha1.AnnotationBaseline, v1alpha1.AnnotationCreateAttempt)
+		clearStatus(e.cr)
 	}
 	if l.spec.problem != nil {
 		return l, l.spec.problem
@@ -109,26 +109,26 @@ func (e *external) locate(ctx context.Context, cr apiKey) (location, error) {
 	if !convert.IsAPIKeyName(desired.Name) {
 		return l, rules.Problemf(v1alpha1.ReasonRefused, "%q cannot be the name of a key; set the annotation crossplane.io/external-name to 3 to 63 lower-case letters and digits, with single hyphens or underscores between them", desired.Name)
 	}
-	return e.read(ctx, cr, location{id: desired, spec: l.spec})
+	return e.read(ctx, location{id: desired, spec: l.spec})
 }
 
 // read adds the key, and the action that follows, to a location.
-func (e *external) read(ctx context.Context, cr apiKey, l location) (location, error) {
-	read, lagging := e.Read, e.lag.Pending(cr.UID, e.Now())
-	if lagging != nil || conditions.HasConflict(cr) || cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonParentMissing || len(leak.Record(cr.Status.Leaks).Open()) > 0 {
+func (e *external) read(ctx context.Context, l location) (location, error) {
+	read, lagging := e.Read, e.lag.Pending(e.cr.UID, e.Now())
+	if lagging != nil || conditions.HasConflict(e.cr) || e.cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonParentMissing || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
 		read = read.Live() // The cached list may be older than the reason for this reconcile.
 	}
 	family, err := e.Gateway.ObserveAPIKeys(ctx, read, l.id.Parent, l.id.Name)
 	if l.family, l.parentMissing = family, gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
 		return l, e.ReadFailed(err)
 	}
-	l.keys = slices.DeleteFunc(slices.Clone(family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(cr, k) })
+	l.keys = slices.DeleteFunc(slices.Clone(family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
 	key, own := named(family, l.id.Name), len(l.keys) > 0
 	if lagging != nil && !own && key == nil && !l.parentMissing {
 		return l, lagging
 	}
-	e.lag.End(cr.UID)
-	f := facts{own: own, present: own || key != nil, foreign: !own && key != nil && hasRecord(*key), deleting: meta.WasDeleted(cr), observeOnly: e.ObserveOnly()}
+	e.lag.End(e.cr.UID)
+	f := facts{own: own, present: own || key != nil, foreign: !own && key != nil && hasRecord(*key), deleting: meta.WasDeleted(e.cr), observeOnly: e.ObserveOnly()}
 	if f.own && l.baseline.Endpoint == e.Target.Endpoint {
 		e.Target.GatewayID = cmp.Or(e.Target.GatewayID, l.baseline.GatewayID) // A restart must not erase the ID.
 	} else if !f.own {
@@ -143,7 +143,7 @@ func (e *external) read(ctx context.Context, cr apiKey, l location) (location, e
 		// A rotation frees the name of another owner's key. A second key would hide that one, as after a
 		// rebuild under another cluster ID. Names that are too long for a suffix share theirs with others.
 		rotated := l.baseline.ID == "" && gateway.APIKeyFamily(l.id.Name) == l.id.Name && key == nil && slices.ContainsFunc(family, hasRecord)
-		f.foreign = f.foreign || rotated || slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != cr.UID })
+		f.foreign = f.foreign || rotated || slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != e.cr.UID })
 	}
 	if l.action = decide(f); !own && (l.action == adopt || l.action == watch) {
 		l.keys = []gateway.APIKey{*key}
@@ -152,11 +152,11 @@ func (e *external) read(ctx context.Context, cr apiKey, l location) (location, e
 }
 
 // owns goes by a key's record. A PUT by another client erases that, but not the creation time.
-func (e *external) owns(cr apiKey, k gateway.APIKey) bool {
+func (e *external) owns(k gateway.APIKey) bool {
 	if hasRecord(k) {
-		return recordOf(k).Owner == e.owner(cr)
+		return recordOf(k).Owner == e.owner()
 	}
-	return cr.Status.Deployed && isInStatus(cr, k)
+	return e.cr.Status.Deployed && isInStatus(e.cr, k)
 }
 
 func isInStatus(cr apiKey, k gateway.APIKey) bool {

@@ -68,135 +68,135 @@ type step struct {
 }
 
 // Observe reads the gateway, and tells Crossplane whether to create, update or delete.
-func (e *external) Observe(ctx context.Context, cr apiKey) (managed.ExternalObservation, error) {
-	if err := e.storeNewLeaks(ctx, cr); err != nil {
+func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObservation, error) {
+	if err := e.storeNewLeaks(ctx); err != nil {
 		return managed.ExternalObservation{}, err
 	}
-	l, err := e.locate(ctx, cr)
-	if len(cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(cr) {
-		e.next, err = e.planWithLeaks(ctx, cr, l, err)
+	l, err := e.locate(ctx)
+	if len(e.cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(e.cr) {
+		e.next, err = e.planWithLeaks(ctx, l, err)
 	} else if err == nil {
-		e.next, err = e.planAction(ctx, cr, l)
+		e.next, err = e.planAction(ctx, l)
 	}
 	if err != nil {
-		e.withdrawReady(cr)
+		e.withdrawReady()
 	}
-	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, rules.Report(cr, err)
+	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, rules.Report(e.cr, err)
 }
 
 // planAction does the part of an action that needs no write to the gateway.
-func (e *external) planAction(ctx context.Context, cr apiKey, l location) (step, error) {
+func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	switch {
 	case l.action == elsewhere:
 		return step{}, e.recheck(v1alpha1.ReasonGatewayChanged, "%s", rules.GatewayChanged(noun).Message)
-	case meta.WasDeleted(cr):
-		return e.planDeletion(ctx, cr, l)
+	case meta.WasDeleted(e.cr):
+		return e.planDeletion(ctx, l)
 	case l.action == conflict:
-		return step{}, e.nameTaken(cr, l.id)
+		return step{}, e.nameTaken(l.id)
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
-		clearStatus(cr)
-		rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id).SetConditions(cr)
+		clearStatus(e.cr)
+		rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id).SetConditions(e.cr)
 		return step{}, nil
 	}
-	v, err := e.readValue(ctx, cr, l)
+	v, err := e.readValue(ctx, l)
 	if err == nil {
-		v, err = e.dropLeaked(ctx, cr, l, v)
+		v, err = e.dropLeaked(ctx, l, v)
 	}
 	if err == nil {
-		v, err = e.dropWithdrawn(ctx, cr, l, v)
+		v, err = e.dropWithdrawn(ctx, l, v)
 	}
 	if err != nil {
 		return step{}, err
 	}
-	if l.action == adopt && (meta.GetExternalName(cr) == "" || !convert.EndsLikeAPIKey(v.secret, &l.keys[0])) {
-		return step{}, cmp.Or(v.problem, e.nameTaken(cr, l.id))
+	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !convert.EndsLikeAPIKey(v.secret, &l.keys[0])) {
+		return step{}, cmp.Or(v.problem, e.nameTaken(l.id))
 	}
-	return e.planFor(ctx, cr, l, v)
+	return e.planFor(ctx, l, v)
 }
 
-func (e *external) planFor(ctx context.Context, cr apiKey, l location, v value) (s step, err error) {
-	at := &cr.Status.AtProvider
+func (e *external) planFor(ctx context.Context, l location, v value) (s step, err error) {
+	at := &e.cr.Status.AtProvider
 	s = step{location: l, value: v, keys: decideKeys(l, v, cmp.Or(at.ValueChecksum, l.baseline.Fields[fieldChecksum]))}
 	s.exists, e.refused = s.keys.current() != nil, v.isRefused(l.keys, e.Now())
-	if l.action == watch && connectionsecret.Name(cr) != "" {
+	if l.action == watch && connectionsecret.Name(e.cr) != "" {
 		// The Secret is from the time when the resource managed the key, and consumers still read it.
-		if v.connection, err = connectionsecret.Read(ctx, e.Kube, cr); err != nil {
+		if v.connection, err = connectionsecret.Read(ctx, e.Kube, e.cr); err != nil {
 			return s, err
 		}
-		e.refused = v.connection != nil && metav1.IsControlledBy(v.connection, cr) && v.isRefused(l.keys, e.Now())
+		e.refused = v.connection != nil && metav1.IsControlledBy(v.connection, e.cr) && v.isRefused(l.keys, e.Now())
 	}
-	if e.staysExpired(cr, s) {
+	if e.staysExpired(s) {
 		s.value.generate, s.keys = false, s.keys.withoutNewValue()
 	}
-	e.trackStale(cr, s)
-	if err := e.show(ctx, cr, s); err != nil {
+	e.trackStale(s)
+	if err := e.show(ctx, s); err != nil {
 		return s, err
 	}
-	if e.schedule(ctx, cr, s) {
+	if e.schedule(ctx, s) {
 		s.value.secret, s.value.generate = "", true
 		s.keys = decideKeys(l, s.value, "")
 	}
-	s.record = convert.APIKeyRecord{Owner: e.owner(cr), IssuedAt: e.issuedAt(cr, s, s.keys.desired)}
+	s.record = convert.APIKeyRecord{Owner: e.owner(), IssuedAt: e.issuedAt(s, s.keys.desired)}
 	if s.keys.desired == nil && s.keys.isNew {
 		s.record.IssuedAt = e.Now().Truncate(time.Second)
 	}
-	expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, s.record.IssuedAt)
+	expiry := convert.APIKeyExpiry(e.cr.Spec.ForProvider, s.record.IssuedAt)
 	if s.exists && !e.Policies.ShouldUpdate() {
 		expiry = s.keys.current().ExpiresAt
 	}
 	switch {
-	case e.suspended(cr), expiry != nil && !e.waitUntil(ctx, *expiry):
-		return e.endAccess(ctx, cr, s, expiry), nil
+	case e.suspended(), expiry != nil && !e.waitUntil(ctx, *expiry):
+		return e.endAccess(ctx, s, expiry), nil
 	case !s.exists:
-		s.name = e.nameFor(cr, s)
-		return s, e.prepareCreate(cr, s)
+		s.name = e.nameFor(s)
+		return s, e.prepareCreate(s)
 	}
-	if s, err = e.compare(ctx, cr, s); err != nil {
+	if s, err = e.compare(ctx, s); err != nil {
 		return s, err
 	}
 	if s.reason == "" && at.Pending == nil {
-		e.announceExpiry(cr)
+		e.announceExpiry()
 	}
-	s, _ = e.planRepair(ctx, cr, s)
+	s, _ = e.planRepair(ctx, s)
 	return s, nil
 }
 
 // planDeletion deletes all keys, and then has the router follow.
-func (e *external) planDeletion(ctx context.Context, cr apiKey, l location) (step, error) {
-	conditions.Set(cr, xpv2.Deleting())
-	if err := e.awaitCreate(cr, l); err != nil || e.ObserveOnly() {
+func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
+	conditions.Set(e.cr, xpv2.Deleting())
+	if err := e.awaitCreate(l); err != nil || e.ObserveOnly() {
 		return step{}, err
 	}
-	v, _ := e.readValue(ctx, cr, l) // The value can only add a stale name, and must not block a deletion.
+	v, _ := e.readValue(ctx, l) // The value can only add a stale name, and must not block a deletion.
 	s := step{location: l, value: v, keys: decideKeys(l, v, "")}
 	s.remove = names(s.keys.all())
 	if len(s.remove) > 0 {
 		s.reason = plan.ResourceDeleted
 	}
-	e.trackStale(cr, s)
-	s, until := e.planRepair(ctx, cr, s)
+	e.trackStale(s)
+	s, until := e.planRepair(ctx, s)
 	s.exists = s.reason != ""
-	stored, _ := e.lostPosts.Load(cr.UID)
+	stored, _ := e.lostPosts.Load(e.cr.UID)
 	switch lost, _ := stored.(time.Time); {
 	case s.exists:
 	case e.Now().Before(lost):
 		return s, rules.WaitFor(lost.Sub(e.Now()), "waiting for an earlier update: its response was lost, and it may still take effect")
 	case e.Now().Before(until):
 		return s, rules.WaitFor(until.Sub(e.Now()), "waiting for the gateway's router to drop the key")
-	case len(cr.Status.AtProvider.Stale) > 0:
+	case len(e.cr.Status.AtProvider.Stale) > 0:
 		effect := "refuse a new key with the name"
-		if mayAcceptEarlierValues(cr) {
+		if mayAcceptEarlierValues(e.cr) {
 			effect = "accept earlier values"
 		}
-		e.Recorder.Event(cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may %s of the %s until the gateway's controller restarts", effect, l.id)))
+		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may %s of the %s until the gateway's controller restarts", effect, l.id)))
 	}
 	return s, nil
 }
 
 // issuedAt returns when a key, which may be nil, got its value. Any one record of that time is enough,
 // so that losing the others does not renew a lifetime.
-func (e *external) issuedAt(cr apiKey, s step, key *gateway.APIKey) time.Time {
-	return cmp.Or(convert.ReadAPIKeyRecord(key).IssuedAt, recordedIssue(cr, s), ptr.Deref(key, gateway.APIKey{}).CreatedAt, e.Now()).Truncate(time.Second)
+func (e *external) issuedAt(s step, key *gateway.APIKey) time.Time {
+	return cmp.Or(convert.ReadAPIKeyRecord(key).IssuedAt, recordedIssue(e.cr, s), ptr.Deref(key, gateway.APIKey{}).CreatedAt, e.Now()).Truncate(time.Second)
 }
 
 func recordedIssue(cr apiKey, s step) time.Time {
@@ -204,8 +204,8 @@ func recordedIssue(cr apiKey, s step) time.Time {
 }
 
 // show fills status from the keys, and records the resource as their owner unless it only observes.
-func (e *external) show(ctx context.Context, cr apiKey, s step) error {
-	at, key := &cr.Status.AtProvider, s.keys.current()
+func (e *external) show(ctx context.Context, s step) error {
+	at, key := &e.cr.Status.AtProvider, s.keys.current()
 	at.ExpiryChanging = false
 	for _, second := range []**v1alpha1.SecondAPIKey{&at.Pending, &at.Retiring} {
 		if *second != nil && (len(s.keys.old) == 0 || named(s.location.keys, (*second).ID) == nil) {
@@ -215,100 +215,100 @@ func (e *external) show(ctx context.Context, cr apiKey, s step) error {
 	if key == nil {
 		// Status keeps the key's name, which records its owner. LlmProxies see that the key is gone.
 		if at.CreationStamp != nil {
-			conditions.Set(cr, xpv2.Unavailable().WithMessage("the key was deleted at the gateway"))
+			conditions.Set(e.cr, xpv2.Unavailable().WithMessage("the key was deleted at the gateway"))
 		}
 		at.CreationStamp = nil
 		return nil
 	}
-	issuedAt := e.issuedAt(cr, s, key)
+	issuedAt := e.issuedAt(s, key)
 	at.ID, at.ParentKind, at.ParentID, at.Endpoint, at.GatewayID = s.id.Name, string(s.id.Parent.Kind), s.id.Parent.Handle, e.Target.Endpoint, e.Target.GatewayID
 	at.CurrentID, at.CreatedBy, at.CreationStamp, at.IssuedAt, at.ExpiresAt = unless(key.Name, s.id.Name), key.CreatedBy, conditions.Microseconds(key.CreatedAt), conditions.Seconds(issuedAt), expiryOf(*key)
 	at.Stale = slices.DeleteFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.Ended && named(s.family, n.ID) == nil })
-	if cr.Spec.ForProvider.ExpiresIn == nil || s.value.publishes {
+	if e.cr.Spec.ForProvider.ExpiresIn == nil || s.value.publishes {
 		at.ValueChecksum = "" // A connection Secret has the last value itself.
 	} else if key == s.keys.desired && s.value.secret != "" {
-		at.ValueChecksum = ownChecksum(cr, s.value)
+		at.ValueChecksum = ownChecksum(e.cr, s.value)
 	}
-	cr.Status.Deployed = s.action != watch
-	if !cr.Status.Deployed {
+	e.cr.Status.Deployed = s.action != watch
+	if !e.cr.Status.Deployed {
 		return nil
 	}
-	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != cr.Spec.ForProvider.Issuer && !e.suspends(cr) {
+	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != e.cr.Spec.ForProvider.Issuer && !e.suspends() {
 		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or delete this object and create another one", was)
 	}
-	stored := cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
+	stored := e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
 	if s.action == adopt {
 		e.Options.Metrics.Adopted(gateway.KindAPIKey)
-		e.Recorder.Event(cr, events.Adopted(noun))
+		e.Recorder.Event(e.cr, events.Adopted(noun))
 	}
-	hadName := meta.GetExternalName(cr) != ""
-	e.setBaseline(cr, s.id, key.Name, issuedAt)
-	if hadName && !s.pending && stored == cr.GetAnnotations()[v1alpha1.AnnotationBaseline] {
+	hadName := meta.GetExternalName(e.cr) != ""
+	e.setBaseline(s.id, key.Name, issuedAt)
+	if hadName && !s.pending && stored == e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline] {
 		return nil
 	}
-	return persist.RecordOwnership(ctx, e.Kube, cr)
+	return persist.RecordOwnership(ctx, e.Kube, e.cr)
 }
 
 // setBaseline records in memory that the resource owns a key.
-func (e *external) setBaseline(cr apiKey, id gateway.APIKeyID, current string, issuedAt time.Time) {
-	record.Acknowledge(cr)
-	meta.SetExternalName(cr, id.Name)
-	fields := map[string]string{fieldCurrent: unless(current, id.Name), fieldStale: encodeStale(cr), fieldChecksum: cr.Status.AtProvider.ValueChecksum}
+func (e *external) setBaseline(id gateway.APIKeyID, current string, issuedAt time.Time) {
+	record.Acknowledge(e.cr)
+	meta.SetExternalName(e.cr, id.Name)
+	fields := map[string]string{fieldCurrent: unless(current, id.Name), fieldStale: encodeStale(e.cr), fieldChecksum: e.cr.Status.AtProvider.ValueChecksum}
 	maps.DeleteFunc(fields, func(_, v string) bool { return v == "" })
-	fields[fieldParent], fields[fieldIssuer], fields[fieldIssuedAt] = id.Parent.Path(), cr.Spec.ForProvider.Issuer, issuedAt.UTC().Format(time.RFC3339)
-	record.WriteBaseline(cr, record.Baseline{ID: id.Name, Endpoint: e.Target.Endpoint, GatewayID: e.Target.GatewayID, Fields: fields})
+	fields[fieldParent], fields[fieldIssuer], fields[fieldIssuedAt] = id.Parent.Path(), e.cr.Spec.ForProvider.Issuer, issuedAt.UTC().Format(time.RFC3339)
+	record.WriteBaseline(e.cr, record.Baseline{ID: id.Name, Endpoint: e.Target.Endpoint, GatewayID: e.Target.GatewayID, Fields: fields})
 }
 
 // compare finds out whether the desired value has to be posted.
-func (e *external) compare(ctx context.Context, cr apiKey, s step) (step, error) {
+func (e *external) compare(ctx context.Context, s step) (step, error) {
 	mayUpdate := e.Policies.ShouldUpdate()
-	differences := convert.DiffAPIKey(convert.APIKey(s.id.Name, cr.Spec.ForProvider, s.value.secret, s.record), cmp.Or(s.keys.desired, s.keys.current()), mayUpdate)
+	differences := convert.DiffAPIKey(convert.APIKey(s.id.Name, e.cr.Spec.ForProvider, s.value.secret, s.record), cmp.Or(s.keys.desired, s.keys.current()), mayUpdate)
 	if s.keys.desired == nil && !slices.Contains(differences, convert.APIKeyFieldValue) {
 		differences = slices.Insert(differences, 0, convert.APIKeyFieldValue)
 	}
-	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeContested)
+	conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeContested)
 	first := s
 	first.differences = differences
-	if first, needed := e.shortenExpiry(cr, first); needed && mayUpdate {
+	if first, needed := e.shortenExpiry(first); needed && mayUpdate {
 		return first, nil
 	}
 	switch {
 	case s.value.problem != nil:
-		return e.settle(ctx, cr, s)
+		return e.settle(ctx, s)
 	case !mayUpdate && len(differences) > 0:
-		conditions.Set(cr, e.availability(), conditions.Drifted(differences))
-		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
+		conditions.Set(e.cr, e.availability(), conditions.Drifted(differences))
+		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
 		return s, nil
 	case !mayUpdate:
-		conditions.Set(cr, conditions.Drifted(nil))
-	case e.contests.FieldsPaused(cr.UID, cr.Generation, differences, e.Now()):
+		conditions.Set(e.cr, conditions.Drifted(nil))
+	case e.contests.FieldsPaused(e.cr.UID, e.cr.Generation, differences, e.Now()):
 		return s, rules.Contested(conditions.Contested(differences))
 	default:
-		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
+		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	}
 	if len(differences) > 0 {
 		s.reason, s.differences = plan.Differs, differences
-		return e.prepareWrite(ctx, cr, s)
+		return e.prepareWrite(ctx, s)
 	}
-	e.contests.Settled(cr.UID)
-	if e.awaitRouter(ctx, cr, s) {
-		return s, e.stage(ctx, cr, s)
+	e.contests.Settled(e.cr.UID)
+	if e.awaitRouter(ctx, s) {
+		return s, e.stage(ctx, s)
 	}
-	v, err := e.publish(ctx, cr, s)
+	v, err := e.publish(ctx, s)
 	if err != nil {
 		return s, err
 	}
 	if s.keys.unpublished && len(s.keys.old) > 0 {
 		e.Options.Metrics.Rotated()
-		e.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key, and the old value until the overlap ends"))
-		return e.planFor(ctx, cr, s.location, v)
+		e.Recorder.Event(e.cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key, and the old value until the overlap ends"))
+		return e.planFor(ctx, s.location, v)
 	}
-	return e.settle(ctx, cr, s)
+	return e.settle(ctx, s)
 }
 
 // settle ends the overlap in time, even if the next value is unusable, and sets the conditions.
-func (e *external) settle(ctx context.Context, cr apiKey, s step) (step, error) {
-	remove, note, err := e.retire(ctx, cr, s)
+func (e *external) settle(ctx context.Context, s step) (step, error) {
+	remove, note, err := e.retire(ctx, s)
 	if err != nil {
 		return s, err
 	}
@@ -318,9 +318,9 @@ func (e *external) settle(ctx context.Context, cr apiKey, s step) (step, error) 
 		return s, s.value.problem
 	}
 	if s.spec.problem != nil {
-		s.spec.problem.SetConditions(cr)
+		s.spec.problem.SetConditions(e.cr)
 	} else {
-		conditions.Set(cr, conditions.Applied(cmp.Or(s.spec.note, note)), e.readiness(cr, *s.keys.current()))
+		conditions.Set(e.cr, conditions.Applied(cmp.Or(s.spec.note, note)), e.readiness(*s.keys.current()))
 	}
 	return s, nil
 }
@@ -334,32 +334,32 @@ func (e *external) availability() xpv2.Condition {
 }
 
 // withdrawReady keeps a failed reconcile from leaving a resource ready whose published value has ended.
-func (e *external) withdrawReady(cr apiKey) {
-	if e.refused && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
-		conditions.Set(cr, e.availability())
+func (e *external) withdrawReady() {
+	if e.refused && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+		conditions.Set(e.cr, e.availability())
 	}
 }
 
 // prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.
-func (e *external) prepareCreate(cr apiKey, s step) error {
+func (e *external) prepareCreate(s step) error {
 	switch p := cmp.Or(s.spec.problem, s.value.problem); {
 	case p != nil:
 		return p
 	case s.parentMissing:
 		return e.parentMissing(s.id.Parent)
-	case e.contests.RecreationPaused(cr.UID, e.Now()):
+	case e.contests.RecreationPaused(e.cr.UID, e.Now()):
 		return rules.Contested(conditions.RepeatedlyDeleted())
 	}
-	record.WriteAttempt(cr, record.Attempt{RequestedID: s.id.Name, APIID: s.id.Parent.Path(), Endpoint: e.Target.Endpoint, AbsentBefore: true, Outcome: record.Pending})
+	record.WriteAttempt(e.cr, record.Attempt{RequestedID: s.id.Name, APIID: s.id.Parent.Path(), Endpoint: e.Target.Endpoint, AbsentBefore: true, Outcome: record.Pending})
 	return nil
 }
 
 // awaitCreate returns an error while a create whose response was lost may still make the key.
-func (e *external) awaitCreate(cr apiKey, l location) error {
+func (e *external) awaitCreate(l location) error {
 	if !l.pending || len(l.keys) > 0 || named(l.family, l.id.Name) != nil {
 		return nil
 	}
-	return rules.WaitFor(e.Target.CreateDeadline(cr, nil, e.Now()).Sub(e.Now()), "waiting for an earlier create: its response was lost, and it may still take effect")
+	return rules.WaitFor(e.Target.CreateDeadline(e.cr, nil, e.Now()).Sub(e.Now()), "waiting for an earlier create: its response was lost, and it may still take effect")
 }
 
 // recheck returns a problem whose cause can end at the gateway without the provider noticing.
@@ -374,8 +374,8 @@ func (e *external) parentMissing(p gateway.APIKeyParent) *rules.Problem {
 }
 
 // nameTaken does not name the owner, which may be another tenant.
-func (e *external) nameTaken(cr apiKey, id gateway.APIKeyID) *rules.Problem {
-	clearStatus(cr)
+func (e *external) nameTaken(id gateway.APIKeyID) *rules.Problem {
+	clearStatus(e.cr)
 	return e.recheck(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
 		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id)
 }
@@ -403,6 +403,6 @@ func unless(name, usual string) string {
 	return name
 }
 
-func (e *external) owner(cr apiKey) string {
-	return convert.APIKeyOwner(e.OwnerOf(cr).String())
+func (e *external) owner() string {
+	return convert.APIKeyOwner(e.OwnerOf(e.cr).String())
 }

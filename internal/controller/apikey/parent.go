@@ -85,8 +85,8 @@ type resolvedParent struct {
 	call *convert.APIKeyCall
 }
 
-func (e *external) resolveParent(ctx context.Context, cr apiKey, recorded gateway.APIKeyParent) (resolvedParent, error) {
-	spec := cr.Spec.ForProvider.Parent
+func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyParent) (resolvedParent, error) {
+	spec := e.cr.Spec.ForProvider.Parent
 	p := resolvedParent{APIKeyParent: gateway.APIKeyParent{Kind: gateway.Kind(spec.Kind)}}
 	if spec.ID != nil {
 		p.Handle = *spec.ID
@@ -95,16 +95,16 @@ func (e *external) resolveParent(ctx context.Context, cr apiKey, recorded gatewa
 	if recorded.Kind == p.Kind {
 		p.Handle = recorded.Handle
 	}
-	mg, err := rules.Resolve(ctx, e.Kube, parentReferences[spec.Kind], cr, func(o v1alpha1.KeyParent) bool {
+	mg, err := rules.Resolve(ctx, e.Kube, parentReferences[spec.Kind], e.cr, func(o v1alpha1.KeyParent) bool {
 		at := statusOfParent(o)
 		return at.ID != "" && at.ID == p.Handle
 	})
 	const reason = v1alpha1.ReasonParentMissing
 	switch at := statusOfParent(mg); {
 	case mg == nil && spec.IDRef != nil:
-		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, cr.GetNamespace())
+		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, e.cr.GetNamespace())
 	case mg == nil:
-		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idSelector matches no %s in namespace %q; create a matching %[1]s, or correct the selector or parent.kind", spec.Kind, cr.GetNamespace())
+		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idSelector matches no %s in namespace %q; create a matching %[1]s, or correct the selector or parent.kind", spec.Kind, e.cr.GetNamespace())
 	case unsupported(mg) != "":
 		p.problem = &rules.Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: unsupported(mg)}
 	case at.ID == "":

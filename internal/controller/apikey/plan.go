@@ -32,7 +32,7 @@ import (
 var _ plan.Planner[apiKey] = (*external)(nil)
 
 // Plan implements plan.Planner.
-func (e *external) Plan(cr apiKey) plan.Plan {
+func (e *external) Plan(_ apiKey) plan.Plan {
 	s := e.next
 	p := plan.Plan{ID: s.id.Name, Key: &plan.Key{Parent: s.id.Parent}}
 	if key := s.keys.current(); key != nil {
@@ -43,13 +43,13 @@ func (e *external) Plan(cr apiKey) plan.Plan {
 	case creates:
 		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
 	case s.reason == "":
-	case meta.WasDeleted(cr):
+	case meta.WasDeleted(e.cr):
 		p.Steps = []plan.Step{{Action: plan.Delete, Reason: s.reason}}
 	case e.Policies.ShouldUpdate():
-		p.Steps = []plan.Step{describe(cr, s)}
+		p.Steps = []plan.Step{describe(e.cr, s)}
 	}
 	if creates || len(p.Steps) > 0 && slices.Contains(s.differences, convert.APIKeyFieldValue) {
-		after := cr.DeepCopy()
+		after := e.cr.DeepCopy()
 		after.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: s.id.Name, ParentKind: string(s.id.Parent.Kind), ParentID: s.id.Parent.Handle, Endpoint: e.Target.Endpoint}
 		// The condition may say that the key is gone, which proxies would believe.
 		after.Status.Conditions = nil

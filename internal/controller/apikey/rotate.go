@@ -62,10 +62,10 @@ func dueTimes(cr apiKey) (due []time.Time) {
 }
 
 // schedule sets the time of the next rotation, and reports whether to rotate now.
-func (e *external) schedule(ctx context.Context, cr apiKey, s step) bool {
-	at, p, r := &cr.Status.AtProvider, cr.Spec.ForProvider, cr.Spec.Rotation
+func (e *external) schedule(ctx context.Context, s step) bool {
+	at, p, r := &e.cr.Status.AtProvider, e.cr.Spec.ForProvider, e.cr.Spec.Rotation
 	at.NextRotationAt = nil
-	if r == nil || r.Every == nil || p.APIKeySecretRef != nil || e.suspended(cr) || !s.exists || !e.Policies.ShouldUpdate() {
+	if r == nil || r.Every == nil || p.APIKeySecretRef != nil || e.suspended() || !s.exists || !e.Policies.ShouldUpdate() {
 		return false
 	}
 	// A schedule makes up for an outage, but does not renew a value that was meant to expire first.
@@ -75,34 +75,34 @@ func (e *external) schedule(ctx context.Context, cr apiKey, s step) bool {
 	}
 	at.NextRotationAt = conditions.Seconds(due)
 	if e.Now().Before(due) || s.keys.isNew || s.value.problem != nil {
-		e.pacer.Forget(cr.UID)
+		e.pacer.Forget(e.cr.UID)
 		return false
 	}
-	return !e.waitUntil(ctx, e.pacer.Turn(cr.UID, e.Now()))
+	return !e.waitUntil(ctx, e.pacer.Turn(e.cr.UID, e.Now()))
 }
 
 // nameFor returns the name for the desired value. Only a new value gets a new name, because the
 // router must never have one value under two names: see gateway.Client.PostAPIKey.
-func (e *external) nameFor(cr apiKey, s step) string {
+func (e *external) nameFor(s step) string {
 	if s.keys.desired != nil {
 		return s.keys.desired.Name
 	}
-	for _, stale := range cr.Status.AtProvider.Stale {
-		if !stale.Ended && stale.ValueChecksum != "" && stale.ValueChecksum == ownChecksum(cr, s.value) {
+	for _, stale := range e.cr.Status.AtProvider.Stale {
+		if !stale.Ended && stale.ValueChecksum != "" && stale.ValueChecksum == ownChecksum(e.cr, s.value) {
 			return stale.ID
 		}
 	}
-	stale := staleEntry(cr, s.keys.name)
-	hadOther := stale != nil && stale.ValueChecksum != "" && stale.ValueChecksum != ownChecksum(cr, s.value)
-	if hadOther || s.keys.isNew && (cr.Spec.Rotation != nil && len(s.keys.old) > 0 || stale != nil) {
+	stale := staleEntry(e.cr, s.keys.name)
+	hadOther := stale != nil && stale.ValueChecksum != "" && stale.ValueChecksum != ownChecksum(e.cr, s.value)
+	if hadOther || s.keys.isNew && (e.cr.Spec.Rotation != nil && len(s.keys.old) > 0 || stale != nil) {
 		return gateway.APIKeySuccessor(s.id.Name, fmt.Sprint(s.record.Owner, e.Now().UnixNano(), s.keys.name, names(s.location.keys)))
 	}
 	return s.keys.name
 }
 
 // prepareWrite chooses the name to post, and the keys to delete before.
-func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step, err error) {
-	s.name = e.nameFor(cr, s)
+func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error) {
+	s.name = e.nameFor(s)
 	switch {
 	case named(s.family, s.name) != nil && named(s.location.keys, s.name) == nil:
 		return s, e.recheck(v1alpha1.ReasonConflict, "another client has created the key %q, which is the name of this ApiKey's value; delete that key", s.name)
@@ -110,20 +110,20 @@ func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step,
 		if slices.Equal(s.differences, []string{convert.APIKeyFieldExpiry}) {
 			s.inPlace = s.keys.desired
 		}
-	case cr.Spec.Rotation == nil:
+	case e.cr.Spec.Rotation == nil:
 		s.remove = names(s.keys.old)
 	case s.keys.isNew:
 		s.remove = s.keys.superseded()
 		if len(s.remove) == 0 {
 			if len(s.keys.old) == 1 {
-				if expiry, outlives := e.outlivesSpec(cr, s.keys.old[0]); outlives && !expiry.After(e.Now()) {
+				if expiry, outlives := e.outlivesSpec(s.keys.old[0]); outlives && !expiry.After(e.Now()) {
 					s.remove = names(s.keys.old) // Its access ends even if the gateway refuses the new value.
 				}
 			}
 			break
 		}
-		if held, why, err := e.awaitProxies(ctx, cr, s); held || err != nil {
-			conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the rotation waits for the end of the last one"+why))
+		if held, why, err := e.awaitProxies(ctx, s); held || err != nil {
+			conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the rotation waits for the end of the last one"+why))
 			return step{exists: true}, err
 		}
 	}
@@ -135,14 +135,14 @@ func (e *external) prepareWrite(ctx context.Context, cr apiKey, s step) (_ step,
 
 // awaitRouter reports whether the desired value has to wait for the router, while an old one works.
 // The wait begins when the key is first seen, so neither a lost response nor a lost status shortens it.
-func (e *external) awaitRouter(ctx context.Context, cr apiKey, s step) bool {
-	at := &cr.Status.AtProvider
+func (e *external) awaitRouter(ctx context.Context, s step) bool {
+	at := &e.cr.Status.AtProvider
 	if s.keys.unpublished && !s.keys.onlyPrevious && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
 		if key := s.keys.desired; at.Pending == nil || !hasStamp(*key, at.Pending.CreationStamp) {
 			at.Pending = secondKey(*key, e.atRouter())
 		}
 		if e.waitUntil(ctx, at.Pending.Until.Time) {
-			conditions.Set(cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new value waits for the gateway's router; the old value works meanwhile"))
+			conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new value waits for the gateway's router; the old value works meanwhile"))
 			return true
 		}
 	}
@@ -151,17 +151,17 @@ func (e *external) awaitRouter(ctx context.Context, cr apiKey, s step) bool {
 }
 
 // retire returns the old keys that are to be deleted now, or else a note if one has to stay.
-func (e *external) retire(ctx context.Context, cr apiKey, s step) (remove []string, note string, err error) {
-	at, poll := &cr.Status.AtProvider, e.Target.EventPoll()
+func (e *external) retire(ctx context.Context, s step) (remove []string, note string, err error) {
+	at, poll := &e.cr.Status.AtProvider, e.Target.EventPoll()
 	if len(s.keys.old) == 0 || s.keys.desired == nil && !s.keys.onlyPrevious {
 		return nil, "", nil
 	}
 	since := cmp.Or(s.value.annotatedTime(v1alpha1.AnnotationOverlapSince), timing.AtRouter(s.record.IssuedAt, poll, 0))
-	end := timing.OverlapEnd(since, ptr.Deref(cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap, poll)
+	end := timing.OverlapEnd(since, ptr.Deref(e.cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap, poll)
 	until := end
 	for _, k := range s.keys.old {
 		// A key that still outlives the spec has an unknown value, without which its expiry cannot be changed.
-		expiry, outlives := e.outlivesSpec(cr, k)
+		expiry, outlives := e.outlivesSpec(k)
 		neverPublished := !s.keys.onlyPrevious && k.CreatedAt.After(s.keys.desired.CreatedAt) && !recordOf(k).IsOf(s.value.stored(keyPrevious))
 		if neverPublished || s.value.isReplacedIn(k) || !worksAt(e.Now())(k) || outlives && expiry.Before(end) || expiry != nil && !e.waitUntil(ctx, *expiry) {
 			remove = append(remove, k.Name)
@@ -173,7 +173,7 @@ func (e *external) retire(ctx context.Context, cr apiKey, s step) (remove []stri
 	if len(remove) > 0 || e.waitUntil(ctx, end) {
 		return remove, "", nil
 	}
-	held, why, err := e.awaitProxies(ctx, cr, s)
+	held, why, err := e.awaitProxies(ctx, s)
 	if why != "" {
 		note = "the old value still works" + why
 	}
@@ -184,14 +184,14 @@ func (e *external) retire(ctx context.Context, cr apiKey, s step) (remove []stri
 }
 
 // awaitProxies reports whether the router may still send an old value for an LLM proxy.
-func (e *external) awaitProxies(ctx context.Context, cr apiKey, s step) (held bool, why string, err error) {
+func (e *external) awaitProxies(ctx context.Context, s step) (held bool, why string, err error) {
 	published, poll := s.value.stored(keyValue), e.Target.EventPoll()
 	if s.id.Parent.Kind != gateway.KindLLMProvider || published == "" {
 		return false, "", nil
 	}
 	outdated, updated, err := gatewaysecrets.ProxyKey{
-		ClusterID: e.Options.ClusterID, Namespace: cr.Namespace, Provider: s.id.Parent.Handle,
-		Secret: v1alpha1.SecretKeyReference{Name: connectionsecret.Name(cr), Key: keyValue}, Value: published,
+		ClusterID: e.Options.ClusterID, Namespace: e.cr.Namespace, Provider: s.id.Parent.Handle,
+		Secret: v1alpha1.SecretKeyReference{Name: connectionsecret.Name(e.cr), Key: keyValue}, Value: published,
 	}.Users(ctx, e.Gateway.Client)
 	if err != nil || len(outdated) == 0 {
 		// The gateway's events keep their order, so a clock that is far ahead need not prolong the wait.
@@ -200,7 +200,7 @@ func (e *external) awaitProxies(ctx context.Context, cr apiKey, s step) (held bo
 	// Waiting as long as the value is published doubles the time between the checks.
 	age := e.Now().Sub(s.value.annotatedTime(v1alpha1.AnnotationOverlapSince))
 	scheduling.ReconcileAt(ctx, e.Now().Add(min(max(age, poll), e.Options.PollInterval)))
-	return true, fmt.Sprintf(", because the LLM proxies %q lack the value in Secret %q; see the conditions of their LlmProxies, or set spec.suspended to end both values", outdated, connectionsecret.Name(cr)), nil
+	return true, fmt.Sprintf(", because the LLM proxies %q lack the value in Secret %q; see the conditions of their LlmProxies, or set spec.suspended to end both values", outdated, connectionsecret.Name(e.cr)), nil
 }
 
 // atRouter returns when the router has the last write, rounded up to the whole seconds of status.

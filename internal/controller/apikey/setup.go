@@ -68,6 +68,8 @@ type external struct {
 
 	*memory
 
+	// cr is the resource, which Crossplane also passes to each method.
+	cr apiKey
 	// next is the result of Observe, which Crossplane has no way to pass on.
 	next step
 	// refused is true while the connection Secret has a value that the gateway does not accept.
@@ -92,9 +94,9 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		GroupVersionKind: v1alpha1.ApiKeyGroupVersionKind,
 		New:              func() apiKey { return &v1alpha1.ApiKey{} },
 		NewList:          func() resource.ManagedList { return &v1alpha1.ApiKeyList{} },
-		Client: func(ctx context.Context, _ apiKey, env scheduling.Environment) (managed.TypedExternalClient[apiKey], error) {
+		Client: func(ctx context.Context, cr apiKey, env scheduling.Environment) (managed.TypedExternalClient[apiKey], error) {
 			e, err := rules.NewEnv(ctx, env)
-			return &external{Env: e, memory: m}, err
+			return &external{Env: e, memory: m, cr: cr}, err
 		},
 		MayOwn: func(cr apiKey) bool { return cr.Status.Deployed || record.MayOwn(cr, nil) },
 		Forget: func(uid types.UID) {

@@ -39,10 +39,10 @@ import (
 // keys to the router all the same, but removes none: so a value ends there by way of a placeholder.
 
 // trackStale brings the stale names in status up to date.
-func (e *external) trackStale(cr apiKey, s step) {
-	at := &cr.Status.AtProvider
+func (e *external) trackStale(s step) {
+	at := &e.cr.Status.AtProvider
 	add := func(name string, since time.Time) {
-		if staleEntry(cr, name) == nil && s.id.Covers(name) && !since.IsZero() {
+		if staleEntry(e.cr, name) == nil && s.id.Covers(name) && !since.IsZero() {
 			at.Stale = append(at.Stale, v1alpha1.StaleAPIKey{ID: name, Since: *conditions.Seconds(since), RestartNeeded: s.id.Parent.Kind != gateway.KindRestAPI})
 		}
 	}
@@ -55,17 +55,17 @@ func (e *external) trackStale(cr apiKey, s step) {
 			add(k.Name, k.CreatedAt)
 		}
 	}
-	if restart := parseTime(cr.Annotations[v1alpha1.AnnotationGatewayRestartedAt]); !restart.After(e.Now().Add(time.Minute)) {
+	if restart := parseTime(e.cr.Annotations[v1alpha1.AnnotationGatewayRestartedAt]); !restart.After(e.Now().Add(time.Minute)) {
 		at.Stale = slices.DeleteFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return !n.Since.After(restart) })
 	}
 	for _, k := range s.keys.all() {
-		if s.action == adopt || e.Policies.ShouldUpdate() && wasOverwritten(cr, k, s.value) {
+		if s.action == adopt || e.Policies.ShouldUpdate() && wasOverwritten(e.cr, k, s.value) {
 			add(k.Name, e.Now())
 		}
-		if n := staleEntry(cr, k.Name); n != nil {
+		if n := staleEntry(e.cr, k.Name); n != nil {
 			n.Ended = false
 			if s.keys.desired != nil && s.keys.desired.Name == k.Name && s.value.secret != "" {
-				n.ValueChecksum = ownChecksum(cr, s.value)
+				n.ValueChecksum = ownChecksum(e.cr, s.value)
 			}
 		}
 	}
@@ -85,10 +85,10 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 
 // planRepair adds the next write of a repair to a step that has no other, and sets the condition. It
 // returns the time that a repair waits for, if any.
-func (e *external) planRepair(ctx context.Context, cr apiKey, s step) (_ step, until time.Time) {
+func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.Time) {
 	var unrepaired, repairing []string
-	for i := range cr.Status.AtProvider.Stale {
-		n := &cr.Status.AtProvider.Stale[i]
+	for i := range e.cr.Status.AtProvider.Stale {
+		n := &e.cr.Status.AtProvider.Stale[i]
 		switch key := named(s.family, n.ID); {
 		case n.Ended, s.parentMissing:
 		case n.RestartNeeded, !e.Policies.ShouldUpdate():
@@ -111,36 +111,36 @@ func (e *external) planRepair(ctx context.Context, cr apiKey, s step) (_ step, u
 	}
 	for _, k := range s.family {
 		// A holder is listed only once its key is gone.
-		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner(cr) && s.reason == "" {
+		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner() && s.reason == "" {
 			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
 	switch {
 	case len(unrepaired) > 0:
-		conditions.Set(cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRestartNeeded, fmt.Sprintf(
+		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRestartNeeded, fmt.Sprintf(
 			"the keys %q were imported or overwritten, so the router may ignore their changes, and accept their earlier values, until the gateway's controller restarts; "+
 				"give those values to no other key, restart the controller, and then set the annotation %s to the current time, as in 2027-06-30T12:00:00Z", unrepaired, v1alpha1.AnnotationGatewayRestartedAt)))
 	case len(repairing) > 0:
-		conditions.Set(cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
+		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
 			"the keys %q were imported or overwritten, so the router may accept their earlier values until it has the provider's update of %s", repairing, s.id.Parent)))
 	default:
-		conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeStaleAtRouter)
+		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeStaleAtRouter)
 	}
 	return s, until
 }
 
 // routerMayBeStale reports whether the router may still accept an earlier value under one of the stale names.
-func (e *external) routerMayBeStale(cr apiKey, l location) bool {
-	return !l.parentMissing && slices.ContainsFunc(cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool {
+func (e *external) routerMayBeStale(l location) bool {
+	return !l.parentMissing && slices.ContainsFunc(e.cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool {
 		key := named(l.family, n.ID)
 		return !n.Ended && (n.RestartNeeded || key == nil || !hasStamp(*key, n.RepairedStamp) || n.RepairedAt != nil && e.Now().Before(n.RepairedAt.Time))
 	})
 }
 
 // readiness keeps a key that has come back unready while the router may hold its placeholder.
-func (e *external) readiness(cr apiKey, key gateway.APIKey) xpv2.Condition {
-	n := staleEntry(cr, key.Name)
-	if n != nil && n.RepairedAt != nil && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse && (!hasStamp(key, n.RepairedStamp) || e.Now().Before(n.RepairedAt.Time)) {
+func (e *external) readiness(key gateway.APIKey) xpv2.Condition {
+	n := staleEntry(e.cr, key.Name)
+	if n != nil && n.RepairedAt != nil && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse && (!hasStamp(key, n.RepairedStamp) || e.Now().Before(n.RepairedAt.Time)) {
 		return xpv2.Unavailable().WithMessage("the gateway's router lacks the key's value; see the condition StaleAtRouter")
 	}
 	return e.availability()

@@ -146,8 +146,8 @@ func ownChecksum(cr apiKey, v value) string {
 
 // readValue returns the desired value. A rotation that has reached the gateway ends before the next
 // begins. Otherwise the two would count as one, and the oldest value would get the whole overlap.
-func (e *external) readValue(ctx context.Context, cr apiKey, l location) (value, error) {
-	v, err := e.latestValue(ctx, cr, l)
+func (e *external) readValue(ctx context.Context, l location) (value, error) {
+	v, err := e.latestValue(ctx, l)
 	next := v.stored(keyNext)
 	another := v.generate || v.secret != "" && v.secret != next && v.secret != v.stored(keyValue)
 	if another && withValue(l.keys, next) != nil {
@@ -157,39 +157,39 @@ func (e *external) readValue(ctx context.Context, cr apiKey, l location) (value,
 }
 
 // latestValue returns the value that the spec and the annotation rotate-token ask for.
-func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v value, err error) {
+func (e *external) latestValue(ctx context.Context, l location) (v value, err error) {
 	const unusable = v1alpha1.ReasonTokenSecretMissing
-	if v.publishes = connectionsecret.Name(cr) != "" && l.action != watch; v.publishes {
-		if v.connection, err = connectionsecret.Read(ctx, e.Kube, cr); err != nil {
+	if v.publishes = connectionsecret.Name(e.cr) != "" && l.action != watch; v.publishes {
+		if v.connection, err = connectionsecret.Read(ctx, e.Kube, e.cr); err != nil {
 			return v, err
 		}
 	}
 	s, key := cmp.Or(v.connection, &corev1.Secret{}), keyValue
-	switch ref := cr.Spec.ForProvider.APIKeySecretRef; {
-	case v.connection != nil && !connectionsecret.BelongsTo(s, cr, l.id.Covers(string(s.Data[keyName])) && string(s.Data[keyParentID]) == l.id.Parent.Handle):
+	switch ref := e.cr.Spec.ForProvider.APIKeySecretRef; {
+	case v.connection != nil && !connectionsecret.BelongsTo(s, e.cr, l.id.Covers(string(s.Data[keyName])) && string(s.Data[keyParentID]) == l.id.Parent.Handle):
 		return value{problem: connectionsecret.Foreign(s.Name)}, nil
 	case ref != nil:
 		s, key = &corev1.Secret{}, cmp.Or(ref.Key, keyValue)
-		if err := e.Kube.Get(ctx, client.ObjectKey{Namespace: cr.Namespace, Name: ref.Name}, s); client.IgnoreNotFound(err) != nil {
+		if err := e.Kube.Get(ctx, client.ObjectKey{Namespace: e.cr.Namespace, Name: ref.Name}, s); client.IgnoreNotFound(err) != nil {
 			return v, errors.Wrapf(err, "cannot read Secret %q", ref.Name)
 		}
 		if _, ok := s.Data[key]; !ok {
-			v.problem = rules.Problemf(unusable, "spec.forProvider.apiKeySecretRef names key %q of Secret %q, which does not exist in namespace %q; create it with a value of 36 to 128 characters", key, ref.Name, cr.Namespace)
+			v.problem = rules.Problemf(unusable, "spec.forProvider.apiKeySecretRef names key %q of Secret %q, which does not exist in namespace %q; create it with a value of 36 to 128 characters", key, ref.Name, e.cr.Namespace)
 			return v, nil
 		}
 	case !v.publishes:
 		return v, nil
 	default:
-		v.staged = len(s.Data[keyNext]) > 0 && !v.comesBackFirst(cr, l.keys, e.Now())
+		v.staged = len(s.Data[keyNext]) > 0 && !v.comesBackFirst(e.cr, l.keys, e.Now())
 		if v.staged {
 			key = keyNext
 		}
-		v.lost = len(s.Data[key]) == 0 || v.isWithdrawn(cr, l.keys)
-		v.generate = (v.lost || v.isRotationRequested(cr, l.keys)) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
+		v.lost = len(s.Data[key]) == 0 || v.isWithdrawn(e.cr, l.keys)
+		v.generate = (v.lost || v.isRotationRequested(e.cr, l.keys)) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
 		if v.generate {
 			return v, nil
 		} else if v.lost {
-			v.problem = rules.Problemf(unusable, "connection Secret %q has lost the key's value; add Update to spec.managementPolicies to get a new value", connectionsecret.Name(cr))
+			v.problem = rules.Problemf(unusable, "connection Secret %q has lost the key's value; add Update to spec.managementPolicies to get a new value", connectionsecret.Name(e.cr))
 			return v, nil
 		}
 	}
@@ -198,7 +198,7 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 		v.problem = rules.Problemf(unusable, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %v", key, s.Name, err)
 		return v, nil
 	}
-	if cr.Spec.ForProvider.APIKeySecretRef != nil && hasLeaked(cr, gateway.Secret(text)) {
+	if e.cr.Spec.ForProvider.APIKeySecretRef != nil && hasLeaked(e.cr, gateway.Secret(text)) {
 		v.leaked, v.problem = gateway.Secret(text), e.ownValueLeaked(s.Name, l.keys)
 		return v, nil
 	}
@@ -209,9 +209,9 @@ func (e *external) latestValue(ctx context.Context, cr apiKey, l location) (v va
 // dropWithdrawn removes the generated values from a restored connection Secret if no key has them, because
 // they may have leaked since the backup. They stay if the gateway has lost the whole parent: then nobody
 // withdrew them. It returns the desired value after that.
-func (e *external) dropWithdrawn(ctx context.Context, cr apiKey, l location, v value) (value, error) {
+func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (value, error) {
 	restored := v.connection != nil && metav1.GetControllerOf(v.connection) == nil
-	if !restored || v.secret == "" || cr.Spec.ForProvider.APIKeySecretRef != nil || !e.Policies.ShouldCreate() ||
+	if !restored || v.secret == "" || e.cr.Spec.ForProvider.APIKeySecretRef != nil || !e.Policies.ShouldCreate() ||
 		slices.ContainsFunc(l.keys, func(k gateway.APIKey) bool { return mayHave(k, v.secret, nil) }) {
 		return v, nil
 	}
@@ -220,57 +220,57 @@ func (e *external) dropWithdrawn(ctx context.Context, cr apiKey, l location, v v
 	if withValue(l.keys, v.stored(keyValue)) == nil {
 		c.Data[keyValue], c.Data[keyPrevious] = nil, nil
 	} else {
-		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: cr.Status.AtProvider.HandledRotation} // The rotation starts again.
+		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: e.cr.Status.AtProvider.HandledRotation} // The rotation starts again.
 	}
-	if survived, err := e.Gateway.ParentPredates(ctx, l.id.Parent, recordedIssue(cr, step{location: l, value: v})); err != nil || !survived {
+	if survived, err := e.Gateway.ParentPredates(ctx, l.id.Parent, recordedIssue(e.cr, step{location: l, value: v})); err != nil || !survived {
 		return v, rules.Unavailable(err)
 	}
-	if _, err := connectionsecret.Write(ctx, e.Kube, cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
+	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
 		return v, err
 	}
-	e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the value in the restored Secret %q, which may have leaked since the backup; a new value replaces it", connectionsecret.Name(cr))))
-	return e.readValue(ctx, cr, l)
+	e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the value in the restored Secret %q, which may have leaked since the backup; a new value replaces it", connectionsecret.Name(e.cr))))
+	return e.readValue(ctx, l)
 }
 
 // valueToSend returns the desired value, which it first generates and stores if necessary.
-func (e *external) valueToSend(ctx context.Context, cr apiKey, s step) (gateway.Secret, error) {
+func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, error) {
 	secret, change := s.value.secret, connectionsecret.Change{Data: map[string][]byte{}}
 	if s.keys.isNew && !s.keys.onlyPrevious && s.value.stored(keyPrevious) != "" {
 		change.Data[keyPrevious] = nil
 	}
 	if s.value.generate {
-		secret, change.Annotations = e.Gateway.NewCredential(), map[string]string{v1alpha1.AnnotationRotateToken: cr.Annotations[v1alpha1.AnnotationRotateToken]}
-		if change.Data[keyNext] = []byte(secret.Reveal()); recordedIssue(cr, s).IsZero() {
+		secret, change.Annotations = e.Gateway.NewCredential(), map[string]string{v1alpha1.AnnotationRotateToken: e.cr.Annotations[v1alpha1.AnnotationRotateToken]}
+		if change.Data[keyNext] = []byte(secret.Reveal()); recordedIssue(e.cr, s).IsZero() {
 			change.Data[keyValue], change.Data[keyNext] = change.Data[keyNext], nil
 		}
 	}
 	if len(change.Data) == 0 {
 		return secret, nil
 	}
-	_, err := e.writeSecret(ctx, cr, s, s.keys.name, change)
+	_, err := e.writeSecret(ctx, s, s.keys.name, change)
 	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && len(s.keys.old) > 0 && !s.keys.onlyPrevious {
-		e.Recorder.Event(cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated value, "+
-			"as after its deletion or a new name in spec.writeConnectionSecretToRef; a new value replaces it", connectionsecret.Name(cr))))
+		e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated value, "+
+			"as after its deletion or a new name in spec.writeConnectionSecretToRef; a new value replaces it", connectionsecret.Name(e.cr))))
 	}
 	return secret, err
 }
 
 // stage stores an own value that waits for the router, since another may replace it in its own Secret.
-func (e *external) stage(ctx context.Context, cr apiKey, s step) error {
+func (e *external) stage(ctx context.Context, s step) error {
 	if s.value.stored(keyValue) == "" || s.value.stored(keyNext) == s.value.secret {
 		return nil
 	}
-	_, err := e.writeSecret(ctx, cr, s, s.keys.name, connectionsecret.Change{Data: map[string][]byte{keyNext: []byte(s.value.secret.Reveal())}})
+	_, err := e.writeSecret(ctx, s, s.keys.name, connectionsecret.Change{Data: map[string][]byte{keyNext: []byte(s.value.secret.Reveal())}})
 	return err
 }
 
 // publish makes a value that the gateway has the connection Secret's value, and returns the result.
-func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err error) {
+func (e *external) publish(ctx context.Context, s step) (v value, err error) {
 	if v = s.value; s.action == watch || v.secret == "" {
 		return v, nil
 	}
 	if v.publishes {
-		if v.connection, err = e.publishValue(ctx, cr, s); err != nil {
+		if v.connection, err = e.publishValue(ctx, s); err != nil {
 			return v, err
 		}
 		v.staged, e.refused = false, false
@@ -278,15 +278,15 @@ func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err
 	if v.queued {
 		scheduling.ReconcileAt(ctx, e.Now())
 	}
-	requested, at := cr.Annotations[v1alpha1.AnnotationRotateToken], &cr.Status.AtProvider
-	if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil && requested != "" && requested != at.HandledRotation {
-		e.Recorder.Event(cr, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only a generated key; edit Secret %q instead", ref.Name)))
+	requested, at := e.cr.Annotations[v1alpha1.AnnotationRotateToken], &e.cr.Status.AtProvider
+	if ref := e.cr.Spec.ForProvider.APIKeySecretRef; ref != nil && requested != "" && requested != at.HandledRotation {
+		e.Recorder.Event(e.cr, event.Warning("RotationIgnored", errors.Errorf("the annotation rotate-token rotates only a generated key; edit Secret %q instead", ref.Name)))
 	} else if ref == nil {
 		published := v.connection.Annotations[v1alpha1.AnnotationRotateToken]
 		if published != at.HandledRotation {
-			cr.Status.PastRotations = rules.WithPastRotation(rules.WithPastRotation(cr.Status.PastRotations, at.HandledRotation), published)
+			e.cr.Status.PastRotations = rules.WithPastRotation(rules.WithPastRotation(e.cr.Status.PastRotations, at.HandledRotation), published)
 		}
-		if !slices.Contains(cr.Status.PastRotations, requested) {
+		if !slices.Contains(e.cr.Status.PastRotations, requested) {
 			requested = published
 		}
 	}
@@ -294,7 +294,7 @@ func (e *external) publish(ctx context.Context, cr apiKey, s step) (v value, err
 	return v, nil
 }
 
-func (e *external) publishValue(ctx context.Context, cr apiKey, s step) (*corev1.Secret, error) {
+func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, error) {
 	issuedAt := s.record.IssuedAt.UTC().Format(time.RFC3339)
 	c := connectionsecret.Change{Data: e.callDetails(ctx, s), Annotations: map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt}}
 	c.Data[keyValue], c.Data[keyNext], c.Data[keyPrevious] = []byte(s.value.secret.Reveal()), nil, nil
@@ -308,8 +308,8 @@ func (e *external) publishValue(ctx context.Context, cr apiKey, s step) (*corev1
 	if withValue(s.keys.old, previous) != nil {
 		c.Data[keyPrevious] = []byte(previous.Reveal())
 	}
-	secret, err := e.writeSecret(ctx, cr, s, s.keys.desired.Name, c)
-	if err != nil || cr.Spec.ForProvider.ExpiresIn == nil || s.keys.unpublished || s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt).Equal(s.record.IssuedAt) {
+	secret, err := e.writeSecret(ctx, s, s.keys.desired.Name, c)
+	if err != nil || e.cr.Spec.ForProvider.ExpiresIn == nil || s.keys.unpublished || s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt).Equal(s.record.IssuedAt) {
 		return secret, err
 	}
 	// A first value was stored before it had a time of issue, which its lifetime needs after a restore.
@@ -317,7 +317,7 @@ func (e *external) publishValue(ctx context.Context, cr apiKey, s step) (*corev1
 	return secret, errors.Wrapf(e.Kube.Patch(ctx, secret, client.RawPatch(types.MergePatchType, patch)), "cannot annotate connection Secret %q", secret.Name)
 }
 
-func (e *external) writeSecret(ctx context.Context, cr apiKey, s step, name string, c connectionsecret.Change) (*corev1.Secret, error) {
+func (e *external) writeSecret(ctx context.Context, s step, name string, c connectionsecret.Change) (*corev1.Secret, error) {
 	c.Data[keyName], c.Data[keyParentID] = []byte(name), []byte(s.id.Parent.Handle)
-	return connectionsecret.Write(ctx, e.Kube, cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c)
+	return connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c)
 }

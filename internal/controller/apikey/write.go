@@ -41,41 +41,41 @@ import (
 )
 
 // Create creates the key. Crossplane stores the annotations whatever happens next.
-func (e *external) Create(ctx context.Context, cr apiKey) (managed.ExternalCreation, error) {
+func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreation, error) {
 	s := e.next
-	unknown, err := e.create(ctx, cr, s)
+	unknown, err := e.create(ctx, s)
 	if p := (*rules.Problem)(nil); errors.As(err, &p) {
 		p.Creating = true
 	}
 	switch {
 	case err == nil:
 		orphaned := e.Gateway.TakeOrphaned(connection.Subscriber{Kind: gateway.KindAPIKey, Name: e.Read.Subscriber})
-		if cr.Status.Deployed && !accessEnded(cr) {
+		if e.cr.Status.Deployed && !accessEnded(e.cr) {
 			if !orphaned {
 				// Otherwise the deletion counts against the parent's resource, or was the provider's own.
-				e.contests.Recreated(cr.UID, e.Now())
+				e.contests.Recreated(e.cr.UID, e.Now())
 			}
-			e.Recorder.Event(cr, events.Recreated(noun))
-			e.reportLostOverlap(cr, s)
+			e.Recorder.Event(e.cr, events.Recreated(noun))
+			e.reportLostOverlap(s)
 		}
-		e.lag.Start(cr.UID, e.Now())
-		e.setBaseline(cr, s.id, s.name, s.record.IssuedAt)
+		e.lag.Start(e.cr.UID, e.Now())
+		e.setBaseline(s.id, s.name, s.record.IssuedAt)
 	case !unknown && !s.pending:
-		record.Refuse(cr, new(*v1alpha1.CreateAttempt))
+		record.Refuse(e.cr, new(*v1alpha1.CreateAttempt))
 	}
-	return managed.ExternalCreation{}, rules.Report(cr, err)
+	return managed.ExternalCreation{}, rules.Report(e.cr, err)
 }
 
 // reportLostOverlap warns if a key is recreated without the old value that its Secret still offers.
-func (e *external) reportLostOverlap(cr apiKey, s step) {
+func (e *external) reportLostOverlap(s step) {
 	if previous := s.value.stored(keyPrevious); previous != "" && withValue(s.keys.old, previous) == nil {
-		e.Recorder.Event(cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the key with the old value, so the overlap has ended early; give the current value to all consumers")))
+		e.Recorder.Event(e.cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the key with the old value, so the overlap has ended early; give the current value to all consumers")))
 	}
 }
 
 // create posts only to a name that a live list has just shown to be free. No other ApiKey can
 // take the name between the two requests, under any endpoint.
-func (e *external) create(ctx context.Context, cr apiKey, s step) (unknown bool, err error) {
+func (e *external) create(ctx context.Context, s step) (unknown bool, err error) {
 	if _, busy := e.creating.LoadOrStore(s.id, nil); busy {
 		return false, errors.Errorf("waiting for another create of a %s", s.id)
 	}
@@ -91,30 +91,30 @@ func (e *external) create(ctx context.Context, cr apiKey, s step) (unknown bool,
 		return false, e.explain(ctx, s, err)
 	}
 	if key := named(keys, s.name); key != nil && recordOf(*key).Owner != s.record.Owner {
-		return false, e.nameTaken(cr, gateway.APIKeyID{Parent: s.id.Parent, Name: s.name})
+		return false, e.nameTaken(gateway.APIKeyID{Parent: s.id.Parent, Name: s.name})
 	} else if key != nil {
 		s.remove = []string{s.name}
 	}
-	return e.send(ctx, cr, s)
+	return e.send(ctx, s)
 }
 
 // send makes the writes of a step. Unknown is true if a failed POST may still have had an effect.
 //
 // A key that exists is deleted first. Gateway 1.2.0 stores a POST over an existing name, but its router
 // keeps the old value and then misses the key's deletion too.
-func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, err error) {
+func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 	if s.repair != "" {
-		return false, e.repair(ctx, cr, s)
+		return false, e.repair(ctx, s)
 	}
-	if s.name != "" && hasLeaked(cr, s.value.secret) {
+	if s.name != "" && hasLeaked(e.cr, s.value.secret) {
 		return false, errors.New("a leaked value has come back to the connection Secret; retrying")
 	}
-	if done, unknown, err := e.putExpiry(ctx, cr, s); done || err != nil {
+	if done, unknown, err := e.putExpiry(ctx, s); done || err != nil {
 		return unknown, err
 	}
 	var secret gateway.Secret
 	if s.name != "" {
-		if secret, err = e.valueToSend(ctx, cr, s); err != nil {
+		if secret, err = e.valueToSend(ctx, s); err != nil {
 			return false, err
 		}
 	}
@@ -130,8 +130,8 @@ func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, e
 	if key := s.keys.current(); key != nil && slices.Contains(s.remove, key.Name) {
 		ctx = connection.ForRestore(ctx)
 	}
-	s.record.Stale = staleEntry(cr, s.name) != nil
-	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.name, cr.Spec.ForProvider, secret, s.record)); err == nil {
+	s.record.Stale = staleEntry(e.cr, s.name) != nil
+	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.name, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
 		e.refused = e.refused && secret != s.value.stored(keyValue)
 		return false, nil
 	}
@@ -141,14 +141,14 @@ func (e *external) send(ctx context.Context, cr apiKey, s step) (unknown bool, e
 
 // putExpiry changes an expiry by a PUT, because the router refuses calls if it polls between a DELETE and
 // a POST. Done is false if those two are needed all the same, as when the gateway refuses the PUT.
-func (e *external) putExpiry(ctx context.Context, cr apiKey, s step) (done, unknown bool, err error) {
+func (e *external) putExpiry(ctx context.Context, s step) (done, unknown bool, err error) {
 	key := s.inPlace
-	if key == nil || !worksAt(e.Now())(*key) || staleEntry(cr, key.Name) != nil {
+	if key == nil || !worksAt(e.Now())(*key) || staleEntry(e.cr, key.Name) != nil {
 		return false, false, nil
 	}
 	// Status misses the new expiry if the response is lost, or if an edit makes the last write of status fail.
 	// Without this record, wasOverwritten would then take the PUT for another client's POST.
-	if err := persist.RecordExpiryChanging(ctx, e.Kube, cr); err != nil {
+	if err := persist.RecordExpiryChanging(ctx, e.Kube, e.cr); err != nil {
 		return false, false, err
 	}
 	if key.Holder == "" {
@@ -160,7 +160,7 @@ func (e *external) putExpiry(ctx context.Context, cr apiKey, s step) (done, unkn
 		unknown = gateway.MayHaveBeenApplied(err)
 	}
 	if err == nil {
-		err = e.Gateway.PutAPIKey(ctx, s.id.Parent, convert.APIKey(key.Name, cr.Spec.ForProvider, s.value.secret, s.record))
+		err = e.Gateway.PutAPIKey(ctx, s.id.Parent, convert.APIKey(key.Name, e.cr.Spec.ForProvider, s.value.secret, s.record))
 	}
 	explained := e.explain(ctx, s, err)
 	if p := (*rules.Problem)(nil); errors.As(explained, &p) {
@@ -170,10 +170,10 @@ func (e *external) putExpiry(ctx context.Context, cr apiKey, s step) (done, unkn
 }
 
 // repair has the router take the key under a stale name, and first posts a placeholder if there is none.
-func (e *external) repair(ctx context.Context, cr apiKey, s step) (err error) {
-	n, key := staleEntry(cr, s.repair), named(s.family, s.repair)
+func (e *external) repair(ctx context.Context, s step) (err error) {
+	n, key := staleEntry(e.cr, s.repair), named(s.family, s.repair)
 	if key == nil {
-		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner(cr)))
+		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner()))
 	} else if err = e.Gateway.ResendAPIKeys(ctx, s.id.Parent.Handle); err == nil {
 		n.RepairedStamp, n.RepairedAt = conditions.Microseconds(key.CreatedAt), conditions.Seconds(e.atRouter())
 	}
@@ -182,7 +182,7 @@ func (e *external) repair(ctx context.Context, cr apiKey, s step) (err error) {
 	}
 	// A failure that may pass, such as a full quota, must not block a deletion.
 	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
-	if errors.As(explained, &p) && (p.RetryWithin == 0 || meta.WasDeleted(cr)) || gateway.ReasonOf(err) == gateway.ReasonForbidden {
+	if errors.As(explained, &p) && (p.RetryWithin == 0 || meta.WasDeleted(e.cr)) || gateway.ReasonOf(err) == gateway.ReasonForbidden {
 		n.RestartNeeded = true
 		return nil
 	}
@@ -219,34 +219,34 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 const maxSteps = 8
 
 // Update applies the spec to the keys, and observes each result, since no response shows it.
-func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdate, error) {
+func (e *external) Update(ctx context.Context, _ apiKey) (managed.ExternalUpdate, error) {
 	e.Read = e.Read.Live()
-	defer e.withdrawReady(cr)
+	defer e.withdrawReady()
 	for range maxSteps {
 		s, send := e.next, e.send
 		if !s.exists {
 			send = e.create // The only key had leaked.
 		}
-		if unknown, err := send(ctx, cr, s); err != nil {
+		if unknown, err := send(ctx, s); err != nil {
 			if unknown {
-				e.lostPosts.Store(cr.UID, e.Target.WriteDeadline(e.Now()))
+				e.lostPosts.Store(e.cr.UID, e.Target.WriteDeadline(e.Now()))
 			}
 			switch p := (*rules.Problem)(nil); {
 			case s.repair != "" && errors.As(err, &p):
 				// An error would hide the state of the key, and delay the steps of a rotation.
-				e.Recorder.Event(cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Wrap(err, "cannot repair the router yet")))
+				e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Wrap(err, "cannot repair the router yet")))
 				scheduling.ReconcileAt(ctx, e.Now().Add(p.RetryWithin))
 				return managed.ExternalUpdate{}, nil
 			case s.name == "":
-			case cr.Spec.Rotation == nil || !s.keys.isNew:
-				conditions.Set(cr, conditions.Differs(s.differences))
+			case e.cr.Spec.Rotation == nil || !s.keys.isNew:
+				conditions.Set(e.cr, conditions.Differs(s.differences))
 			case errors.As(err, &p) && s.exists && !s.keys.onlyPrevious && !e.refused && worksAt(e.Now())(*s.keys.current()):
 				p.Message = "the key keeps its old value, which still works: " + p.Message
 			}
-			return managed.ExternalUpdate{}, rules.Report(cr, err)
+			return managed.ExternalUpdate{}, rules.Report(e.cr, err)
 		}
-		e.announce(cr, s)
-		if _, err := e.Observe(ctx, cr); err != nil || e.next.exists && e.next.reason == "" {
+		e.announce(s)
+		if _, err := e.Observe(ctx, e.cr); err != nil || e.next.exists && e.next.reason == "" {
 			return managed.ExternalUpdate{}, err
 		}
 		if s.reason == plan.Leaked && !e.next.exists && e.next.name == "" {
@@ -260,29 +260,29 @@ func (e *external) Update(ctx context.Context, cr apiKey) (managed.ExternalUpdat
 }
 
 // announce records a step of an update.
-func (e *external) announce(cr apiKey, s step) {
+func (e *external) announce(s step) {
 	if s.shortens {
 		return
 	}
 	if s.name != "" {
-		e.contests.Wrote(cr.UID, cr.Generation, s.differences, e.Now())
+		e.contests.Wrote(e.cr.UID, e.cr.Generation, s.differences, e.Now())
 	}
 	switch {
 	case s.reason == plan.OverlapEnded:
-		e.Recorder.Event(cr, event.Normal("OverlapEnded", "The gateway no longer accepts the old value of the key"))
+		e.Recorder.Event(e.cr, event.Normal("OverlapEnded", "The gateway no longer accepts the old value of the key"))
 	case s.name == "":
 	case s.keys.isNew && s.keys.desired == nil:
 		if len(s.remove) >= len(s.keys.old) { // Otherwise the rotation ends when its value is published.
 			e.Options.Metrics.Rotated()
-			e.Recorder.Event(cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key"))
+			e.Recorder.Event(e.cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key"))
 		}
-	case conditions.WasApplied(cr):
-		e.Recorder.Event(cr, events.Drifted(s.differences))
+	case conditions.WasApplied(e.cr):
+		e.Recorder.Event(e.cr, events.Drifted(s.differences))
 	}
 }
 
 // Delete takes the next step of a deletion.
-func (e *external) Delete(ctx context.Context, cr apiKey) (managed.ExternalDelete, error) {
-	_, err := e.send(ctx, cr, e.next)
+func (e *external) Delete(ctx context.Context, _ apiKey) (managed.ExternalDelete, error) {
+	_, err := e.send(ctx, e.next)
 	return managed.ExternalDelete{}, err
 }
