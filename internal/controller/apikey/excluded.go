@@ -43,7 +43,8 @@ func (m *memory) closable() *scheduling.Closable[apiKey] {
 			if err != nil {
 				return err
 			}
-			return (&external{Env: env, memory: m, cr: cr}).closeAll(ctx)
+			e := &external{Env: env, memory: m, cr: cr}
+			return e.finish(e.closeAll(ctx))
 		},
 	}
 }

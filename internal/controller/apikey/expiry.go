@@ -60,20 +60,18 @@ func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) ste
 		s.remove, s.reason = names(remove), reason
 	}
 	s, _ = e.planRepair(ctx, s)
+	e.found.problem = p
 	switch {
 	case valid:
 		p.Message += ", but is valid until it is deleted at the gateway; that needs Delete and Update in spec.managementPolicies"
-	case mayAcceptEarlierValues(e.cr):
+	case e.found.stale.mayPass():
 		p.Message += ", but the router may still accept it; see the condition StaleAtRouter"
 	default:
 		if remedy != "" {
 			p.Message += "; to restore access, " + remedy
 		}
-		if e.cr.GetCondition(v1alpha1.TypeApplied).Message != p.Message {
-			e.Recorder.Event(e.cr, event.Normal(event.Reason(p.Reason), "Access has ended: "+p.Message))
-		}
+		e.found.ended = true
 	}
-	p.SetConditions(e.cr)
 	s.exists = true // So that Crossplane creates no key.
 	return s
 }
@@ -127,9 +125,6 @@ func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 		}
 		// Without a name to write it under again, the key is only deleted.
 		s.remove, s.reason, s.shortens = []string{k.Name}, plan.Differs, true
-		if !slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
-			s.differences = append(s.differences, convert.APIKeyFieldExpiry)
-		}
 		return s, true
 	}
 	return s, false
@@ -148,12 +143,6 @@ func (e *external) suspended() bool { return e.cr.Spec.Suspended || e.Veto.Cause
 
 // suspends reports whether the keys are to be deleted, whatever else is wrong with the spec.
 func (e *external) suspends() bool { return e.suspended() && e.mayEndAccess() }
-
-func accessEnded(cr apiKey) bool {
-	r := cr.GetCondition(v1alpha1.TypeApplied).Reason
-	return r == v1alpha1.ReasonExpired || r == v1alpha1.ReasonSuspended || r == v1alpha1.ReasonWithdrawn ||
-		r == v1alpha1.ReasonCredentialLeaked && cr.Status.AtProvider.CreationStamp == nil
-}
 
 // expiryNotices are the times before an expiry at which it is announced, shortest first.
 var expiryNotices = []time.Duration{24 * time.Hour, 7 * 24 * time.Hour}

@@ -32,7 +32,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -43,7 +42,7 @@ import (
 // A leak ends in this order, so that a crash between two writes neither forgets it nor loses the value
 // that tells which key it is about:
 //
-//	store it (storeNewLeaks) -> delete the key (planLeaks) -> store Removed (closeLeaks) -> dropLeaked
+//	store it (Observe) -> delete the key (planLeaks) -> store Removed (closeLeaks) -> dropLeaked
 //
 // A generated value is then missing from the connection Secret, and is replaced like any lost value.
 
@@ -106,15 +105,6 @@ func mayHave(k gateway.APIKey, v gateway.Secret, known []gateway.Secret) bool {
 	return recordOf(k).IsOf(v) || convert.EndsLikeAPIKey(v, &k) && (!hasRecord(k) || overwritten)
 }
 
-// storeNewLeaks stores a report before anything is done about it, since the annotation may go at any time.
-func (e *external) storeNewLeaks(ctx context.Context) error {
-	if !e.NewLeak || e.Confirming || e.leaksStored {
-		return nil
-	}
-	e.leaksStored = true
-	return persist.StoreLeaks(ctx, e.Kube, e.cr, e.cr.Status.Leaks)
-}
-
 // planWithLeaks is planAction for a resource that has leaks. Their keys are deleted, and the router is repaired,
 // whatever else is wrong. Located is the error of locate.
 func (e *external) planWithLeaks(ctx context.Context, l location, located error) (step, error) {
@@ -133,20 +123,18 @@ func (e *external) planWithLeaks(ctx context.Context, l location, located error)
 	if err = located; err == nil {
 		s, err = e.planAction(ctx, l)
 	}
-	if applied := e.cr.GetCondition(v1alpha1.TypeApplied); e.leakElsewhere != "" && errors.As(err, &p) {
-		p.Message, p.RetryWithin = e.leakElsewhere+"; "+p.Message, e.Options.PollInterval
-	} else if e.leakElsewhere != "" && err == nil && applied.Status == corev1.ConditionTrue {
-		conditions.Set(e.cr, applied.WithMessage(e.leakElsewhere))
+	if note := e.found.leakElsewhere; note != "" && errors.As(err, &p) {
+		p.Message, p.RetryWithin = note+"; "+p.Message, e.Options.PollInterval
 	}
 	if !errors.As(err, &p) || !e.cr.Status.Deployed {
 		return s, err
 	}
 	s, until := e.planRepair(ctx, step{location: l, exists: true})
-	if p.Reason == v1alpha1.ReasonCredentialLeaked && mayAcceptEarlierValues(e.cr) {
+	if p.Reason == v1alpha1.ReasonCredentialLeaked && e.found.stale.mayPass() {
 		p.Message += "; the router may still accept the leaked value, see the condition StaleAtRouter"
 	}
 	if s.reason != "" && e.Policies.ShouldUpdate() {
-		p.SetConditions(e.cr)
+		e.found.problem = p
 		return s, nil
 	}
 	if !until.IsZero() {
@@ -168,8 +156,8 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 		l.keys = nil // The key is somebody else's.
 	}
 	e.trackStale(step{location: l})
-	e.leakElsewhere = e.describeOtherKeys(ctx, l, known)
-	conclusive := e.leakElsewhere == "" && !e.routerMayBeStale(l)
+	e.found.leakElsewhere = e.describeOtherKeys(ctx, l, known)
+	conclusive := e.found.leakElsewhere == "" && !e.routerMayBeStale(l)
 	f := decideLeaks(e.cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return !isInStatus(e.cr, k) }, conclusive)
 	if err := e.closeLeaks(ctx, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err
@@ -194,7 +182,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 		}
 	}
 	e.deletesLeak, e.refused = true, v.isRefused(l.keys, e.Now()) || hasLeaked(e.cr, v.stored(keyValue))
-	conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the provider is ending a leaked value"))
+	e.found.replacing = "the provider is ending a leaked value"
 	return s, nil
 }
 

@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -101,7 +100,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 			return l, err
 		}
 		meta.RemoveAnnotations(e.cr, v1alpha1.AnnotationBaseline, v1alpha1.AnnotationCreateAttempt)
-		clearStatus(e.cr)
+		e.clearStatus()
 	}
 	if l.spec.problem != nil {
 		return l, l.spec.problem
@@ -115,7 +114,8 @@ func (e *external) locate(ctx context.Context) (location, error) {
 // read adds the key, and the action that follows, to a location.
 func (e *external) read(ctx context.Context, l location) (location, error) {
 	read, lagging := e.Read, e.lag.Pending(e.cr.UID, e.Now())
-	if lagging != nil || conditions.HasConflict(e.cr) || e.cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonParentMissing || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
+	waits := lastReason(e.cr) == v1alpha1.ReasonConflict || lastReason(e.cr) == v1alpha1.ReasonParentMissing
+	if lagging != nil || waits || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
 		read = read.Live() // The cached list may be older than the reason for this reconcile.
 	}
 	family, err := e.Gateway.ObserveAPIKeys(ctx, read, l.id.Parent, l.id.Name)

@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -69,19 +68,25 @@ type step struct {
 
 // Observe reads the gateway, and tells Crossplane whether to create, update or delete.
 func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObservation, error) {
-	if err := e.storeNewLeaks(ctx); err != nil {
-		return managed.ExternalObservation{}, err
+	if e.NewLeak && !e.Confirming {
+		// Store the report before acting on it, because the user may remove the annotation at any time.
+		if err := persist.StoreLeaks(ctx, e.Kube, e.cr, e.cr.Status.Leaks); err != nil {
+			return managed.ExternalObservation{}, err
+		}
 	}
+	err := e.finish(e.planNext(ctx))
+	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, err
+}
+
+// planNext reads the keys, and puts the next step into e.next.
+func (e *external) planNext(ctx context.Context) error {
 	l, err := e.locate(ctx)
 	if len(e.cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(e.cr) {
 		e.next, err = e.planWithLeaks(ctx, l, err)
 	} else if err == nil {
 		e.next, err = e.planAction(ctx, l)
 	}
-	if err != nil {
-		e.withdrawReady()
-	}
-	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, rules.Report(e.cr, err)
+	return err
 }
 
 // planAction does the part of an action that needs no write to the gateway.
@@ -94,8 +99,8 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	case l.action == conflict:
 		return step{}, e.nameTaken(l.id)
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
-		clearStatus(e.cr)
-		rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id).SetConditions(e.cr)
+		e.clearStatus()
+		e.found.problem = rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id)
 		return step{}, nil
 	}
 	v, err := e.readValue(ctx, l)
@@ -163,7 +168,7 @@ func (e *external) planFor(ctx context.Context, l location, v value) (s step, er
 
 // planDeletion deletes all keys, and then has the router follow.
 func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
-	conditions.Set(e.cr, xpv2.Deleting())
+	e.found.deleting = true
 	if err := e.awaitCreate(l); err != nil || e.ObserveOnly() {
 		return step{}, err
 	}
@@ -185,7 +190,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 		return s, rules.WaitFor(until.Sub(e.Now()), "waiting for the gateway's router to drop the key")
 	case len(e.cr.Status.AtProvider.Stale) > 0:
 		effect := "refuse a new key with the name"
-		if mayAcceptEarlierValues(e.cr) {
+		if e.found.stale.mayPass() {
 			effect = "accept earlier values"
 		}
 		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may %s of the %s until the gateway's controller restarts", effect, l.id)))
@@ -215,7 +220,7 @@ func (e *external) show(ctx context.Context, s step) error {
 	if key == nil {
 		// Status keeps the key's name, which records its owner. LlmProxies see that the key is gone.
 		if at.CreationStamp != nil {
-			conditions.Set(e.cr, xpv2.Unavailable().WithMessage("the key was deleted at the gateway"))
+			e.found.lost = true
 		}
 		at.CreationStamp = nil
 		return nil
@@ -266,27 +271,24 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	if s.keys.desired == nil && !slices.Contains(differences, convert.APIKeyFieldValue) {
 		differences = slices.Insert(differences, 0, convert.APIKeyFieldValue)
 	}
-	conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeContested)
-	first := s
-	first.differences = differences
-	if first, needed := e.shortenExpiry(first); needed && mayUpdate {
+	e.found.compared = true
+	if first, needed := e.shortenExpiry(s); needed && mayUpdate {
+		if first.differences = differences; !slices.Contains(differences, convert.APIKeyFieldExpiry) {
+			first.differences = append(first.differences, convert.APIKeyFieldExpiry)
+		}
 		return first, nil
 	}
-	switch {
-	case s.value.problem != nil:
+	if s.value.problem != nil {
 		return e.settle(ctx, s)
-	case !mayUpdate && len(differences) > 0:
-		conditions.Set(e.cr, e.availability(), conditions.Drifted(differences))
-		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
-		return s, nil
-	case !mayUpdate:
-		conditions.Set(e.cr, conditions.Drifted(nil))
-	case e.contests.FieldsPaused(e.cr.UID, e.cr.Generation, differences, e.Now()):
-		return s, rules.Contested(conditions.Contested(differences))
-	default:
-		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	}
+	if mayUpdate && e.contests.FieldsPaused(e.cr.UID, e.cr.Generation, differences, e.Now()) {
+		return s, rules.Contested(conditions.Contested(differences))
+	}
+	e.found.driftKnown, e.found.differences = true, differences
 	if len(differences) > 0 {
+		if !mayUpdate {
+			return s, nil
+		}
 		s.reason, s.differences = plan.Differs, differences
 		return e.prepareWrite(ctx, s)
 	}
@@ -306,7 +308,7 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	return e.settle(ctx, s)
 }
 
-// settle ends the overlap in time, even if the next value is unusable, and sets the conditions.
+// settle ends the overlap in time, even if the next value is unusable, and records the outcome.
 func (e *external) settle(ctx context.Context, s step) (step, error) {
 	remove, note, err := e.retire(ctx, s)
 	if err != nil {
@@ -318,26 +320,11 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 		return s, s.value.problem
 	}
 	if s.spec.problem != nil {
-		s.spec.problem.SetConditions(e.cr)
+		e.found.problem = s.spec.problem
 	} else {
-		conditions.Set(e.cr, conditions.Applied(cmp.Or(s.spec.note, note)), e.readiness(*s.keys.current()))
+		e.found.applied, e.found.note, e.found.routerLacksKey = true, cmp.Or(s.spec.note, note), e.routerLacks(*s.keys.current())
 	}
 	return s, nil
-}
-
-// availability returns the condition Ready of a key that exists.
-func (e *external) availability() xpv2.Condition {
-	if e.refused {
-		return xpv2.Unavailable().WithMessage("the gateway does not accept the value in the connection Secret; see the conditions Applied and Synced")
-	}
-	return xpv2.Available()
-}
-
-// withdrawReady keeps a failed reconcile from leaving a resource ready whose published value has ended.
-func (e *external) withdrawReady() {
-	if e.refused && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
-		conditions.Set(e.cr, e.availability())
-	}
 }
 
 // prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.
@@ -375,14 +362,14 @@ func (e *external) parentMissing(p gateway.APIKeyParent) *rules.Problem {
 
 // nameTaken does not name the owner, which may be another tenant.
 func (e *external) nameTaken(id gateway.APIKeyID) *rules.Problem {
-	clearStatus(e.cr)
+	e.clearStatus()
 	return e.recheck(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
 		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id)
 }
 
-func clearStatus(cr apiKey) {
-	cr.Status.Deployed, cr.Status.AtProvider = false, v1alpha1.ApiKeyObservation{}
-	conditions.Drop(&cr.Status.ConditionedStatus, v1alpha1.TypeDrifted, v1alpha1.TypeStaleAtRouter)
+func (e *external) clearStatus() {
+	e.cr.Status.Deployed, e.cr.Status.AtProvider = false, v1alpha1.ApiKeyObservation{}
+	e.found.disowned, e.found.stale = true, &staleNames{}
 }
 
 func expiryOf(k gateway.APIKey) *metav1.Time {

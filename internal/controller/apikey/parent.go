@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -52,7 +51,8 @@ func referenceTo(parent rules.OtherKind) rules.Reference[apiKey] {
 		},
 		Fingerprint: func(o client.Object) string {
 			at := statusOfParent(o)
-			return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, unsupported(o))
+			message, _ := unsupported(o)
+			return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, message)
 		},
 	}
 }
@@ -63,14 +63,6 @@ func statusOfParent(parent client.Object) v1alpha1.CommonStatus {
 		return mg.CommonStatus()
 	}
 	return v1alpha1.CommonStatus{}
-}
-
-// unsupported returns the message of a parent whose gateway lacks its kind, or "".
-func unsupported(parent client.Object) string {
-	if mg, ok := parent.(resource.Managed); ok && mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonKindUnsupported {
-		return mg.GetCondition(v1alpha1.TypeApplied).Message
-	}
-	return ""
 }
 
 // A resolvedParent is the parent that a spec names.
@@ -100,13 +92,14 @@ func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyPar
 		return at.ID != "" && at.ID == p.Handle
 	})
 	const reason = v1alpha1.ReasonParentMissing
+	message, isUnsupported := unsupported(mg)
 	switch at := statusOfParent(mg); {
 	case mg == nil && spec.IDRef != nil:
 		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, e.cr.GetNamespace())
 	case mg == nil:
 		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idSelector matches no %s in namespace %q; create a matching %[1]s, or correct the selector or parent.kind", spec.Kind, e.cr.GetNamespace())
-	case unsupported(mg) != "":
-		p.problem = &rules.Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: unsupported(mg)}
+	case isUnsupported:
+		p.problem = &rules.Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: message}
 	case at.ID == "":
 		p.problem = rules.Problemf(reason, "waiting for %s %q to be deployed; see its condition Applied", spec.Kind, mg.GetName())
 	case !e.Target.Matches(at.Endpoint, at.GatewayID):

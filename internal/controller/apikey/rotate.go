@@ -123,7 +123,7 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 			break
 		}
 		if held, why, err := e.awaitProxies(ctx, s); held || err != nil {
-			conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the rotation waits for the end of the last one"+why))
+			e.found.replacing = "the rotation waits for the end of the last one"+why
 			return step{exists: true}, err
 		}
 	}
@@ -142,7 +142,7 @@ func (e *external) awaitRouter(ctx context.Context, s step) bool {
 			at.Pending = secondKey(*key, e.atRouter())
 		}
 		if e.waitUntil(ctx, at.Pending.Until.Time) {
-			conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new value waits for the gateway's router; the old value works meanwhile"))
+			e.found.replacing = "the new value waits for the gateway's router; the old value works meanwhile"
 			return true
 		}
 	}

@@ -72,12 +72,12 @@ type external struct {
 	cr apiKey
 	// next is the result of Observe, which Crossplane has no way to pass on.
 	next step
+	// found is the input of finish, which sets the conditions.
+	found findings
 	// refused is true while the connection Secret has a value that the gateway does not accept.
 	refused bool
-	// leaksStored and deletesLeak are true once this client has stored new leaks, and found a leaked key.
-	leaksStored, deletesLeak bool
-	// leakElsewhere is the note that a key which the resource does not own may have a leaked value, or "".
-	leakElsewhere string
+	// deletesLeak is true once this reconcile has found a key with a leaked value.
+	deletesLeak bool
 }
 
 // Setup adds a controller for ApiKeys.
@@ -127,7 +127,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			}
 			return scheduling.UniqueValues{string(v1alpha1.ReasonConflict): id, string(v1alpha1.ReasonQuotaExceeded): id}
 		},
-		Awaits: func(cr apiKey) []string { return []string{string(cr.GetCondition(v1alpha1.TypeApplied).Reason)} },
+		Awaits: func(cr apiKey) []string { return []string{string(lastReason(cr))} },
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
 			return indexer.IndexField(ctx, &v1alpha1.ApiKey{}, indexOwns, func(o client.Object) []string {
 				if cr, ok := o.(apiKey); ok && cr.Status.Deployed {

@@ -18,13 +18,10 @@ package apikey
 
 import (
 	"context"
-	"fmt"
 	"net/url"
 	"slices"
 	"time"
 
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -37,6 +34,14 @@ import (
 // After a POST over an existing key, the router ignores every write under that name until the gateway's
 // controller restarts. A new value avoids such a stale name. An update of a REST API sends its stored
 // keys to the router all the same, but removes none: so a value ends there by way of a placeholder.
+
+// staleNames are the names under which the router may still accept an earlier value.
+type staleNames struct {
+	parent                gateway.APIKeyParent
+	unrepaired, repairing []string
+}
+
+func (n *staleNames) mayPass() bool { return len(n.unrepaired)+len(n.repairing) > 0 }
 
 // trackStale brings the stale names in status up to date.
 func (e *external) trackStale(s step) {
@@ -115,17 +120,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
-	switch {
-	case len(unrepaired) > 0:
-		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRestartNeeded, fmt.Sprintf(
-			"the keys %q were imported or overwritten, so the router may ignore their changes, and accept their earlier values, until the gateway's controller restarts; "+
-				"give those values to no other key, restart the controller, and then set the annotation %s to the current time, as in 2027-06-30T12:00:00Z", unrepaired, v1alpha1.AnnotationGatewayRestartedAt)))
-	case len(repairing) > 0:
-		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
-			"the keys %q were imported or overwritten, so the router may accept their earlier values until it has the provider's update of %s", repairing, s.id.Parent)))
-	default:
-		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeStaleAtRouter)
-	}
+	e.found.stale = &staleNames{parent: s.id.Parent, unrepaired: unrepaired, repairing: repairing}
 	return s, until
 }
 
@@ -137,17 +132,10 @@ func (e *external) routerMayBeStale(l location) bool {
 	})
 }
 
-// readiness keeps a key that has come back unready while the router may hold its placeholder.
-func (e *external) readiness(key gateway.APIKey) xpv2.Condition {
+// routerLacks reports whether the router may still have a placeholder under the name of a key.
+func (e *external) routerLacks(key gateway.APIKey) bool {
 	n := staleEntry(e.cr, key.Name)
-	if n != nil && n.RepairedAt != nil && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse && (!hasStamp(key, n.RepairedStamp) || e.Now().Before(n.RepairedAt.Time)) {
-		return xpv2.Unavailable().WithMessage("the gateway's router lacks the key's value; see the condition StaleAtRouter")
-	}
-	return e.availability()
-}
-
-func mayAcceptEarlierValues(cr apiKey) bool {
-	return cr.GetCondition(v1alpha1.TypeStaleAtRouter).Status == corev1.ConditionTrue
+	return n != nil && n.RepairedAt != nil && (!hasStamp(key, n.RepairedStamp) || e.Now().Before(n.RepairedAt.Time))
 }
 
 func staleEntry(cr apiKey, name string) *v1alpha1.StaleAPIKey {

@@ -63,7 +63,7 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 	case !unknown && !s.pending:
 		record.Refuse(e.cr, new(*v1alpha1.CreateAttempt))
 	}
-	return managed.ExternalCreation{}, rules.Report(e.cr, err)
+	return managed.ExternalCreation{}, e.finish(err)
 }
 
 // reportLostOverlap warns if a key is recreated without the old value that its Secret still offers.
@@ -218,45 +218,66 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 // of a repair, and the deletions of a placeholder and a holder.
 const maxSteps = 8
 
-// Update applies the spec to the keys, and observes each result, since no response shows it.
+// Update applies the spec to the keys.
 func (e *external) Update(ctx context.Context, _ apiKey) (managed.ExternalUpdate, error) {
 	e.Read = e.Read.Live()
-	defer e.withdrawReady()
+	err := e.takeSteps(ctx)
+	e.found.updated = true
+	return managed.ExternalUpdate{}, e.finish(err)
+}
+
+// takeSteps sends a step, reads the keys and plans again, until nothing is left to send. The steps cannot be
+// planned at once: each depends on the keys' records and creation times after the last, which only a list shows.
+// With one step per reconcile, callers would be refused while the rest of a chain waits in the queue.
+func (e *external) takeSteps(ctx context.Context) error {
 	for range maxSteps {
-		s, send := e.next, e.send
-		if !s.exists {
-			send = e.create // The only key had leaked.
+		sent, send := e.next, e.send
+		if !sent.exists {
+			send = e.create // The step before has deleted the only key, which had leaked.
 		}
-		if unknown, err := send(ctx, s); err != nil {
-			if unknown {
-				e.lostPosts.Store(e.cr.UID, e.Target.WriteDeadline(e.Now()))
-			}
-			switch p := (*rules.Problem)(nil); {
-			case s.repair != "" && errors.As(err, &p):
-				// An error would hide the state of the key, and delay the steps of a rotation.
-				e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Wrap(err, "cannot repair the router yet")))
-				scheduling.ReconcileAt(ctx, e.Now().Add(p.RetryWithin))
-				return managed.ExternalUpdate{}, nil
-			case s.name == "":
-			case e.cr.Spec.Rotation == nil || !s.keys.isNew:
-				conditions.Set(e.cr, conditions.Differs(s.differences))
-			case errors.As(err, &p) && s.exists && !s.keys.onlyPrevious && !e.refused && worksAt(e.Now())(*s.keys.current()):
-				p.Message = "the key keeps its old value, which still works: " + p.Message
-			}
-			return managed.ExternalUpdate{}, rules.Report(e.cr, err)
+		if unknown, err := send(ctx, sent); err != nil {
+			return e.stepFailed(ctx, sent, unknown, err)
 		}
-		e.announce(s)
-		if _, err := e.Observe(ctx, e.cr); err != nil || e.next.exists && e.next.reason == "" {
-			return managed.ExternalUpdate{}, err
+		e.announce(sent)
+		if err := e.planNext(ctx); err != nil {
+			return err
 		}
-		if s.reason == plan.Leaked && !e.next.exists && e.next.name == "" {
-			return managed.ExternalUpdate{}, nil // The policies allow no create, as Applied says.
+		_ = e.finish(nil) // The next step starts from these conditions, as it would in a new reconcile.
+
+		next := e.next
+		upToDate := next.exists && next.reason == ""
+		mayNotReplace := sent.reason == plan.Leaked && !next.exists && next.name == ""
+		if upToDate || mayNotReplace {
+			return nil
 		}
-		if !e.next.exists && s.reason != plan.Leaked || s.name != "" && (e.next.name == s.name || e.next.name != "" && !s.shortens) {
+		vanished := !next.exists && sent.reason != plan.Leaked
+		// Only a step that shortens an expiry is followed by a second POST, and that is for another key.
+		postsAgain := sent.name != "" && next.name != "" && (next.name == sent.name || !sent.shortens)
+		if vanished || postsAgain {
 			break
 		}
 	}
-	return managed.ExternalUpdate{}, errors.New("the gateway accepted the update of the key, but does not show it; retrying")
+	return errors.New("the gateway accepted the update of the key, but does not show it; retrying")
+}
+
+// stepFailed returns the error of Update for a failed step.
+func (e *external) stepFailed(ctx context.Context, s step, unknown bool, err error) error {
+	if unknown {
+		e.lostPosts.Store(e.cr.UID, e.Target.WriteDeadline(e.Now()))
+	}
+	switch p := (*rules.Problem)(nil); {
+	case s.repair != "" && errors.As(err, &p):
+		// An error would hide the state of the key, and delay the steps of a rotation.
+		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Wrap(err, "cannot repair the router yet")))
+		scheduling.ReconcileAt(ctx, e.Now().Add(p.RetryWithin))
+		return nil
+	case s.name == "":
+	case e.cr.Spec.Rotation == nil || !s.keys.isNew:
+		e.found.postFailed, e.found.differences = true, s.differences
+	case errors.As(err, &p) && s.exists && !s.keys.onlyPrevious && !e.refused && worksAt(e.Now())(*s.keys.current()):
+		p.Message = "the key keeps its old value, which still works: " + p.Message
+	}
+	return err
 }
 
 // announce records a step of an update.
@@ -276,7 +297,7 @@ func (e *external) announce(s step) {
 			e.Options.Metrics.Rotated()
 			e.Recorder.Event(e.cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key"))
 		}
-	case conditions.WasApplied(e.cr):
+	case e.correctsDrift():
 		e.Recorder.Event(e.cr, events.Drifted(s.differences))
 	}
 }
