@@ -85,7 +85,7 @@ func (e *external) closeAll(ctx context.Context) error {
 		s.family, s.keys = nil, keySet{}
 	}
 	if s.keys.current() == nil {
-		at.CreationStamp, at.Pending, at.Retiring = nil, nil, nil
+		e.showNoKey()
 	}
 	// This only sets StaleAtRouter. The repair would update the parent, which an excluded namespace must not do.
 	e.planRepair(ctx, s)

@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -47,9 +46,6 @@ func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) ste
 		}
 		if s.value.lost && e.cr.Spec.ForProvider.ExpiresIn != nil {
 			remedy = "change the annotation " + v1alpha1.AnnotationRotateToken + ", which generates a new value"
-		}
-		if !s.exists {
-			e.cr.Status.AtProvider.ExpiresAt = conditions.Seconds(*expiry)
 		}
 	}
 	remove, valid := s.keys.old, slices.ContainsFunc(s.keys.all(), worksAt(e.Now()))
@@ -74,29 +70,6 @@ func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) ste
 	}
 	s.exists = true // So that Crossplane creates no key.
 	return s
-}
-
-// staysExpired reports whether a generated value was lost after its lifetime, as in a rebuild from Git.
-// A loss must not renew the lifetime, so only a rotation on request brings a new value then. To notice
-// that request, it keeps status.atProvider.handledRotation up to date, which no publication does meanwhile.
-func (e *external) staysExpired(s step) bool {
-	at, p := &e.cr.Status.AtProvider, e.cr.Spec.ForProvider
-	issuedAt := e.issuedAt(s, s.keys.current())
-	if !s.exists && at.IssuedAt != nil {
-		issuedAt = at.IssuedAt.Time // A restored Secret has the time of an earlier value.
-	}
-	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || s.keys.onlyPrevious || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
-		return false
-	}
-	// Without the Secret, only status knows the last request. Without both, the manifest's request may be
-	// long past, and only its next change counts.
-	requested := e.cr.Annotations[v1alpha1.AnnotationRotateToken]
-	if s.value.lost && !e.cr.Status.Deployed && !accessEnded(e.cr) {
-		at.HandledRotation = requested
-	} else if !s.value.lost && s.value.connection != nil {
-		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
-	}
-	return s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(e.cr.Status.PastRotations, requested))
 }
 
 // shortenExpiry returns a step for a key that the gateway would accept for longer than the spec says, and

@@ -269,30 +269,6 @@ func (e *external) knownValues(ctx context.Context) (known []gateway.Secret, err
 	return known, nil
 }
 
-// dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.
-func (e *external) dropLeaked(ctx context.Context, l location, v value) (value, error) {
-	at, c := &e.cr.Status.AtProvider, connectionsecret.Change{Data: map[string][]byte{}}
-	for _, key := range []string{keyValue, keyNext, keyPrevious} {
-		if hasLeaked(e.cr, v.stored(key)) {
-			c.Data[key] = nil
-		}
-	}
-	if last := cmp.Or(v.stored(keyValue), v.leaked); hasLeaked(e.cr, last) && at.ValueChecksum == "" {
-		// With the key and the published value gone, only this shows that the next own value is a new one.
-		at.ValueChecksum = ownChecksum(e.cr, value{secret: last})
-	}
-	if len(c.Data) == 0 {
-		return v, nil
-	}
-	if _, ok := c.Data[keyNext]; ok && e.cr.Spec.ForProvider.APIKeySecretRef == nil {
-		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: at.HandledRotation} // The rotation starts again.
-	}
-	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
-		return v, err
-	}
-	return e.readValue(ctx, l)
-}
-
 // ownValueLeaked is the problem of a Secret with a leaked value, given the keys that are left.
 func (e *external) ownValueLeaked(secret string, keys []gateway.APIKey) *rules.Problem {
 	effect := "so the key stays closed"

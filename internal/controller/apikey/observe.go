@@ -151,6 +151,9 @@ func (e *external) planFor(ctx context.Context, l location, v value) (s step, er
 	}
 	switch {
 	case e.suspended(), expiry != nil && !e.waitUntil(ctx, *expiry):
+		if !s.exists && !e.suspended() {
+			at.ExpiresAt = statusTime(expiry)
+		}
 		return e.endAccess(ctx, s, expiry), nil
 	case !s.exists:
 		s.name = e.nameFor(s)
@@ -212,28 +215,16 @@ func recordedIssue(cr apiKey, s step) time.Time {
 func (e *external) show(ctx context.Context, s step) error {
 	at, key := &e.cr.Status.AtProvider, s.keys.current()
 	at.ExpiryChanging = false
-	for _, second := range []**v1alpha1.SecondAPIKey{&at.Pending, &at.Retiring} {
-		if *second != nil && (len(s.keys.old) == 0 || named(s.location.keys, (*second).ID) == nil) {
-			*second = nil
-		}
-	}
 	if key == nil {
-		// Status keeps the key's name, which records its owner. LlmProxies see that the key is gone.
-		if at.CreationStamp != nil {
-			e.found.lost = true
-		}
-		at.CreationStamp = nil
+		e.showNoKey()
 		return nil
 	}
+	e.forgetSecondKeys(s)
+	e.forgetEndedNames(s)
+	e.rememberValue(s)
 	issuedAt := e.issuedAt(s, key)
 	at.ID, at.ParentKind, at.ParentID, at.Endpoint, at.GatewayID = s.id.Name, string(s.id.Parent.Kind), s.id.Parent.Handle, e.Target.Endpoint, e.Target.GatewayID
-	at.CurrentID, at.CreatedBy, at.CreationStamp, at.IssuedAt, at.ExpiresAt = unless(key.Name, s.id.Name), key.CreatedBy, conditions.Microseconds(key.CreatedAt), conditions.Seconds(issuedAt), expiryOf(*key)
-	at.Stale = slices.DeleteFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.Ended && named(s.family, n.ID) == nil })
-	if e.cr.Spec.ForProvider.ExpiresIn == nil || s.value.publishes {
-		at.ValueChecksum = "" // A connection Secret has the last value itself.
-	} else if key == s.keys.desired && s.value.secret != "" {
-		at.ValueChecksum = ownChecksum(e.cr, s.value)
-	}
+	at.CurrentID, at.CreatedBy, at.CreationStamp, at.IssuedAt, at.ExpiresAt = unless(key.Name, s.id.Name), key.CreatedBy, conditions.Microseconds(key.CreatedAt), conditions.Seconds(issuedAt), statusTime(key.ExpiresAt)
 	e.cr.Status.Deployed = s.action != watch
 	if !e.cr.Status.Deployed {
 		return nil
@@ -252,6 +243,12 @@ func (e *external) show(ctx context.Context, s step) error {
 		return nil
 	}
 	return persist.RecordOwnership(ctx, e.Kube, e.cr)
+}
+
+// showNoKey tells LlmProxies that the key is gone. Status keeps the key's name, which shows who owns that name.
+func (e *external) showNoKey() {
+	e.found.lost, e.cr.Status.AtProvider.CreationStamp = e.cr.Status.AtProvider.CreationStamp != nil, nil
+	e.forgetSecondKeys(step{})
 }
 
 // setBaseline records in memory that the resource owns a key.
@@ -372,9 +369,7 @@ func (e *external) clearStatus() {
 	e.found.disowned, e.found.stale = true, &staleNames{}
 }
 
-func expiryOf(k gateway.APIKey) *metav1.Time {
-	return conditions.Seconds(ptr.Deref(k.ExpiresAt, time.Time{}))
-}
+func statusTime(t *time.Time) *metav1.Time { return conditions.Seconds(ptr.Deref(t, time.Time{})) }
 
 // parseTime returns zero for a text that is no time.
 func parseTime(text string) time.Time {

@@ -18,15 +18,12 @@ package apikey
 
 import (
 	"slices"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
 
 var _ plan.Planner[apiKey] = (*external)(nil)
@@ -83,7 +80,7 @@ func describe(cr apiKey, s step) plan.Step {
 		if at := cr.Status.AtProvider.IssuedAt; s.shortens && at != nil {
 			issued = at.Time // The step has an old key's record, and status the current key's expiry.
 		}
-		expiry := conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, issued), time.Time{}))
+		expiry := statusTime(convert.APIKeyExpiry(cr.Spec.ForProvider, issued))
 		update.Changes = append(update.Changes, plan.Field(convert.APIKeyFieldExpiry, cr.Status.AtProvider.ExpiresAt, expiry))
 	}
 	if slices.Contains(s.differences, convert.APIKeyFieldRecord) {

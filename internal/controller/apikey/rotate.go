@@ -183,6 +183,15 @@ func (e *external) retire(ctx context.Context, s step) (remove []string, note st
 	return names(s.keys.old), "", nil
 }
 
+// forgetSecondKeys removes a pending or retiring key from status once the gateway no longer has two keys.
+func (e *external) forgetSecondKeys(s step) {
+	for _, second := range []**v1alpha1.SecondAPIKey{&e.cr.Status.AtProvider.Pending, &e.cr.Status.AtProvider.Retiring} {
+		if *second != nil && (len(s.keys.old) == 0 || named(s.location.keys, (*second).ID) == nil) {
+			*second = nil
+		}
+	}
+}
+
 // awaitProxies reports whether the router may still send an old value for an LLM proxy.
 func (e *external) awaitProxies(ctx context.Context, s step) (held bool, why string, err error) {
 	published, poll := s.value.stored(keyValue), e.Target.EventPoll()

@@ -22,13 +22,15 @@ import (
 	"slices"
 	"time"
 
-	"k8s.io/utils/ptr"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // After a POST over an existing key, the router ignores every write under that name until the gateway's
@@ -76,6 +78,11 @@ func (e *external) trackStale(s step) {
 	}
 }
 
+// forgetEndedNames removes the stale names that have neither a value at the router nor a key.
+func (e *external) forgetEndedNames(s step) {
+	e.cr.Status.AtProvider.Stale = slices.DeleteFunc(e.cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.Ended && named(s.family, n.ID) == nil })
+}
+
 // wasOverwritten reports whether another client may have posted over a key. A PUT, which the router
 // follows, leaves no externalRefId.
 func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
@@ -83,9 +90,9 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 		return k.ExternalRefID != ""
 	}
 	at := cr.Status.AtProvider
-	inSpec := conditions.Seconds(ptr.Deref(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt), time.Time{}))
-	ownPut := k.Holder != "" && (at.ExpiryChanging || expiryOf(k).Equal(inSpec))
-	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(expiryOf(k))
+	inSpec := statusTime(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt))
+	ownPut := k.Holder != "" && (at.ExpiryChanging || statusTime(k.ExpiresAt).Equal(inSpec))
+	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(statusTime(k.ExpiresAt))
 }
 
 // planRepair adds the next write of a repair to a step that has no other, and sets the condition. It
@@ -122,6 +129,26 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 	}
 	e.found.stale = &staleNames{parent: s.id.Parent, unrepaired: unrepaired, repairing: repairing}
 	return s, until
+}
+
+// repair has the router take the key under a stale name, and first posts a placeholder if there is none.
+func (e *external) repair(ctx context.Context, s step) (err error) {
+	n, key := staleEntry(e.cr, s.repair), named(s.family, s.repair)
+	if key == nil {
+		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner()))
+	} else if err = e.Gateway.ResendAPIKeys(ctx, s.id.Parent.Handle); err == nil {
+		n.RepairedStamp, n.RepairedAt = conditions.Microseconds(key.CreatedAt), conditions.Seconds(e.atRouter())
+	}
+	if err == nil {
+		return nil
+	}
+	// A failure that may pass, such as a full quota, must not block a deletion.
+	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
+	if errors.As(explained, &p) && (p.RetryWithin == 0 || meta.WasDeleted(e.cr)) || gateway.ReasonOf(err) == gateway.ReasonForbidden {
+		n.RestartNeeded = true
+		return nil
+	}
+	return explained
 }
 
 // routerMayBeStale reports whether the router may still accept an earlier value under one of the stale names.

@@ -144,6 +144,15 @@ func ownChecksum(cr apiKey, v value) string {
 	return convert.APIKeyChecksum(v.secret)
 }
 
+// rememberValue keeps the checksum of a value whose lifetime must restart when the user changes it.
+func (e *external) rememberValue(s step) {
+	if at := &e.cr.Status.AtProvider; e.cr.Spec.ForProvider.ExpiresIn == nil || s.value.publishes {
+		at.ValueChecksum = "" // A connection Secret has the last value itself.
+	} else if s.keys.current() == s.keys.desired && s.value.secret != "" {
+		at.ValueChecksum = ownChecksum(e.cr, s.value)
+	}
+}
+
 // readValue returns the desired value. A rotation that has reached the gateway ends before the next
 // begins. Otherwise the two would count as one, and the oldest value would get the whole overlap.
 func (e *external) readValue(ctx context.Context, l location) (value, error) {
@@ -206,6 +215,30 @@ func (e *external) latestValue(ctx context.Context, l location) (v value, err er
 	return v, nil
 }
 
+// dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.
+func (e *external) dropLeaked(ctx context.Context, l location, v value) (value, error) {
+	at, c := &e.cr.Status.AtProvider, connectionsecret.Change{Data: map[string][]byte{}}
+	for _, key := range []string{keyValue, keyNext, keyPrevious} {
+		if hasLeaked(e.cr, v.stored(key)) {
+			c.Data[key] = nil
+		}
+	}
+	if last := cmp.Or(v.stored(keyValue), v.leaked); hasLeaked(e.cr, last) && at.ValueChecksum == "" {
+		// With the key and the published value gone, only this shows that the next own value is a new one.
+		at.ValueChecksum = ownChecksum(e.cr, value{secret: last})
+	}
+	if len(c.Data) == 0 {
+		return v, nil
+	}
+	if _, ok := c.Data[keyNext]; ok && e.cr.Spec.ForProvider.APIKeySecretRef == nil {
+		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: at.HandledRotation} // The rotation starts again.
+	}
+	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
+		return v, err
+	}
+	return e.readValue(ctx, l)
+}
+
 // dropWithdrawn removes the generated values from a restored connection Secret if no key has them, because
 // they may have leaked since the backup. They stay if the gateway has lost the whole parent: then nobody
 // withdrew them. It returns the desired value after that.
@@ -230,6 +263,29 @@ func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (valu
 	}
 	e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the value in the restored Secret %q, which may have leaked since the backup; a new value replaces it", connectionsecret.Name(e.cr))))
 	return e.readValue(ctx, l)
+}
+
+// staysExpired reports whether a generated value was lost after its lifetime, as in a rebuild from Git.
+// A loss must not renew the lifetime, so only a rotation on request brings a new value then. To notice
+// that request, it keeps status.atProvider.handledRotation up to date, which no publication does meanwhile.
+func (e *external) staysExpired(s step) bool {
+	at, p := &e.cr.Status.AtProvider, e.cr.Spec.ForProvider
+	issuedAt := e.issuedAt(s, s.keys.current())
+	if !s.exists && at.IssuedAt != nil {
+		issuedAt = at.IssuedAt.Time // A restored Secret has the time of an earlier value.
+	}
+	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || s.keys.onlyPrevious || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
+		return false
+	}
+	// Without the Secret, only status knows the last request. Without both, the manifest's request may be
+	// long past, and only its next change counts.
+	requested := e.cr.Annotations[v1alpha1.AnnotationRotateToken]
+	if s.value.lost && !e.cr.Status.Deployed && !accessEnded(e.cr) {
+		at.HandledRotation = requested
+	} else if !s.value.lost && s.value.connection != nil {
+		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
+	}
+	return s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(e.cr.Status.PastRotations, requested))
 }
 
 // valueToSend returns the desired value, which it first generates and stores if necessary.

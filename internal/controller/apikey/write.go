@@ -23,7 +23,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
@@ -32,7 +31,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -167,26 +165,6 @@ func (e *external) putExpiry(ctx context.Context, s step) (done, unknown bool, e
 		return false, false, nil
 	}
 	return err == nil, unknown, explained
-}
-
-// repair has the router take the key under a stale name, and first posts a placeholder if there is none.
-func (e *external) repair(ctx context.Context, s step) (err error) {
-	n, key := staleEntry(e.cr, s.repair), named(s.family, s.repair)
-	if key == nil {
-		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner()))
-	} else if err = e.Gateway.ResendAPIKeys(ctx, s.id.Parent.Handle); err == nil {
-		n.RepairedStamp, n.RepairedAt = conditions.Microseconds(key.CreatedAt), conditions.Seconds(e.atRouter())
-	}
-	if err == nil {
-		return nil
-	}
-	// A failure that may pass, such as a full quota, must not block a deletion.
-	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
-	if errors.As(explained, &p) && (p.RetryWithin == 0 || meta.WasDeleted(e.cr)) || gateway.ReasonOf(err) == gateway.ReasonForbidden {
-		n.RestartNeeded = true
-		return nil
-	}
-	return explained
 }
 
 // explain returns the problem behind a failed request. Most of the gateway's refusals are a 500
