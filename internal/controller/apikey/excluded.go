@@ -34,19 +34,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// closable lets an ApiKey be suspended while its provider config excludes its namespace.
-func (m *memory) closable() *scheduling.Closable[apiKey] {
-	return &scheduling.Closable[apiKey]{
-		Ending: decideEnding,
-		Close: func(ctx context.Context, cr apiKey, given scheduling.Environment) error {
-			env, err := rules.NewEnv(ctx, given)
-			if err != nil {
-				return err
-			}
-			e := &external{Env: env, memory: m, cr: cr}
-			return e.finish(e.closeAll(ctx))
-		},
+// closeExcluded ends the access of an ApiKey whose provider config excludes its namespace.
+func (m *memory) closeExcluded(ctx context.Context, cr apiKey, given scheduling.Environment) error {
+	env, err := rules.NewEnv(ctx, given)
+	if err != nil {
+		return err
 	}
+	e := &external{Env: env, memory: m, cr: cr}
+	return e.finish(e.closeAll(ctx))
 }
 
 func decideEnding(cr apiKey, now time.Time) *scheduling.Ending {
@@ -70,8 +65,14 @@ func (e *external) closeAll(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	if err := e.recordStale(ctx, s); err != nil {
-		return err
+	known := encodeStale(e.cr)
+	e.trackStale(s)
+	if key := s.keys.current(); key != nil && encodeStale(e.cr) != known {
+		// Store the new stale names now, because deleting the keys erases the evidence for them.
+		e.setBaseline(s.id, key.Name, e.issuedAt(s, key))
+		if err := persist.RecordOwnership(ctx, e.Kube, e.cr); err != nil {
+			return err
+		}
 	}
 	if keys := s.keys.all(); slices.ContainsFunc(keys, worksAt(e.Now())) {
 		if !e.mayEndAccess() {
@@ -107,14 +108,4 @@ func (e *external) readKeysInStatus(ctx context.Context) (step, error) {
 	l.family = l.keys
 	v, _ := e.readValue(ctx, l) // An unreadable value must not block the deletion either.
 	return step{location: l, value: v, keys: decideKeys(l, v, "")}, nil
-}
-
-// recordStale stores newly found stale names, before the deletion of the keys erases the evidence.
-func (e *external) recordStale(ctx context.Context, s step) error {
-	known := encodeStale(e.cr)
-	if e.trackStale(s); encodeStale(e.cr) == known || s.keys.current() == nil {
-		return nil
-	}
-	e.setBaseline(s.id, s.keys.current().Name, e.issuedAt(s, s.keys.current()))
-	return persist.RecordOwnership(ctx, e.Kube, e.cr)
 }

@@ -84,7 +84,7 @@ func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 	}
 	for _, k := range keys {
 		expiry, outlives := e.outlivesSpec(k)
-		secret, passed := s.value.valueOf(k), outlives && !expiry.After(e.Now())
+		secret, passed := valueOf(k, s.value.stored(keyValue), s.value.stored(keyPrevious)), outlives && !expiry.After(e.Now())
 		switch {
 		case !outlives:
 			continue

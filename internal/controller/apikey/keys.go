@@ -21,6 +21,8 @@ import (
 	"slices"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -69,7 +71,7 @@ func decideKeys(l location, v value, checksum string) keySet {
 		s.isNew = checksum != "" && checksum != convert.APIKeyChecksum(v.secret) || s.desired == nil && slices.ContainsFunc(keys, hasRecord)
 	}
 
-	others := slices.DeleteFunc(slices.Clone(keys), func(k gateway.APIKey) bool { return s.desired != nil && k.Name == s.desired.Name })
+	others := without(keys, s.desired)
 	s.onlyPrevious = published == "" && len(others) == 1 && withValue(others, v.stored(keyPrevious)) != nil
 
 	switch last := named(keys, s.name); {
@@ -82,11 +84,7 @@ func decideKeys(l location, v value, checksum string) keySet {
 	default:
 		s.desired = last
 	}
-	for _, k := range keys {
-		if s.desired == nil || k.Name != s.desired.Name {
-			s.old = append(s.old, k)
-		}
-	}
+	s.old = without(keys, s.desired)
 	return s
 }
 
@@ -100,9 +98,7 @@ func (s keySet) current() *gateway.APIKey {
 
 // withoutNewValue returns the set in which the key that consumers use is the desired one.
 func (s keySet) withoutNewValue() keySet {
-	key := s.current()
-	old := slices.DeleteFunc(slices.Clone(s.all()), func(k gateway.APIKey) bool { return k.Name == key.Name })
-	return keySet{desired: key, old: old, name: s.name}
+	return keySet{desired: s.current(), old: without(s.all(), s.current()), name: s.name}
 }
 
 // all returns the desired key and the old ones.
@@ -119,7 +115,7 @@ func (s keySet) superseded() []string {
 	if s.published == nil {
 		return names(s.old[min(2, len(s.old)):])
 	}
-	return slices.DeleteFunc(names(s.old), func(name string) bool { return name == s.published.Name })
+	return names(without(s.old, s.published))
 }
 
 func recordOf(k gateway.APIKey) convert.APIKeyRecord { return convert.ReadAPIKeyRecord(&k) }
@@ -136,13 +132,22 @@ func withValue(keys []gateway.APIKey, v gateway.Secret) *gateway.APIKey {
 	return find(keys, func(k gateway.APIKey) bool { return v != "" && recordOf(k).IsOf(v) })
 }
 
+// valueOf returns the known value that both the record and the last characters of a key match, or "".
+func valueOf(k gateway.APIKey, known ...gateway.Secret) gateway.Secret {
+	return ptr.Deref(find(known, func(v gateway.Secret) bool { return recordOf(k).IsOf(v) && convert.EndsLikeAPIKey(v, &k) }), "")
+}
+
 func named(keys []gateway.APIKey, name string) *gateway.APIKey {
 	return find(keys, func(k gateway.APIKey) bool { return k.Name == name })
 }
 
-func find(keys []gateway.APIKey, is func(gateway.APIKey) bool) *gateway.APIKey {
-	if i := slices.IndexFunc(keys, is); i >= 0 {
-		return &keys[i]
+func without(keys []gateway.APIKey, key *gateway.APIKey) []gateway.APIKey {
+	return slices.DeleteFunc(slices.Clone(keys), func(k gateway.APIKey) bool { return key != nil && k.Name == key.Name })
+}
+
+func find[T any](all []T, is func(T) bool) *T {
+	if i := slices.IndexFunc(all, is); i >= 0 {
+		return &all[i]
 	}
 	return nil
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -65,15 +66,12 @@ type leakFinding struct {
 func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Secret, regained func(gateway.APIKey) bool, conclusive bool) leakFinding {
 	f := leakFinding{leaks: slices.Clone(recorded)}
 	for i, l := range recorded {
-		var value gateway.Secret
-		if at := slices.IndexFunc(known, func(v gateway.Secret) bool { return leak.Matches(l, v.Reveal()) }); at >= 0 {
-			value = known[at]
-		}
+		value := ptr.Deref(find(known, func(v gateway.Secret) bool { return leak.Matches(l, v.Reveal()) }), "")
 		open, found := !l.Confirmed, false
 		for _, k := range keys {
 			switch {
 			case recordOf(k).IsPlaceholder():
-			case value != "" && mayHave(k, value, known), value == "" && !isKnown(k, known) && (open || regained(k)):
+			case value != "" && mayHave(k, value, known), value == "" && valueOf(k, known...) == "" && (open || regained(k)):
 				if found = true; named(f.keys, k.Name) == nil {
 					f.keys = append(f.keys, k)
 				}
@@ -93,15 +91,10 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 	return f
 }
 
-// isKnown reports whether a key's record and last characters both are those of a known value.
-func isKnown(k gateway.APIKey, known []gateway.Secret) bool {
-	return slices.ContainsFunc(known, func(v gateway.Secret) bool { return recordOf(k).IsOf(v) && convert.EndsLikeAPIKey(v, &k) })
-}
-
 // mayHave reports whether a key may have a value. Users' values often end alike, so the last characters
 // count only if the key has no record, or if another client has overwritten the recorded value.
 func mayHave(k gateway.APIKey, v gateway.Secret, known []gateway.Secret) bool {
-	overwritten := slices.ContainsFunc(known, recordOf(k).IsOf) && !isKnown(k, known)
+	overwritten := slices.ContainsFunc(known, recordOf(k).IsOf) && valueOf(k, known...) == ""
 	return recordOf(k).IsOf(v) || convert.EndsLikeAPIKey(v, &k) && (!hasRecord(k) || overwritten)
 }
 

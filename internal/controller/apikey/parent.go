@@ -35,26 +35,22 @@ var parentReferences = referencesToParents()
 func referencesToParents() map[string]rules.Reference[apiKey] {
 	all := map[string]rules.Reference[apiKey]{}
 	for _, parent := range rules.KindsThatAre[v1alpha1.KeyParent]() {
-		all[parent.Kind] = referenceTo(parent)
+		all[parent.Kind] = rules.Reference[apiKey]{
+			GroupVersionKind: parent.GroupVersionKind, New: parent.New, NewList: parent.NewList,
+			NameOrSelector: func(cr apiKey) (*v1alpha1.Reference, *v1alpha1.Selector) {
+				if p := cr.Spec.ForProvider.Parent; p.Kind == parent.Kind {
+					return p.IDRef, p.IDSelector
+				}
+				return nil, nil
+			},
+			Fingerprint: func(o client.Object) string {
+				at := statusOfParent(o)
+				message, _ := unsupported(o)
+				return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, message)
+			},
+		}
 	}
 	return all
-}
-
-func referenceTo(parent rules.OtherKind) rules.Reference[apiKey] {
-	return rules.Reference[apiKey]{
-		GroupVersionKind: parent.GroupVersionKind, New: parent.New, NewList: parent.NewList,
-		NameOrSelector: func(cr apiKey) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			if p := cr.Spec.ForProvider.Parent; p.Kind == parent.Kind {
-				return p.IDRef, p.IDSelector
-			}
-			return nil, nil
-		},
-		Fingerprint: func(o client.Object) string {
-			at := statusOfParent(o)
-			message, _ := unsupported(o)
-			return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, message)
-		},
-	}
 }
 
 // statusOfParent says where a parent is deployed. It is empty for nil.

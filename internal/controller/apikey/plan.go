@@ -55,21 +55,17 @@ func (e *external) Plan(_ apiKey) plan.Plan {
 	return p
 }
 
+var deletionNotes = map[plan.Reason]string{
+	plan.Suspended:    "the gateway cannot suspend a key; it returns with the same value when spec.suspended is removed",
+	plan.Expired:      "its expiry time has passed, and the gateway accepts no expiry in the past",
+	plan.OverlapEnded: "the overlap ends, so the old value stops working",
+	plan.Leaked:       "a value has leaked, so it stops working",
+}
+
 // describe says what Update does with a step.
 func describe(cr apiKey, s step) plan.Step {
-	deletion := func(note string) plan.Step {
+	if note, deletes := deletionNotes[s.reason]; deletes {
 		return plan.Step{Action: plan.Delete, Reason: s.reason, Notes: []string{note}}
-	}
-	switch s.reason {
-	case plan.Suspended:
-		return deletion("the gateway cannot suspend a key; it returns with the same value when spec.suspended is removed")
-	case plan.Expired:
-		return deletion("its expiry time has passed, and the gateway accepts no expiry in the past")
-	case plan.OverlapEnded:
-		return deletion("the overlap ends, so the old value stops working")
-	case plan.Leaked:
-		return deletion("a value has leaked, so it stops working")
-	default:
 	}
 	update := plan.Step{Action: plan.Update, Reason: s.reason}
 	if slices.Contains(s.differences, convert.APIKeyFieldValue) {

@@ -98,26 +98,26 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 // planRepair adds the next write of a repair to a step that has no other, and sets the condition. It
 // returns the time that a repair waits for, if any.
 func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.Time) {
-	var unrepaired, repairing []string
+	found := &staleNames{parent: s.id.Parent}
 	for i := range e.cr.Status.AtProvider.Stale {
 		n := &e.cr.Status.AtProvider.Stale[i]
 		switch key := named(s.family, n.ID); {
 		case n.Ended, s.parentMissing:
 		case n.RestartNeeded, !e.Policies.ShouldUpdate():
-			unrepaired = append(unrepaired, n.ID)
+			found.unrepaired = append(found.unrepaired, n.ID)
 		case key == nil || !hasStamp(*key, n.RepairedStamp):
-			repairing = append(repairing, n.ID)
+			found.repairing = append(found.repairing, n.ID)
 			if s.reason == "" {
 				s.repair, s.reason = n.ID, plan.InProgress
 			}
 		case n.RepairedAt != nil && e.waitUntil(ctx, n.RepairedAt.Time):
-			repairing, until = append(repairing, n.ID), n.RepairedAt.Time
+			found.repairing, until = append(found.repairing, n.ID), n.RepairedAt.Time
 		default:
 			n.Ended = recordOf(*key).IsPlaceholder()
 		}
 	}
 	for _, k := range s.location.keys {
-		if recordOf(k).IsPlaceholder() && !slices.Contains(repairing, k.Name) && s.reason == "" {
+		if recordOf(k).IsPlaceholder() && !slices.Contains(found.repairing, k.Name) && s.reason == "" {
 			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
@@ -127,7 +127,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
-	e.found.stale = &staleNames{parent: s.id.Parent, unrepaired: unrepaired, repairing: repairing}
+	e.found.stale = found
 	return s, until
 }
 
@@ -166,11 +166,7 @@ func (e *external) routerLacks(key gateway.APIKey) bool {
 }
 
 func staleEntry(cr apiKey, name string) *v1alpha1.StaleAPIKey {
-	all := cr.Status.AtProvider.Stale
-	if i := slices.IndexFunc(all, func(n v1alpha1.StaleAPIKey) bool { return n.ID == name }); i >= 0 {
-		return &all[i]
-	}
-	return nil
+	return find(cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.ID == name })
 }
 
 // encodeStale returns the stale names for the baseline, which is stored before a correction erases

@@ -87,16 +87,6 @@ func (v value) isReplacedIn(k gateway.APIKey) bool {
 	})
 }
 
-// valueOf returns the value of a key if the connection Secret has it, and otherwise "".
-func (v value) valueOf(k gateway.APIKey) gateway.Secret {
-	for _, secret := range []gateway.Secret{v.stored(keyValue), v.stored(keyPrevious)} {
-		if recordOf(k).IsOf(secret) && convert.EndsLikeAPIKey(secret, &k) {
-			return secret
-		}
-	}
-	return ""
-}
-
 // isRefused reports whether the connection Secret has a value that none of the valid keys has.
 func (v value) isRefused(keys []gateway.APIKey, now time.Time) bool {
 	published := v.stored(keyValue)

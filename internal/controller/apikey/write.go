@@ -54,7 +54,9 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 				e.contests.Recreated(e.cr.UID, e.Now())
 			}
 			e.Recorder.Event(e.cr, events.Recreated(noun))
-			e.reportLostOverlap(s)
+			if previous := s.value.stored(keyPrevious); previous != "" && withValue(s.keys.old, previous) == nil {
+				e.Recorder.Event(e.cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the key with the old value, so the overlap has ended early; give the current value to all consumers")))
+			}
 		}
 		e.lag.Start(e.cr.UID, e.Now())
 		e.setBaseline(s.id, s.name, s.record.IssuedAt)
@@ -62,13 +64,6 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 		record.Refuse(e.cr, new(*v1alpha1.CreateAttempt))
 	}
 	return managed.ExternalCreation{}, e.finish(err)
-}
-
-// reportLostOverlap warns if a key is recreated without the old value that its Secret still offers.
-func (e *external) reportLostOverlap(s step) {
-	if previous := s.value.stored(keyPrevious); previous != "" && withValue(s.keys.old, previous) == nil {
-		e.Recorder.Event(e.cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the key with the old value, so the overlap has ended early; give the current value to all consumers")))
-	}
 }
 
 // create posts only to a name that a live list has just shown to be free. No other ApiKey can
