@@ -105,7 +105,7 @@ func TestOldKeyStaysForProxy(t *testing.T) {
 	w.rotateKey(key, "1")
 	w.says(key, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, `the LLM proxies ["stuck"] lack`)
 	w.rotateKey(key, "2")
-	w.says(key, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "waits for the end of the last one", `["stuck"]`)
+	w.says(key, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "waits until the previous rotation has ended", `["stuck"]`)
 
 	setPolicies()
 	w.keyRotated(key, "2")

@@ -55,7 +55,8 @@ func decideEnding(cr apiKey, now time.Time) *scheduling.Ending {
 	return nil
 }
 
-// closeAll deletes the resource's valid keys of the parent in status. A holder stays, as nobody knows its value.
+// closeAll deletes the resource's valid keys under the parent in status. It leaves their holders (see
+// gateway.APIKey.NewHolder), whose values nobody knows.
 func (e *external) closeAll(ctx context.Context) error {
 	at := &e.cr.Status.AtProvider
 	if !e.cr.Status.Deployed || !e.Target.Matches(at.Endpoint, at.GatewayID) {
@@ -88,7 +89,7 @@ func (e *external) closeAll(ctx context.Context) error {
 	if s.keys.current() == nil {
 		e.showNoKey()
 	}
-	// This only sets StaleAtRouter. The repair would update the parent, which an excluded namespace must not do.
+	// Only report the stale names. A repair would update the parent, which an excluded namespace must not do.
 	e.planRepair(ctx, s)
 	if slices.ContainsFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return !n.Ended }) {
 		return scheduling.Blocked(errors.New("the key is deleted, but the router may still accept it; allow the namespace again, and see the condition StaleAtRouter"))

@@ -72,9 +72,9 @@ func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) ste
 	return s
 }
 
-// shortenExpiry returns a step for a key that the gateway would accept for longer than the spec says, and
-// that no other write corrects: an old key, or the published key while the next value is unusable. The
-// gateway then enforces the expiry of both values, even while the provider is down.
+// shortenExpiry returns a step for a key that the gateway would accept for longer than the spec says. It handles
+// the keys that no other write corrects: old keys, and the published key while the next value is unusable.
+// The gateway then ends those values on time, even if the provider is down.
 func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 	keys := s.keys.old
 	if s.value.problem != nil {
@@ -96,7 +96,7 @@ func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 			s.name, s.inPlace, s.record = k.Name, &k, recordOf(k)
 			s.value.secret, s.value.generate, s.keys.isNew = secret, false, false
 		}
-		// Without a name to write it under again, the key is only deleted.
+		// If the new expiry has passed, s.name is empty, and the key is only deleted.
 		s.remove, s.reason, s.shortens = []string{k.Name}, plan.Differs, true
 		return s, true
 	}

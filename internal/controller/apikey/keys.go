@@ -30,8 +30,8 @@ import (
 // A keySet says what each of a resource's keys is for. It follows from the records at the gateway
 // and from the Secrets, so no phase of a rotation is stored, and none can be lost.
 type keySet struct {
-	// desired and published have these values. They are the same key except during a rotation, and
-	// nil if the gateway has no such key.
+	// desired is the key with the desired value, and published the key with the connection Secret's value.
+	// They differ only during a rotation, and are nil if the gateway has no such key.
 	desired, published *gateway.APIKey
 	// old are all keys but the desired one, newest first.
 	old []gateway.APIKey
@@ -49,7 +49,7 @@ type keySet struct {
 // decideKeys assigns keys to values. Checksum is that of the last value, if known.
 func decideKeys(l location, v value, checksum string) keySet {
 	keys := slices.DeleteFunc(slices.Clone(l.keys), func(k gateway.APIKey) bool { return recordOf(k).IsPlaceholder() })
-	// A change of its expiry may have created an old key again, so the time of issue goes first.
+	// Sort by the time of issue first: an old key is created again when its expiry changes, and then looks new.
 	slices.SortFunc(keys, func(a, b gateway.APIKey) int {
 		return cmp.Or(issueOf(b).Compare(issueOf(a)), b.CreatedAt.Compare(a.CreatedAt))
 	})
@@ -79,7 +79,7 @@ func decideKeys(l location, v value, checksum string) keySet {
 	case v.secret == "" && !v.generate:
 		s.desired = cmp.Or(s.published, last)
 	case s.desired != nil, last == nil, hasRecord(*last):
-	case s.isNew: // Only its name says which value a key without a record should have.
+	case s.isNew: // The key has no record, so assume from its name that it has the published value.
 		s.published = cmp.Or(s.published, last)
 	default:
 		s.desired = last
@@ -109,8 +109,8 @@ func (s keySet) all() []gateway.APIKey {
 	return append([]gateway.APIKey{*s.desired}, s.old...)
 }
 
-// superseded returns the keys that end when a rotation begins. If the published value is lost,
-// consumers may have either key of the last rotation.
+// superseded returns the keys to delete when a rotation begins. If the published value is lost, the two
+// newest keys stay, because consumers may use either.
 func (s keySet) superseded() []string {
 	if s.published == nil {
 		return names(s.old[min(2, len(s.old)):])

@@ -40,8 +40,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
-// A leak ends in this order, so that a crash between two writes neither forgets it nor loses the value
-// that tells which key it is about:
+// A leak ends in this order, so that a crash loses neither the report nor the leaked value, which is needed
+// to find the key:
 //
 //	store it (Observe) -> delete the key (planLeaks) -> store Removed (closeLeaks) -> dropLeaked
 //
@@ -59,10 +59,10 @@ type leakFinding struct {
 	unexplained bool
 }
 
-// decideLeaks finds the leaked keys. A fingerprint can be compared only with a value, so a key whose
-// value is not among the known ones counts as leaked unless a known value explains each open leak.
-// Regained reports whether a key has come back, as with a restored database, and so may be of any leak.
-// Conclusive is false if a value may pass the router although none of the keys has it.
+// decideLeaks finds the leaked keys. A leak's fingerprint can be matched only with a value, not with a key. So
+// if an open leak matches none of the known values, every key with an unknown value counts as leaked.
+// regained reports whether a key has come back, as from a restored database; it may then belong to a closed leak.
+// conclusive is false if the router may accept a value that none of the keys has.
 func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Secret, regained func(gateway.APIKey) bool, conclusive bool) leakFinding {
 	f := leakFinding{leaks: slices.Clone(recorded)}
 	for i, l := range recorded {
@@ -98,8 +98,8 @@ func mayHave(k gateway.APIKey, v gateway.Secret, known []gateway.Secret) bool {
 	return recordOf(k).IsOf(v) || convert.EndsLikeAPIKey(v, &k) && (!hasRecord(k) || overwritten)
 }
 
-// planWithLeaks is planAction for a resource that has leaks. Their keys are deleted, and the router is repaired,
-// whatever else is wrong. Located is the error of locate.
+// planWithLeaks is planAction for a resource that has leaks. It deletes leaked keys and repairs the router even
+// if the spec has a problem. located is the error of locate.
 func (e *external) planWithLeaks(ctx context.Context, l location, located error) (step, error) {
 	var p *rules.Problem
 	if located != nil && (l.action == "" || !errors.As(located, &p)) {
@@ -160,7 +160,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 		return step{}, err
 	}
 	s := step{location: l, value: v, keys: decideKeys(l, v, ""), exists: true, reason: plan.Leaked}
-	// Every rotation deletes a key under Update alone. Only one that nothing replaces needs Delete too.
+	// The policy Update allows replacing a key, as in a rotation. Deleting the last key for good also needs Delete.
 	closes := len(f.keys) == len(s.keys.all()) && (v.problem != nil || !e.Policies.ShouldCreate())
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {
 		return step{}, e.recheck(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
@@ -175,14 +175,14 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 		}
 	}
 	e.deletesLeak, e.refused = true, v.isRefused(l.keys, e.Now()) || hasLeaked(e.cr, v.stored(keyValue))
-	e.found.replacing = "the provider is ending a leaked value"
+	e.found.replacing = "the provider is deleting the keys that may have a leaked value"
 	return s, nil
 }
 
 // describeOtherKeys returns "" unless a key that is not this resource's may have a leaked value. It does not
 // name that key, which may be another tenant's.
 func (e *external) describeOtherKeys(ctx context.Context, l location, known []gateway.Secret) string {
-	const note = "a key that is not this ApiKey's may have the leaked value, so first report the leak on that key's ApiKey or, if kubectl apiplatform doctor finds no owner, delete that key at the gateway"
+	const note = "a key that this ApiKey does not own may have the leaked value; first report the leak on that key's ApiKey, or delete that key at the gateway if kubectl apiplatform doctor finds no owner for it"
 	isOthers := func(k gateway.APIKey) bool { return named(l.keys, k.Name) == nil && worksAt(e.Now())(k) }
 	// A key of this name may be this resource's from before a rebuild.
 	if slices.ContainsFunc(l.family, func(k gateway.APIKey) bool { return l.id.Covers(k.Name) && isOthers(k) }) {
@@ -207,22 +207,6 @@ func (e *external) describeOtherKeys(ctx context.Context, l location, known []ga
 	return ""
 }
 
-// storeStale records the stale names before a deletion erases the evidence.
-func (e *external) storeStale(ctx context.Context, s step) error {
-	if e.trackStale(s); len(e.cr.Status.AtProvider.Stale) == 0 {
-		return nil
-	}
-	before, deployed := *e.cr.Status.AtProvider.DeepCopy(), e.cr.Status.Deployed
-	err := e.show(ctx, s)
-	if deployed {
-		e.cr.Status.AtProvider = before // A regained key counts as leaked only while status does not know it.
-	}
-	if p := (*rules.Problem)(nil); errors.As(err, &p) {
-		return nil
-	}
-	return err
-}
-
 // closeLeaks stores the states of the leaks at once, because a create discards the status in memory.
 func (e *external) closeLeaks(ctx context.Context, l location, f leakFinding) error {
 	if slices.Equal(e.cr.Status.Leaks, f.leaks) {
@@ -237,7 +221,7 @@ func (e *external) closeLeaks(ctx context.Context, l location, f leakFinding) er
 			"find the value's owner with kubectl apiplatform whose", v1alpha1.AnnotationLeaked)))
 	}
 	if e.cr.Status.Deployed {
-		e.planRepair(ctx, step{location: l}) // Sets StaleAtRouter, even if the replacement fails.
+		e.planRepair(ctx, step{location: l}) // Report the stale names even if the replacement fails.
 	}
 	return nil
 }

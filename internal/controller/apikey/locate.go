@@ -46,19 +46,20 @@ type location struct {
 	id gateway.APIKeyID
 	// baseline says where the key is, or may be after a create. It is zero if nothing says so.
 	baseline record.Baseline
-	// current is the name that the records give the published value, if that is not the ID's.
+	// current is the recorded name of the published key, if a rotation has made it differ from id.Name.
 	current string
 	// pending is true if the outcome of the last create is unknown.
 	pending bool
 
 	spec resolvedParent
-	// keys are those of the family that the action is about. parentMissing is true if that is why there are none.
+	// family has the keys with this name or a rotation's suffix, whoever owns them. keys are those that the
+	// resource owns, adopts or watches. Both are empty if the parent is missing.
 	family, keys  []gateway.APIKey
 	parentMissing bool
 	action        action
 }
 
-// loadRecords falls back on status, and then on a pending create, if there is no baseline annotation.
+// loadRecords returns where the baseline annotation, status or a pending create says that the key is.
 func loadRecords(cr apiKey) (location, error) {
 	r, err := rules.LoadRecords(cr, nil)
 	if err != nil {
@@ -78,8 +79,8 @@ func loadRecords(cr apiKey) (location, error) {
 	return l, nil
 }
 
-// locate reads the key that the records name. It turns to the key that the spec names only if the
-// resource does not own the former, and cannot get it from a pending create.
+// locate reads the key that the records name. It reads the key that the spec names instead only if the resource
+// does not own the recorded key, and no pending create can still make that key.
 func (e *external) locate(ctx context.Context) (location, error) {
 	l, err := loadRecords(e.cr)
 	if err == nil {
@@ -140,8 +141,9 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		if err := e.Kube.List(ctx, owners, client.MatchingFields{indexOwns: e.Target.Endpoint + l.id.String()}); err != nil {
 			return l, errors.Wrap(err, "cannot list the other ApiKeys")
 		}
-		// A rotation frees the name of another owner's key. A second key would hide that one, as after a
-		// rebuild under another cluster ID. Names that are too long for a suffix share theirs with others.
+		// Another owner's rotated key has a suffix, so its first name looks free. Creating a key there would hide
+		// the rotated key, as after a rebuild under another cluster ID. Long names are exempt: they are cut to
+		// make room for the suffix, so the rotated key may be unrelated.
 		rotated := l.baseline.ID == "" && gateway.APIKeyFamily(l.id.Name) == l.id.Name && key == nil && slices.ContainsFunc(family, hasRecord)
 		f.foreign = f.foreign || rotated || slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != e.cr.UID })
 	}
@@ -151,7 +153,8 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	return l, nil
 }
 
-// owns goes by a key's record. A PUT by another client erases that, but not the creation time.
+// owns goes by the owner in a key's record. If another client's PUT has erased the record, it compares the
+// key's creation time with status.
 func (e *external) owns(k gateway.APIKey) bool {
 	if hasRecord(k) {
 		return recordOf(k).Owner == e.owner()

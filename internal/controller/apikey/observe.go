@@ -53,14 +53,14 @@ type step struct {
 	record convert.APIKeyRecord
 
 	exists bool
-	// reason says why the keys of a resource that exists are written, and is empty if they are not.
+	// reason says why an existing resource needs a write. It is empty if the resource is up to date.
 	reason plan.Reason
 	// differences are the fields that differ from the spec.
 	differences []string
 	// The keys in remove are deleted. Then the value is posted under name, or a stale name is repaired.
 	remove       []string
 	name, repair string
-	// inPlace is the key under name if only its expiry changes, so that a PUT may replace those requests.
+	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
@@ -89,7 +89,7 @@ func (e *external) planNext(ctx context.Context) error {
 	return err
 }
 
-// planAction does the part of an action that needs no write to the gateway.
+// planAction returns the step for the action that locate chose. It may write Secrets, but never to the gateway.
 func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	switch {
 	case l.action == elsewhere:
@@ -119,6 +119,7 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	return e.planFor(ctx, l, v)
 }
 
+// planFor returns the step that brings the keys closer to the desired value and the spec.
 func (e *external) planFor(ctx context.Context, l location, v value) (s step, err error) {
 	at := &e.cr.Status.AtProvider
 	s = step{location: l, value: v, keys: decideKeys(l, v, cmp.Or(at.ValueChecksum, l.baseline.Fields[fieldChecksum]))}
@@ -169,7 +170,7 @@ func (e *external) planFor(ctx context.Context, l location, v value) (s step, er
 	return s, nil
 }
 
-// planDeletion deletes all keys, and then has the router follow.
+// planDeletion deletes all keys, and then repairs the stale names, so that the router drops their values too.
 func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	e.found.deleting = true
 	if err := e.awaitCreate(l); err != nil || e.ObserveOnly() {
@@ -201,8 +202,8 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	return s, nil
 }
 
-// issuedAt returns when a key, which may be nil, got its value. Any one record of that time is enough,
-// so that losing the others does not renew a lifetime.
+// issuedAt returns when a key, which may be nil, got its value. The key, the connection Secret, the baseline
+// and status each record that time. Any one is enough, so losing the others does not restart expiresIn.
 func (e *external) issuedAt(s step, key *gateway.APIKey) time.Time {
 	return cmp.Or(convert.ReadAPIKeyRecord(key).IssuedAt, recordedIssue(e.cr, s), ptr.Deref(key, gateway.APIKey{}).CreatedAt, e.Now()).Truncate(time.Second)
 }
@@ -249,6 +250,22 @@ func (e *external) show(ctx context.Context, s step) error {
 func (e *external) showNoKey() {
 	e.found.lost, e.cr.Status.AtProvider.CreationStamp = e.cr.Status.AtProvider.CreationStamp != nil, nil
 	e.forgetSecondKeys(step{})
+}
+
+// storeStale stores the stale names in the baseline, because deleting a leaked key erases the evidence for them.
+func (e *external) storeStale(ctx context.Context, s step) error {
+	if e.trackStale(s); len(e.cr.Status.AtProvider.Stale) == 0 {
+		return nil
+	}
+	before, deployed := *e.cr.Status.AtProvider.DeepCopy(), e.cr.Status.Deployed
+	err := e.show(ctx, s)
+	if deployed {
+		e.cr.Status.AtProvider = before // decideLeaks recognises a restored key by its absence from status.
+	}
+	if p := (*rules.Problem)(nil); errors.As(err, &p) {
+		return nil
+	}
+	return err
 }
 
 // setBaseline records in memory that the resource owns a key.
@@ -305,7 +322,7 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	return e.settle(ctx, s)
 }
 
-// settle ends the overlap in time, even if the next value is unusable, and records the outcome.
+// settle handles keys that need no POST. It ends an overlap on time, even if the next value is unusable.
 func (e *external) settle(ctx context.Context, s step) (step, error) {
 	remove, note, err := e.retire(ctx, s)
 	if err != nil {
@@ -346,7 +363,7 @@ func (e *external) awaitCreate(l location) error {
 	return rules.WaitFor(e.Target.CreateDeadline(e.cr, nil, e.Now()).Sub(e.Now()), "waiting for an earlier create: its response was lost, and it may still take effect")
 }
 
-// recheck returns a problem whose cause can end at the gateway without the provider noticing.
+// recheck returns a problem that is checked again at every poll, because nothing announces its end at the gateway.
 func (e *external) recheck(reason xpv2.ConditionReason, format string, args ...any) *rules.Problem {
 	p := rules.Problemf(reason, format, args...)
 	p.RetryWithin = e.Options.PollInterval
@@ -377,7 +394,7 @@ func parseTime(text string) time.Time {
 	return t.UTC()
 }
 
-// unless returns a name, or "" if that is the usual one.
+// unless returns name, or "" if it equals usual.
 func unless(name, usual string) string {
 	if name == usual {
 		return ""

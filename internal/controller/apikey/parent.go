@@ -29,7 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// parentReferences are by the kind of the parent.
+// parentReferences maps each kind of parent to the reference that resolves it.
 var parentReferences = referencesToParents()
 
 func referencesToParents() map[string]rules.Reference[apiKey] {

@@ -48,7 +48,7 @@ func (e *external) Plan(_ apiKey) plan.Plan {
 	if creates || len(p.Steps) > 0 && slices.Contains(s.differences, convert.APIKeyFieldValue) {
 		after := e.cr.DeepCopy()
 		after.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: s.id.Name, ParentKind: string(s.id.Parent.Kind), ParentID: s.id.Parent.Handle, Endpoint: e.Target.Endpoint}
-		// The condition may say that the key is gone, which proxies would believe.
+		// Ready may still say that the key was deleted, and the preview of an LlmProxy would act on that.
 		after.Status.Conditions = nil
 		p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "parent and name", Value: s.id.Parent.Path() + "/" + s.id.Name}}}
 	}

@@ -68,7 +68,7 @@ func (e *external) schedule(ctx context.Context, s step) bool {
 	if r == nil || r.Every == nil || p.APIKeySecretRef != nil || e.suspended() || !s.exists || !e.Policies.ShouldUpdate() {
 		return false
 	}
-	// A schedule makes up for an outage, but does not renew a value that was meant to expire first.
+	// A rotation that an outage delayed still happens. But a value that expires before it is due is not renewed.
 	due := at.IssuedAt.Add(r.Every.Duration)
 	if expiry := convert.APIKeyExpiry(p, at.IssuedAt.Time); expiry != nil && (expiry.Before(due) || p.ExpiresAt != nil && !expiry.After(e.Now())) {
 		return false
@@ -105,7 +105,7 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 	s.name = e.nameFor(s)
 	switch {
 	case named(s.family, s.name) != nil && named(s.location.keys, s.name) == nil:
-		return s, e.recheck(v1alpha1.ReasonConflict, "another client has created the key %q, which is the name of this ApiKey's value; delete that key", s.name)
+		return s, e.recheck(v1alpha1.ReasonConflict, "another client has created the key %q, and this ApiKey needs that name for its value; delete that key", s.name)
 	case s.keys.desired != nil:
 		if slices.Equal(s.differences, []string{convert.APIKeyFieldExpiry}) {
 			s.inPlace = s.keys.desired
@@ -123,7 +123,7 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 			break
 		}
 		if held, why, err := e.awaitProxies(ctx, s); held || err != nil {
-			e.found.replacing = "the rotation waits for the end of the last one"+why
+			e.found.replacing = "the next rotation waits until the previous rotation has ended"+why
 			return step{exists: true}, err
 		}
 	}
@@ -133,8 +133,8 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 	return s, nil
 }
 
-// awaitRouter reports whether the desired value has to wait for the router, while an old one works.
-// The wait begins when the key is first seen, so neither a lost response nor a lost status shortens it.
+// awaitRouter reports whether to delay publishing the desired value until the router has it. It waits only while
+// an old value works, and counts from when it first sees the key, so a lost response or status cannot cut the wait.
 func (e *external) awaitRouter(ctx context.Context, s step) bool {
 	at := &e.cr.Status.AtProvider
 	if s.keys.unpublished && !s.keys.onlyPrevious && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
@@ -142,7 +142,7 @@ func (e *external) awaitRouter(ctx context.Context, s step) bool {
 			at.Pending = secondKey(*key, e.atRouter())
 		}
 		if e.waitUntil(ctx, at.Pending.Until.Time) {
-			e.found.replacing = "the new value waits for the gateway's router; the old value works meanwhile"
+			e.found.replacing = "the new value is published once the gateway's router has it; the old value works meanwhile"
 			return true
 		}
 	}
@@ -160,7 +160,7 @@ func (e *external) retire(ctx context.Context, s step) (remove []string, note st
 	end := timing.OverlapEnd(since, ptr.Deref(e.cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap, poll)
 	until := end
 	for _, k := range s.keys.old {
-		// A key that still outlives the spec has an unknown value, without which its expiry cannot be changed.
+		// If a key still outlives the spec, shortenExpiry lacked its value. Only deleting the key ends it in time.
 		expiry, outlives := e.outlivesSpec(k)
 		neverPublished := !s.keys.onlyPrevious && k.CreatedAt.After(s.keys.desired.CreatedAt) && !recordOf(k).IsOf(s.value.stored(keyPrevious))
 		if neverPublished || s.value.isReplacedIn(k) || !worksAt(e.Now())(k) || outlives && expiry.Before(end) || expiry != nil && !e.waitUntil(ctx, *expiry) {
@@ -203,10 +203,11 @@ func (e *external) awaitProxies(ctx context.Context, s step) (held bool, why str
 		Secret: v1alpha1.SecretKeyReference{Name: connectionsecret.Name(e.cr), Key: keyValue}, Value: published,
 	}.Users(ctx, e.Gateway.Client)
 	if err != nil || len(outdated) == 0 {
-		// The gateway's events keep their order, so a clock that is far ahead need not prolong the wait.
+		// Do not wait for an update time far in the future, which comes from a wrong clock. The router gets the
+		// proxy's update before the key's deletion anyway.
 		return updated.Before(e.Now().Add(poll)) && e.waitUntil(ctx, timing.AtRouter(updated, poll, 0)), "", rules.Unavailable(err)
 	}
-	// Waiting as long as the value is published doubles the time between the checks.
+	// Back off: wait as long again as the value has been published.
 	age := e.Now().Sub(s.value.annotatedTime(v1alpha1.AnnotationOverlapSince))
 	scheduling.ReconcileAt(ctx, e.Now().Add(min(max(age, poll), e.Options.PollInterval)))
 	return true, fmt.Sprintf(", because the LLM proxies %q lack the value in Secret %q; see the conditions of their LlmProxies, or set spec.suspended to end both values", outdated, connectionsecret.Name(e.cr)), nil

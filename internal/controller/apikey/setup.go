@@ -14,11 +14,19 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package apikey reconciles ApiKeys. A key's name is unique only within its parent, and a POST
-// overwrites an existing key, so the kind has its own life cycle: locate.go finds the keys and decides
-// who owns them, keys.go says what each is for, observe.go compares, rotate.go times a rotation, expiry.go
-// ends access, leak.go ends leaked values, stale.go tracks names that the router ignores, value.go handles
-// the Secrets, and write.go sends the requests.
+// Package apikey reconciles ApiKeys. The kind has its own life cycle, because a key's name is unique only
+// within its parent, and a POST overwrites an existing key. Each status field is written in one file:
+//
+//	locate.go      finds the keys, and decides who owns them
+//	keys.go        says which key has which value
+//	observe.go     plans the next step; writes the fields not named below, and clears or restores all of them
+//	value.go       reads and writes the Secrets; writes valueChecksum, handledRotation and pastRotations
+//	rotate.go      times a rotation; writes nextRotationAt, pending and retiring
+//	expiry.go      ends access (excluded.go does so in an excluded namespace)
+//	leak.go        ends leaked values; writes the states in leaks
+//	stale.go       repairs the names that the router ignores; writes stale
+//	write.go       sends a step; has persist set expiryChanging, which the next observation clears
+//	conditions.go  sets the conditions
 package apikey
 
 import (
@@ -49,15 +57,15 @@ const (
 	indexOwns = "apikey.owns"
 )
 
-// A memory lasts as long as the process.
+// memory is what the reconciles of one process share. A restart loses it.
 type memory struct {
 	contests flapping.Tracker
 	lag      rules.ReadLag
 	// creating has the IDs for which a create is in progress.
 	creating sync.Map
-	// lostPosts has, by UID, until when an update whose response was lost may still make a key.
+	// lostPosts maps a UID to the time until which an unanswered POST of Update may still create a key.
 	lostPosts sync.Map
-	// announced has, by UID, when the last warning of an expiry was due.
+	// announced maps a UID to the due time of its last expiry warning, so that each is sent once.
 	announced sync.Map
 	pacer     *timing.Pacer
 }
@@ -119,7 +127,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			}
 			return []string{connectionsecret.Name(cr)}
 		},
-		// Any key that goes may free a name, a value or a part of the quota, so waiters are found by reason.
+		// Deleting any key may free a name, a value or quota, so it wakes all ApiKeys that report these reasons.
 		Occupies: func(cr apiKey) scheduling.UniqueValues {
 			id := cr.Status.AtProvider.ID
 			if id == "" {

@@ -34,8 +34,9 @@ import (
 )
 
 // After a POST over an existing key, the router ignores every write under that name until the gateway's
-// controller restarts. A new value avoids such a stale name. An update of a REST API sends its stored
-// keys to the router all the same, but removes none: so a value ends there by way of a placeholder.
+// controller restarts. Such a name is stale, and a new value gets another name. To repair a stale name, the
+// provider updates the REST API, which sends all its keys to the router but removes none. So to end a value there,
+// it first stores a placeholder under the name: a key whose value nobody knows.
 
 // staleNames are the names under which the router may still accept an earlier value.
 type staleNames struct {
@@ -83,8 +84,8 @@ func (e *external) forgetEndedNames(s step) {
 	e.cr.Status.AtProvider.Stale = slices.DeleteFunc(e.cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.Ended && named(s.family, n.ID) == nil })
 }
 
-// wasOverwritten reports whether another client may have posted over a key. A PUT, which the router
-// follows, leaves no externalRefId.
+// wasOverwritten reports whether another client may have sent a POST over a key. Another client's PUT does
+// not count, because the router follows it. A PUT shows in an empty externalRefId.
 func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 	if !hasRecord(k) {
 		return k.ExternalRefID != ""
@@ -95,8 +96,8 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(statusTime(k.ExpiresAt))
 }
 
-// planRepair adds the next write of a repair to a step that has no other, and sets the condition. It
-// returns the time that a repair waits for, if any.
+// planRepair adds the next write of a repair to a step that has no other write, and notes the stale names in
+// the findings. It returns the time that a repair waits for, if any.
 func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.Time) {
 	found := &staleNames{parent: s.id.Parent}
 	for i := range e.cr.Status.AtProvider.Stale {
@@ -131,7 +132,8 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 	return s, until
 }
 
-// repair has the router take the key under a stale name, and first posts a placeholder if there is none.
+// repair makes the gateway send the key under a stale name to the router. If there is no such key, it posts
+// a placeholder instead, which the next step sends.
 func (e *external) repair(ctx context.Context, s step) (err error) {
 	n, key := staleEntry(e.cr, s.repair), named(s.family, s.repair)
 	if key == nil {
@@ -169,8 +171,8 @@ func staleEntry(cr apiKey, name string) *v1alpha1.StaleAPIKey {
 	return find(cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.ID == name })
 }
 
-// encodeStale returns the stale names for the baseline, which is stored before a correction erases
-// the evidence.
+// encodeStale returns the stale names for the baseline. They are stored there before the provider corrects
+// an overwritten key, because the gateway no longer shows the overwrite afterwards.
 func encodeStale(cr apiKey) string {
 	since := url.Values{}
 	for _, n := range cr.Status.AtProvider.Stale {

@@ -40,8 +40,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
-// Keys of a connection Secret. They are permanent. A rotation's value waits under keyNext until the
-// router has it, so that a refused rotation leaves the Secret's readers a value that works.
+// Keys of a connection Secret. They must never change. A new value is staged under keyNext until the
+// router has it, so that keyValue still works if the gateway refuses the rotation.
 const (
 	keyValue, keyNext, keyPrevious       = v1alpha1.DefaultAPIKeyKey, "nextApiKey", "previousApiKey"
 	keyName, keyParentID                 = "name", "parentId"
@@ -95,17 +95,17 @@ func (v value) isRefused(keys []gateway.APIKey, now time.Time) bool {
 	})
 }
 
-// isWithdrawn reports whether the connection Secret is from before a rotation, as after a restore.
-// Status has the time of issue while the gateway has no key.
+// isWithdrawn reports whether a rotation has replaced the connection Secret's value, as when the Secret is
+// restored from a backup. If the gateway has no newer key, the time of issue in status shows that rotation.
 func (v value) isWithdrawn(cr apiKey, keys []gateway.APIKey) bool {
 	issued, last := v.annotatedTime(v1alpha1.AnnotationTokenIssuedAt), cr.Status.AtProvider.IssuedAt
 	newer := slices.ContainsFunc(keys, func(k gateway.APIKey) bool { return !recordOf(k).IsPlaceholder() && recordOf(k).IssuedAt.After(issued) })
 	return !v.staged && withValue(keys, v.stored(keyValue)) == nil && (newer || !issued.IsZero() && last != nil && last.After(issued))
 }
 
-// comesBackFirst reports whether the published value is to be restored before the staged one. That is so
-// if both keys were deleted during a scheduled rotation, as by a suspension. A rotation on request may be
-// meant to end a leaked value, which must not come back.
+// comesBackFirst reports whether to create the published value's key again before the staged value's key. That is
+// right if both keys were deleted during a scheduled rotation, as by a suspension. It is wrong for a requested
+// rotation, which may be meant to end a leaked value.
 func (v value) comesBackFirst(cr apiKey, keys []gateway.APIKey, now time.Time) bool {
 	expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.Time{}).Time)
 	return v.stored(keyValue) != "" && withValue(keys, v.stored(keyValue)) == nil && withValue(keys, v.stored(keyNext)) == nil &&
@@ -113,9 +113,9 @@ func (v value) comesBackFirst(cr apiKey, keys []gateway.APIKey, now time.Time) b
 		!v.isWithdrawn(cr, keys) && (expiry == nil || expiry.After(now))
 }
 
-// isRotationRequested reports whether rotate-token asks for a newer value than the connection Secret has.
-// The Secret records the rotate-token of its value, so that no crash repeats or loses a rotation. A past
-// request, as after a revert in Git, counts only if a restored Secret has undone it.
+// isRotationRequested reports whether rotate-token asks for a newer value than the connection Secret has. The Secret
+// records which request its value answers, so a crash neither repeats nor loses a rotation. A request that was
+// handled before, as after a revert in Git, counts again only if restoring the Secret has undone its rotation.
 func (v value) isRotationRequested(cr apiKey, keys []gateway.APIKey) bool {
 	requested := cr.Annotations[v1alpha1.AnnotationRotateToken]
 	if requested == "" || requested == v.connection.Annotations[v1alpha1.AnnotationRotateToken] {
@@ -214,7 +214,7 @@ func (e *external) dropLeaked(ctx context.Context, l location, v value) (value, 
 		}
 	}
 	if last := cmp.Or(v.stored(keyValue), v.leaked); hasLeaked(e.cr, last) && at.ValueChecksum == "" {
-		// With the key and the published value gone, only this shows that the next own value is a new one.
+		// Once the key and the published value are gone, only the checksum shows that the user's next value is new.
 		at.ValueChecksum = ownChecksum(e.cr, value{secret: last})
 	}
 	if len(c.Data) == 0 {
@@ -229,9 +229,9 @@ func (e *external) dropLeaked(ctx context.Context, l location, v value) (value, 
 	return e.readValue(ctx, l)
 }
 
-// dropWithdrawn removes the generated values from a restored connection Secret if no key has them, because
-// they may have leaked since the backup. They stay if the gateway has lost the whole parent: then nobody
-// withdrew them. It returns the desired value after that.
+// dropWithdrawn removes generated values that no key has from a restored connection Secret, because they may have
+// been rotated away after a leak. It keeps them if the gateway has lost the whole parent, which explains the
+// missing keys. It returns the desired value after that.
 func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (value, error) {
 	restored := v.connection != nil && metav1.GetControllerOf(v.connection) == nil
 	if !restored || v.secret == "" || e.cr.Spec.ForProvider.APIKeySecretRef != nil || !e.Policies.ShouldCreate() ||
@@ -255,9 +255,9 @@ func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (valu
 	return e.readValue(ctx, l)
 }
 
-// staysExpired reports whether a generated value was lost after its lifetime, as in a rebuild from Git.
-// A loss must not renew the lifetime, so only a rotation on request brings a new value then. To notice
-// that request, it keeps status.atProvider.handledRotation up to date, which no publication does meanwhile.
+// staysExpired reports whether a generated value has expired and is also lost, as after a rebuild from Git.
+// Replacing the lost value would renew the access, so only a new rotate-token request may do that. To recognise
+// a new request, staysExpired updates handledRotation, because publish does not run for an expired key.
 func (e *external) staysExpired(s step) bool {
 	at, p := &e.cr.Status.AtProvider, e.cr.Spec.ForProvider
 	issuedAt := e.issuedAt(s, s.keys.current())
@@ -267,8 +267,8 @@ func (e *external) staysExpired(s step) bool {
 	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || s.keys.onlyPrevious || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
 		return false
 	}
-	// Without the Secret, only status knows the last request. Without both, the manifest's request may be
-	// long past, and only its next change counts.
+	// If both the Secret and status are lost, the annotation may be an old request. Count it as handled, so
+	// that only its next change rotates the key.
 	requested := e.cr.Annotations[v1alpha1.AnnotationRotateToken]
 	if s.value.lost && !e.cr.Status.Deployed && !accessEnded(e.cr) {
 		at.HandledRotation = requested
@@ -301,7 +301,8 @@ func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, err
 	return secret, err
 }
 
-// stage stores an own value that waits for the router, since another may replace it in its own Secret.
+// stage copies the user's value into the connection Secret while it waits for the router, because the user
+// may edit the source Secret again meanwhile.
 func (e *external) stage(ctx context.Context, s step) error {
 	if s.value.stored(keyValue) == "" || s.value.stored(keyNext) == s.value.secret {
 		return nil
@@ -358,7 +359,7 @@ func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, er
 	if err != nil || e.cr.Spec.ForProvider.ExpiresIn == nil || s.keys.unpublished || s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt).Equal(s.record.IssuedAt) {
 		return secret, err
 	}
-	// A first value was stored before it had a time of issue, which its lifetime needs after a restore.
+	// The first value was stored before its time of issue was known. Add the time: expiresIn needs it after a restore.
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationTokenIssuedAt, issuedAt)
 	return secret, errors.Wrapf(e.Kube.Patch(ctx, secret, client.RawPatch(types.MergePatchType, patch)), "cannot annotate connection Secret %q", secret.Name)
 }

@@ -50,7 +50,7 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 		orphaned := e.Gateway.TakeOrphaned(connection.Subscriber{Kind: gateway.KindAPIKey, Name: e.Read.Subscriber})
 		if e.cr.Status.Deployed && !accessEnded(e.cr) {
 			if !orphaned {
-				// Otherwise the deletion counts against the parent's resource, or was the provider's own.
+				// A key that vanished with its parent is no sign of a client that keeps deleting keys.
 				e.contests.Recreated(e.cr.UID, e.Now())
 			}
 			e.Recorder.Event(e.cr, events.Recreated(noun))
@@ -66,8 +66,8 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 	return managed.ExternalCreation{}, e.finish(err)
 }
 
-// create posts only to a name that a live list has just shown to be free. No other ApiKey can
-// take the name between the two requests, under any endpoint.
+// create posts a key only if a fresh list shows that no other owner has its name, because a POST overwrites.
+// The lock keeps another ApiKey from taking the name between the list and the POST, even through another endpoint.
 func (e *external) create(ctx context.Context, s step) (unknown bool, err error) {
 	if _, busy := e.creating.LoadOrStore(s.id, nil); busy {
 		return false, errors.Errorf("waiting for another create of a %s", s.id)
@@ -132,8 +132,8 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 	return gateway.MayHaveBeenApplied(err) && (!errors.As(explained, &p) || p.Reason == v1alpha1.ReasonRefused), explained
 }
 
-// putExpiry changes an expiry by a PUT, because the router refuses calls if it polls between a DELETE and
-// a POST. Done is false if those two are needed all the same, as when the gateway refuses the PUT.
+// putExpiry changes an expiry with a PUT, because the router refuses calls if it polls between a DELETE and a
+// POST. If done is false and err is nil, the caller falls back on those two, as when the gateway refuses the PUT.
 func (e *external) putExpiry(ctx context.Context, s step) (done, unknown bool, err error) {
 	key := s.inPlace
 	if key == nil || !worksAt(e.Now())(*key) || staleEntry(e.cr, key.Name) != nil {
@@ -182,7 +182,7 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 			return e.recheck(v1alpha1.ReasonQuotaExceeded, "the gateway user's quota of keys for %s is full, so the gateway creates none; "+
 				"delete a key, such as an expired one, or raise the gateway's api_key.api_keys_per_user_per_api (a key whose expiry was changed counts twice)", s.id.Parent)
 		}
-		return e.recheck(v1alpha1.ReasonRefused, "%s; the gateway also answers so if its api_key.api_keys_per_user_per_api is reached, or if the expiry has passed on its clock; see the gateway's log", failure.Refusal(noun))
+		return e.recheck(v1alpha1.ReasonRefused, "%s; possible causes are a full quota (api_key.api_keys_per_user_per_api) and an expiry that has passed on the gateway's clock; see the gateway's log", failure.Refusal(noun))
 	}
 	return rules.Unavailable(err)
 }
@@ -253,7 +253,7 @@ func (e *external) stepFailed(ctx context.Context, s step, unknown bool, err err
 	return err
 }
 
-// announce records a step of an update.
+// announce sends the events for a step that Update has sent, and counts the write in case it is undone again.
 func (e *external) announce(s step) {
 	if s.shortens {
 		return
