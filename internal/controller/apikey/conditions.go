@@ -42,9 +42,9 @@ type findings struct {
 	replacing string
 	// applied is true if the gateway has all of the spec, although its router may still lack the key.
 	applied, routerLacksKey bool
-	// note is the message of Applied then. leakElsewhere overrules it: another owner's key may have a leaked value.
+	// note is the message of a true Applied. leakElsewhere replaces it if another owner's key may have a leaked value.
 	note, leakElsewhere string
-	// compared is true once a key was compared with the spec. driftKnown is true if differences has the result.
+	// compared is true once compare has begun, and driftKnown if it got as far as setting differences.
 	compared, driftKnown bool
 	differences          []string
 	// stale is nil unless the stale names were checked.
@@ -130,9 +130,10 @@ func (e *external) setStaleAtRouter(n *staleNames) {
 	}
 }
 
-// The functions below are the only decisions that read a condition. No other record has their facts.
+// Apart from finish, only the functions below read a condition. Neither the records nor the gateway have their facts.
 
-// lastReason is the reason of Applied. It tells what a resource waits for, and so only times reads and retries.
+// lastReason is the reason of Applied. It says what a resource waits for, which decides whether to wake the
+// resource and whether to bypass the cached list.
 func lastReason(mg resource.Conditioned) xpv2.ConditionReason {
 	return mg.GetCondition(v1alpha1.TypeApplied).Reason
 }
@@ -145,7 +146,7 @@ func accessEnded(cr apiKey) bool {
 		r == v1alpha1.ReasonCredentialLeaked && cr.Status.AtProvider.CreationStamp == nil
 }
 
-// correctsDrift reports whether a write undoes a change at the gateway, and not an edit. It only chooses an event.
+// correctsDrift reports whether the present spec was applied before, so that a write is worth a Drifted event.
 func (e *external) correctsDrift() bool { return conditions.WasApplied(e.cr) }
 
 // unsupported reports whether a parent's gateway lacks the parent's kind, with the parent's message to pass on.

@@ -123,7 +123,7 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 			break
 		}
 		if held, why, err := e.awaitProxies(ctx, s); held || err != nil {
-			e.found.replacing = "the next rotation waits until the previous rotation has ended"+why
+			e.found.replacing = "the next rotation waits until the previous rotation has ended" + why
 			return step{exists: true}, err
 		}
 	}
