@@ -1,6 +1,6 @@
 # An APIAccess with the team's own token and a requested subscription ID. The Secret
 # mobile-app-access receives a copy of the token, with the subscription ID and the URL.
-# Editing the Secret mobile-app-token rotates the token. Gateways 1.1.0 and 1.2.0 assign
+# Editing the Secret mobile-app-token rotates the token. Gateways before 2026.10.0 assign
 # their own ID.
 #
 # The product must allow own tokens first:

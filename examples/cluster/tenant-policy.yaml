@@ -42,7 +42,7 @@ spec:
   - expression: "request.kind.kind != 'ApiKey' || !has(object.spec.forProvider.parent.id)"
     message: "spec.forProvider.parent.id is not for tenants, since it can issue a key for another team's API or LLM provider: set idRef or idSelector"
   # Adoption could take over an unmanaged gateway object or another cluster's. A
-  # Subscription defaults to IfUnique, which on gateways 1.1.0 and 1.2.0 adopts without
+  # Subscription defaults to IfUnique, which on gateways before 2026.10.0 adopts without
   # verifying the token.
   - expression: "!has(object.spec.adoptionPolicy) || object.spec.adoptionPolicy in ['Never', 'IfExclusive', 'IfProven']"
     messageExpression: "'spec.adoptionPolicy ' + object.spec.adoptionPolicy + ' is not for tenants, since it can take over what others made at the gateway: set IfProven, IfExclusive or Never'"

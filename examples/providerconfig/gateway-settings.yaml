@@ -16,7 +16,7 @@ spec:
   endpoint: http://gateway.example.org:9090/api/management/v1
   gateway:
     # Auto, the default, detects the generation from any subscription. Legacy gateways
-    # (1.1.0 and 1.2.0) assign subscription IDs and can change only the status. InPlace
+    # (before 2026.10.0) assign subscription IDs and can change only the status. InPlace
     # gateways (2026.10.0 or later) accept a requested ID and can also change plan and
     # token. See docs/connect.md#gateway-versions.
     generation: Legacy

@@ -13,12 +13,12 @@ metadata:
   namespace: default
   name: web-shop
 spec:
-  # Gateways 1.1.0 and 1.2.0 cannot change a subscription's token or plan, so let the
+  # Gateways before 2026.10.0 cannot change a subscription's token or plan, so let the
   # provider replace the subscription there. A new token causes no downtime. A new plan
   # with the same token can cause a few seconds of downtime.
   replacementPolicy: AllowDowntime
   forProvider:
-    # The requested subscription ID. Gateways 1.1.0 and 1.2.0 assign their own.
+    # The requested subscription ID. Gateways before 2026.10.0 assign their own.
     externalRefId: books-web-shop
     apiIdRef:
       name: books-v1

@@ -1,6 +1,6 @@
 # A subscription that refers to a RestApi and a SubscriptionPlan. Change
 # subscriptionPlanIdRef to change the plan, or remove it to remove the rate limit.
-# On gateways 1.1.0 and 1.2.0, both need the replacementPolicy AllowDowntime.
+# On gateways before 2026.10.0, both need the replacementPolicy AllowDowntime.
 #
 # The examples in this folder need examples/quickstart: the provider config default, the
 # API books-v1, and the plans bronze and gold.

@@ -1,5 +1,5 @@
 # Move the subscription in by-reference.yaml to another plan. Its token stays the same.
-# On gateways 1.1.0 and 1.2.0, the provider deletes the subscription and creates it again
+# On gateways before 2026.10.0, the provider deletes the subscription and creates it again
 # with a new ID, so calls can be refused for a few seconds.
 # See docs/rotation.md#change-the-plan.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1

@@ -7,7 +7,7 @@
 # spec.gateway.invocationURL, url.
 #
 # Without externalRefId, the provider requests this resource's UID as the subscription ID.
-# Gateways 1.1.0 and 1.2.0 assign their own ID.
+# Gateways before 2026.10.0 assign their own ID.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

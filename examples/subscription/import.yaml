@@ -2,7 +2,7 @@
 # apiId and applicationId must match the existing subscription. The provider fills in an
 # unset plan, status and billing IDs once. See docs/resources.md#import.
 #
-# To try the import, create a subscription by hand. On gateways 1.1.0 and 1.2.0, copy the
+# To try the import, create a subscription by hand. On gateways before 2026.10.0, copy the
 # id from the response into the annotation.
 #
 #   curl -u admin:admin http://localhost:9090/api/management/v1/subscriptions \
@@ -12,7 +12,7 @@
 #
 # The gateway never returns a token, so the existing token stays valid and the connection
 # Secret has none. To replace the token, set the rotate-token annotation
-# (rotate-generated-token.yaml) or subscriptionTokenSecretRef. On gateways 1.1.0 and 1.2.0,
+# (rotate-generated-token.yaml) or subscriptionTokenSecretRef. On gateways before 2026.10.0,
 # that replaces the subscription, which gets a new ID.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription

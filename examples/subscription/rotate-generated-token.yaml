@@ -1,6 +1,6 @@
 # Rotate the generated token of generated-token.yaml. Each new value of the annotation
 # triggers one rotation. The connection Secret gets the new token once the gateway accepts
-# it. On gateways 1.1.0 and 1.2.0, the provider replaces the subscription, which gets a new ID.
+# it. On gateways before 2026.10.0, the provider replaces the subscription, which gets a new ID.
 # See docs/rotation.md#rotate-a-token.
 #
 #   kubectl annotate gwsub reports --overwrite gateway.apiplatform.crossplane.io/rotate-token="$(date +%s)"

@@ -6,7 +6,7 @@ metadata:
   namespace: default
   name: partner
 spec:
-  # On gateways 1.1.0 and 1.2.0, each rotation replaces the subscription.
+  # On gateways before 2026.10.0, each rotation replaces the subscription.
   replacementPolicy: ZeroDowntime
   rotation:
     # Rotate every 30 days.

@@ -75,7 +75,7 @@ schema:
           plan:
             description: >-
               Name of a plan in the product's spec.plans. Changing this field changes the
-              subscription's plan, which on gateways 1.1.0 and 1.2.0 needs the product's
+              subscription's plan, which on gateways before 2026.10.0 needs the product's
               spec.replacementPolicy.
             type: string
             minLength: 1
@@ -93,14 +93,14 @@ schema:
           billingSubscriptionId:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, billingSubscriptionId]}
           tokenSecretRef:
-            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, which on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
+            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, which on gateways before 2026.10.0 needs the product's spec.replacementPolicy. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
           secretName:
             description: >-
               Name of the Secret, in the same namespace, that receives the token.
               Defaults to the name of the APIAccess. An
               existing Secret that was not written for this APIAccess is rejected, and its
               content is not revealed. Changing the name replaces a generated token, which on
-              gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
+              gateways before 2026.10.0 needs the product's spec.replacementPolicy.
             type: string
             minLength: 1
             maxLength: 253

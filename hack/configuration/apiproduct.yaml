@@ -440,7 +440,7 @@ spec:
                 type: string
                 enum: [Keep, Suspend]
               replacementPolicy:
-                $schemaOf: {kind: Subscription, path: [spec, replacementPolicy], without: [default], merge: {description: "Lets accesses change their token or plan on gateways 1.1.0 and 1.2.0, which have to replace the subscription for that. ZeroDowntime allows a new token, with or without a new plan, and refuses no call. AllowDowntime also allows a new plan with the same token, and can refuse calls for a few seconds. Defaults to Never, which allows neither."}}
+                $schemaOf: {kind: Subscription, path: [spec, replacementPolicy], without: [default], merge: {description: "Lets accesses change their token or plan on gateways before 2026.10.0, which have to replace the subscription for that. ZeroDowntime allows a new token, with or without a new plan, and refuses no call. AllowDowntime also allows a new plan with the same token, and can refuse calls for a few seconds. Defaults to Never, which allows neither."}}
               rotation:
                 $schemaOf: {kind: Subscription, path: [spec, rotation], merge: {description: "Overlap and schedule of token rotations, for all accesses to the product. The schedule does not apply to an access with its own token."}}
               protected:

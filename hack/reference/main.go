@@ -47,7 +47,7 @@ const preface = "# Reference\n\n" +
 	"This page lists the fields of every kind. For examples, see [APIs, plans and subscriptions](resources.md) and [Self-service](self-service.md).\n\n" +
 	"The Kubernetes API server fills in the values in the *default* column. It rejects a manifest that breaks a rule in the *validation* column. " +
 	"A *required* field is required only if its parent is set. `list[].field` means a field of each item in a list. " +
-	"[Gateway versions](connect.md#gateway-versions) explains the limits of gateways 1.1.0 and 1.2.0.\n\n" +
+	"[Gateway versions](connect.md#gateway-versions) explains the limits of gateways before 2026.10.0.\n\n" +
 	"`make generate` writes this page from the [CRDs](../package/crds) and the [XRDs](../package/configuration). " +
 	"To change a description, edit its source in [apis](../apis) or [hack/configuration](../hack/configuration).\n"
 

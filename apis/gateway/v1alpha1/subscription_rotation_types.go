@@ -42,7 +42,7 @@ type Rotation struct {
 	// How long the old token keeps working after a rotation, as a duration from 0s to
 	// 8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
 	// Another rotation ends it too. The gateway counts each token's quota separately.
-	// Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, the old token
+	// Gateways before 2026.10.0 also need a replacementPolicy. If unset, the old token
 	// stops working within seconds.
 	// +optional
 	// +kubebuilder:validation:Type=string
@@ -52,7 +52,7 @@ type Rotation struct {
 
 	// Age at which a generated token is rotated, as a duration from 1m to 87600h, for
 	// example 720h for 30 days. A token is not rotated while its subscription denies
-	// access. Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, a token
+	// access. Gateways before 2026.10.0 also need a replacementPolicy. If unset, a token
 	// is rotated only on request.
 	// +optional
 	// +kubebuilder:validation:Type=string
@@ -65,7 +65,7 @@ type Rotation struct {
 // for one Subscription.
 type Retiring struct {
 	// ID of the subscription that the provider deletes when the overlap ends. On
-	// gateways 1.1.0 and 1.2.0 it has the old token. On an in-place gateway it may have
+	// gateways before 2026.10.0 it has the old token. On an in-place gateway it may have
 	// the new token, which then moves to the permanent subscription.
 	ID string `json:"id"`
 

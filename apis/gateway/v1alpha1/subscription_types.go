@@ -84,7 +84,7 @@ type SubscriptionParameters struct {
 	// ID to request for the subscription. Must be unique across all APIs on the
 	// gateway. If unset, the provider requests the Subscription's
 	// crossplane.io/external-name annotation or, without that, the Subscription's UID.
-	// Gateways 1.1.0 and 1.2.0 ignore the request and assign their own ID. Cannot be
+	// Gateways before 2026.10.0 ignore the request and assign their own ID. Cannot be
 	// changed once the subscription exists.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -114,7 +114,7 @@ type SubscriptionParameters struct {
 
 	// ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
 	// lists plans, the plan must be one of them. A subscription that sets none of the
-	// four plan fields has no rate limit. On gateways 1.1.0 and 1.2.0, changing the plan
+	// four plan fields has no rate limit. On gateways before 2026.10.0, changing the plan
 	// needs spec.replacementPolicy.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
@@ -124,7 +124,7 @@ type SubscriptionParameters struct {
 
 	// Reference to the SubscriptionPlan to use, which must be on the same gateway.
 	// Changing the reference changes the subscription's plan, and removing it removes
-	// the plan. On gateways 1.1.0 and 1.2.0, both need spec.replacementPolicy.
+	// the plan. On gateways before 2026.10.0, both need spec.replacementPolicy.
 	// +optional
 	SubscriptionPlanIDRef *Reference `json:"subscriptionPlanIdRef,omitempty"`
 
@@ -175,8 +175,8 @@ type SubscriptionParameters struct {
 	Status *SubscriptionStatusValue `json:"status,omitempty"`
 
 	// Secret that contains the token that API consumers send. White space around the
-	// token is ignored. Editing the Secret rotates the token, which on gateways 1.1.0
-	// and 1.2.0 needs spec.replacementPolicy. If unset, the provider generates a
+	// token is ignored. Editing the Secret rotates the token, which on gateways before
+	// 2026.10.0 needs spec.replacementPolicy. If unset, the provider generates a
 	// token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
 	// unset on an imported subscription, the subscription keeps its token.
 	// +optional
@@ -205,7 +205,7 @@ type SubscriptionObservation struct {
 	// +optional
 	ID string `json:"id,omitempty"`
 
-	// External reference ID that the gateway reports. Gateways 1.1.0 and 1.2.0 report
+	// External reference ID that the gateway reports. Gateways before 2026.10.0 report
 	// none.
 	// +optional
 	ExternalRefID string `json:"externalRefId,omitempty"`
@@ -299,7 +299,7 @@ type SubscriptionObservation struct {
 	Retiring *Retiring `json:"retiring,omitempty"`
 
 	// Last plan or token change that the gateway acknowledged but did not apply, as
-	// gateways 1.1.0 and 1.2.0 do. The provider does not send this change again.
+	// gateways before 2026.10.0 do. The provider does not send this change again.
 	// +optional
 	IgnoredUpdate *IgnoredUpdate `json:"ignoredUpdate,omitempty"`
 }
@@ -333,7 +333,7 @@ type SubscriptionSpec struct {
 	// this API that has the requested ID or, failing that, the application's only
 	// subscription to this API. On an in-place gateway (2026.10.0 or later), the second
 	// case requires that externalRefId is unset and that the gateway accepts the token
-	// for that subscription. Gateways 1.1.0 and 1.2.0 cannot verify the token, so on
+	// for that subscription. Gateways before 2026.10.0 cannot verify the token, so on
 	// them IfProven limits the second case to an API with exactly one subscription;
 	// otherwise IfProven equals IfUnique. Never adopts nothing. Use Never if several
 	// clusters share a gateway. If the provider config's spec.ownership is Exclusive,
@@ -350,7 +350,7 @@ type SubscriptionSpec struct {
 	AdoptionPolicy SubscriptionAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
 	// What to do if the gateway cannot change the plan or token of a subscription, as
-	// gateways 1.1.0 and 1.2.0 cannot. Never, the default, reports LegacyGateway.
+	// gateways before 2026.10.0 cannot. Never, the default, reports LegacyGateway.
 	// ZeroDowntime applies a new token, with or without a new plan: it creates a new
 	// subscription and then deletes the old subscription, so no call is refused.
 	// AllowDowntime also applies a new plan with the same token: it deletes the
@@ -456,7 +456,7 @@ type SubscriptionStatus struct {
 
 // A Subscription gives an application access to an API, with a token and an
 // optional plan. The gateway enforces subscriptions only on APIs that have the
-// policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change only the
+// policy subscription-validation. Gateways before 2026.10.0 can change only the
 // status of a subscription; spec.replacementPolicy allows a new plan or token there.
 //
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId) || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId == oldSelf.spec.forProvider.externalRefId",fieldPath=".spec.forProvider.externalRefId",reason=FieldValueForbidden,message="externalRefId cannot be changed once the subscription exists at the gateway; delete this object and create another one instead",messageExpression="'externalRefId cannot be changed from \"' + oldSelf.spec.forProvider.externalRefId + '\" to \"' + self.spec.forProvider.externalRefId + '\" once the subscription exists at the gateway; delete this object and create another one instead'"
