@@ -330,7 +330,7 @@ spec:
                   generation:
                     default: Auto
                     description: |-
-                      Which subscription features the gateway has. Legacy gateways (1.1.0 and 1.2.0)
+                      Which subscription features the gateway has. Legacy gateways (before 2026.10.0)
                       assign subscription IDs themselves and can change only a subscription's status.
                       InPlace gateways (2026.10.0 or later) accept a requested ID and can also change
                       the plan and the token. With Auto, the provider detects the generation from

@@ -106,7 +106,7 @@ spec:
                       Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
                       The gateway stores the time but does not enforce it: an expired plan keeps
                       working and accepts new subscriptions. If unset, a new plan has no expiry time.
-                      Removing the field clears the time, except on gateways 1.1.0 and 1.2.0: they
+                      Removing the field clears the time, except on gateways before 2026.10.0: they
                       keep the time, and the Applied condition reports LegacyGateway.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
@@ -149,7 +149,7 @@ spec:
                       uses Postgres or SQL Server. Each router of the gateway counts separately, in
                       memory, and resets its count after a restart or two idle hours. If count and
                       unit are unset, a new plan has no rate limit. Removing both fields clears the
-                      limit, except on gateways 1.1.0 and 1.2.0: they keep the limit, and the Applied
+                      limit, except on gateways before 2026.10.0: they keep the limit, and the Applied
                       condition reports LegacyGateway.
                     format: int64
                     maximum: 9007199254740992

@@ -48,7 +48,7 @@ spec:
         description: |-
           A Subscription gives an application access to an API, with a token and an
           optional plan. The gateway enforces subscriptions only on APIs that have the
-          policy subscription-validation. Gateways 1.1.0 and 1.2.0 can change only the
+          policy subscription-validation. Gateways before 2026.10.0 can change only the
           status of a subscription; spec.replacementPolicy allows a new plan or token there.
         properties:
           apiVersion:
@@ -79,7 +79,7 @@ spec:
                   this API that has the requested ID or, failing that, the application's only
                   subscription to this API. On an in-place gateway (2026.10.0 or later), the second
                   case requires that externalRefId is unset and that the gateway accepts the token
-                  for that subscription. Gateways 1.1.0 and 1.2.0 cannot verify the token, so on
+                  for that subscription. Gateways before 2026.10.0 cannot verify the token, so on
                   them IfProven limits the second case to an API with exactly one subscription;
                   otherwise IfProven equals IfUnique. Never adopts nothing. Use Never if several
                   clusters share a gateway. If the provider config's spec.ownership is Exclusive,
@@ -222,7 +222,7 @@ spec:
                       ID to request for the subscription. Must be unique across all APIs on the
                       gateway. If unset, the provider requests the Subscription's
                       crossplane.io/external-name annotation or, without that, the Subscription's UID.
-                      Gateways 1.1.0 and 1.2.0 ignore the request and assign their own ID. Cannot be
+                      Gateways before 2026.10.0 ignore the request and assign their own ID. Cannot be
                       changed once the subscription exists.
                     maxLength: 64
                     minLength: 1
@@ -247,7 +247,7 @@ spec:
                     description: |-
                       ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
                       lists plans, the plan must be one of them. A subscription that sets none of the
-                      four plan fields has no rate limit. On gateways 1.1.0 and 1.2.0, changing the plan
+                      four plan fields has no rate limit. On gateways before 2026.10.0, changing the plan
                       needs spec.replacementPolicy.
                     maxLength: 128
                     minLength: 1
@@ -260,7 +260,7 @@ spec:
                     description: |-
                       Reference to the SubscriptionPlan to use, which must be on the same gateway.
                       Changing the reference changes the subscription's plan, and removing it removes
-                      the plan. On gateways 1.1.0 and 1.2.0, both need spec.replacementPolicy.
+                      the plan. On gateways before 2026.10.0, both need spec.replacementPolicy.
                     properties:
                       name:
                         description: Name of the managed resource, in the same namespace.
@@ -308,8 +308,8 @@ spec:
                   subscriptionTokenSecretRef:
                     description: |-
                       Secret that contains the token that API consumers send. White space around the
-                      token is ignored. Editing the Secret rotates the token, which on gateways 1.1.0
-                      and 1.2.0 needs spec.replacementPolicy. If unset, the provider generates a
+                      token is ignored. Editing the Secret rotates the token, which on gateways before
+                      2026.10.0 needs spec.replacementPolicy. If unset, the provider generates a
                       token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
                       unset on an imported subscription, the subscription keeps its token.
                     properties:
@@ -410,7 +410,7 @@ spec:
                 default: Never
                 description: |-
                   What to do if the gateway cannot change the plan or token of a subscription, as
-                  gateways 1.1.0 and 1.2.0 cannot. Never, the default, reports LegacyGateway.
+                  gateways before 2026.10.0 cannot. Never, the default, reports LegacyGateway.
                   ZeroDowntime applies a new token, with or without a new plan: it creates a new
                   subscription and then deletes the old subscription, so no call is refused.
                   AllowDowntime also applies a new plan with the same token: it deletes the
@@ -429,7 +429,7 @@ spec:
                     description: |-
                       Age at which a generated token is rotated, as a duration from 1m to 87600h, for
                       example 720h for 30 days. A token is not rotated while its subscription denies
-                      access. Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, a token
+                      access. Gateways before 2026.10.0 also need a replacementPolicy. If unset, a token
                       is rotated only on request.
                     maxLength: 32
                     type: string
@@ -443,7 +443,7 @@ spec:
                       How long the old token keeps working after a rotation, as a duration from 0s to
                       8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
                       Another rotation ends it too. The gateway counts each token's quota separately.
-                      Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, the old token
+                      Gateways before 2026.10.0 also need a replacementPolicy. If unset, the old token
                       stops working within seconds.
                     maxLength: 32
                     type: string
@@ -533,7 +533,7 @@ spec:
                     type: string
                   externalRefId:
                     description: |-
-                      External reference ID that the gateway reports. Gateways 1.1.0 and 1.2.0 report
+                      External reference ID that the gateway reports. Gateways before 2026.10.0 report
                       none.
                     type: string
                   gatewayId:
@@ -550,7 +550,7 @@ spec:
                   ignoredUpdate:
                     description: |-
                       Last plan or token change that the gateway acknowledged but did not apply, as
-                      gateways 1.1.0 and 1.2.0 do. The provider does not send this change again.
+                      gateways before 2026.10.0 do. The provider does not send this change again.
                     properties:
                       observedGeneration:
                         description: Value of metadata.generation when the change
@@ -596,7 +596,7 @@ spec:
                       id:
                         description: |-
                           ID of the subscription that the provider deletes when the overlap ends. On
-                          gateways 1.1.0 and 1.2.0 it has the old token. On an in-place gateway it may have
+                          gateways before 2026.10.0 it has the old token. On an in-place gateway it may have
                           the new token, which then moves to the permanent subscription.
                         type: string
                       until:

@@ -1108,7 +1108,7 @@ spec:
                             Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
                             The gateway stores the time but does not enforce it: an expired plan keeps
                             working and accepts new subscriptions. If unset, a new plan has no expiry time.
-                            Removing the field clears the time, except on gateways 1.1.0 and 1.2.0: they
+                            Removing the field clears the time, except on gateways before 2026.10.0: they
                             keep the time, and the Applied condition reports LegacyGateway.
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
@@ -1149,7 +1149,7 @@ spec:
                             uses Postgres or SQL Server. Each router of the gateway counts separately, in
                             memory, and resets its count after a restart or two idle hours. If count and
                             unit are unset, a new plan has no rate limit. Removing both fields clears the
-                            limit, except on gateways 1.1.0 and 1.2.0: they keep the limit, and the Applied
+                            limit, except on gateways before 2026.10.0: they keep the limit, and the Applied
                             condition reports LegacyGateway.
                           format: int64
                           maximum: 9007199254740992
@@ -1254,7 +1254,7 @@ spec:
                 type: string
               replacementPolicy:
                 description: Lets accesses change their token or plan on gateways
-                  1.1.0 and 1.2.0, which have to replace the subscription for that.
+                  before 2026.10.0, which have to replace the subscription for that.
                   ZeroDowntime allows a new token, with or without a new plan, and
                   refuses no call. AllowDowntime also allows a new plan with the same
                   token, and can refuse calls for a few seconds. Defaults to Never,
@@ -1273,7 +1273,7 @@ spec:
                     description: |-
                       Age at which a generated token is rotated, as a duration from 1m to 87600h, for
                       example 720h for 30 days. A token is not rotated while its subscription denies
-                      access. Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, a token
+                      access. Gateways before 2026.10.0 also need a replacementPolicy. If unset, a token
                       is rotated only on request.
                     maxLength: 32
                     type: string
@@ -1287,7 +1287,7 @@ spec:
                       How long the old token keeps working after a rotation, as a duration from 0s to
                       8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
                       Another rotation ends it too. The gateway counts each token's quota separately.
-                      Gateways 1.1.0 and 1.2.0 also need a replacementPolicy. If unset, the old token
+                      Gateways before 2026.10.0 also need a replacementPolicy. If unset, the old token
                       stops working within seconds.
                     maxLength: 32
                     type: string

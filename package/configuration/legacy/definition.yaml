@@ -118,7 +118,7 @@ spec:
                   ID to request for the subscription. Must be unique across all APIs on the
                   gateway. If unset, the provider requests the Subscription's
                   crossplane.io/external-name annotation or, without that, the Subscription's UID.
-                  Gateways 1.1.0 and 1.2.0 ignore the request and assign their own ID. Cannot be
+                  Gateways before 2026.10.0 ignore the request and assign their own ID. Cannot be
                   changed once the subscription exists.
                 maxLength: 64
                 minLength: 1
@@ -129,8 +129,8 @@ spec:
                   rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
               plan:
                 description: Name of a plan in the product's spec.plans. Changing
-                  this field changes the subscription's plan, which on gateways 1.1.0
-                  and 1.2.0 needs the product's spec.replacementPolicy.
+                  this field changes the subscription's plan, which on gateways before
+                  2026.10.0 needs the product's spec.replacementPolicy.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -195,7 +195,7 @@ spec:
                   the token. Defaults to the name of the APIAccess. An existing Secret
                   that was not written for this APIAccess is rejected, and its content
                   is not revealed. Changing the name replaces a generated token, which
-                  on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
+                  on gateways before 2026.10.0 needs the product's spec.replacementPolicy.
                 maxLength: 253
                 minLength: 1
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -209,7 +209,7 @@ spec:
               tokenSecretRef:
                 description: Secret that contains a token of your own. The product
                   must set spec.ownTokens to Allow. Editing the Secret rotates the
-                  token, which on gateways 1.1.0 and 1.2.0 needs the product's spec.replacementPolicy.
+                  token, which on gateways before 2026.10.0 needs the product's spec.replacementPolicy.
                   If unset, the provider generates a token. If you unset the field
                   later, your token stays in use until you rotate it.
                 properties:

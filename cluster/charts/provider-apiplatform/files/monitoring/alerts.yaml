@@ -159,7 +159,7 @@ spec:
           `kubectl get gwsub -A --sort-by=.status.atProvider.nextRotationAt
           -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,DUE:.status.atProvider.nextRotationAt
           | grep -v '<none>'`.
-          Read their Synced and Applied conditions. Gateways 1.1.0 and 1.2.0 need spec.replacementPolicy for a rotation.
+          Read their Synced and Applied conditions. Gateways before 2026.10.0 need spec.replacementPolicy for a rotation.
 
     - alert: ApiPlatformSubscriptionsExpiring
       expr: max(apiplatform_subscriptions_expiring{within="7d"}) > 0
