@@ -50,7 +50,7 @@ metadata:
       report whether a spec is applied and, if not, why.
 
       On gateway 2026.10.0, the provider changes a subscription's plan in place, and rotates the token when you
-      edit its Secret. Gateways 1.1.0 and 1.2.0 can suspend and revoke a subscription, but cannot change its plan
+      edit its Secret. Gateways before 2026.10.0 can suspend and revoke a subscription, but cannot change its plan
       or token.
 
       To use `allowedNamespaces` in a ClusterProviderConfig, the provider needs permission to read namespaces.

@@ -122,7 +122,7 @@ func TestAgainstEmulator(t *testing.T) {
 			}
 			reason("delete a plan in use", gateway.ReasonInUse, c.DeleteSubscriptionPlan(ctx, plan.ID))
 
-			updated, err := c.UpdateSubscription(ctx, sub.ID, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive, Plan: gateway.ClearPlan(), SubscriptionToken: "token-2"})
+			updated, err := c.UpdateSubscription(ctx, sub.ID, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive, Plan: gateway.SetPlan(""), SubscriptionToken: "token-2"})
 			reason("update", "", err)
 			if updated == nil || updated.Status != gateway.SubscriptionInactive || (updated.SubscriptionPlanID == "") != (generation == emulator.InPlace) {
 				t.Errorf("updated to %+v", updated)

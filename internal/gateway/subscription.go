@@ -124,12 +124,6 @@ type PlanChange struct {
 	id   string
 }
 
-// KeepPlan leaves the plan alone: the field is not sent.
-func KeepPlan() PlanChange { return PlanChange{} }
-
-// ClearPlan takes the plan away: an explicit null is sent.
-func ClearPlan() PlanChange { return PlanChange{sent: true} }
-
 // SetPlan sets the plan with the given ID. An empty ID clears the plan, since
 // the gateway fails on an empty string.
 func SetPlan(id string) PlanChange { return PlanChange{sent: true, id: id} }

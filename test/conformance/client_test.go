@@ -274,7 +274,7 @@ func clientChecks() []check {
 				t.Fatalf("UpdateSubscription(...): want the plan set, got %v, %v", s, err)
 			}
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": old})
-			if s, err = c.UpdateSubscription(ctx, id, gateway.SubscriptionUpdate{Plan: gateway.ClearPlan()}); err != nil || s.SubscriptionPlanID != "" {
+			if s, err = c.UpdateSubscription(ctx, id, gateway.SubscriptionUpdate{Plan: gateway.SetPlan("")}); err != nil || s.SubscriptionPlanID != "" {
 				t.Fatalf("UpdateSubscription(...): want the plan cleared, got %v, %v", s, err)
 			}
 			_, err = c.UpdateSubscription(ctx, id, gateway.SubscriptionUpdate{SubscriptionToken: gateway.Secret(taken)})

@@ -130,7 +130,7 @@ func (o *object) requestedID() string {
 	case id == "" || o.kind != gateway.KindSubscription || o.batch.create:
 		return ""
 	case x == nil:
-		o.warn(o.path("externalRefId"), "is taken as the ID, but gateways 1.1.0 and 1.2.0 choose their own; %s to check it", askGateway)
+		o.warn(o.path("externalRefId"), "is taken as the ID, but gateways before 2026.10.0 choose their own; %s to check it", askGateway)
 	case x.apiOf[id] != o.api:
 		return ""
 	}

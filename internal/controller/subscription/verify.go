@@ -128,6 +128,9 @@ func (e *external) checkToken(ctx context.Context, c update.Change) (*observatio
 	if err := e.tokens.Check(ctx, c.Baseline, c.Token, e.started); err != nil {
 		return nil, err
 	}
+	if e.tokens.Answer(c.Token.Value) == token.Present {
+		e.updater.ForgetIgnored()
+	}
 	return e.observeExisting(ctx, c.Inputs, &c.Live)
 }
 

@@ -151,7 +151,8 @@ func (r *Replacer) own(ctx context.Context, in spec.Inputs, s *gateway.Subscript
 	in.Baseline = r.records.WithLocation(*was, s)
 	in.Baseline.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(r.CR))
 	r.records.ReportOwned(ctx, in, s)
-	r.updater.StartOver(s)
+	r.updater.AcceptUpdatedAt(s)
+	r.updater.ForgetIgnored()
 	r.owners.NoteOwner(in.Baseline)
 	return in.Baseline
 }

@@ -139,7 +139,6 @@ func (k *Keeper) Check(ctx context.Context, b *record.Baseline, t token.Token, s
 	switch {
 	case answer == token.Present:
 		k.MarkApplied(t.Value, t.Version)
-		k.CR.Status.AtProvider.IgnoredUpdate = nil
 	case answer == token.Absent && t.MayBeWithdrawn:
 		// The Secret is from before a rotation, and a withdrawn token must not be sent again. The
 		// current token counts as lost.

@@ -51,6 +51,9 @@ func legacyProblem(planDiffers, tokenDiffers bool) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }
 
+// ForgetIgnored drops the record of an ignored update, once the gateway has the token in another way.
+func (u *Updater) ForgetIgnored() { u.CR.Status.AtProvider.IgnoredUpdate = nil }
+
 // requestedChange identifies a change of plan and token, which a legacy gateway is sent only once.
 func requestedChange(cr *v1alpha1.Subscription, d spec.Desired, t token.Token) *v1alpha1.IgnoredUpdate {
 	c := &v1alpha1.IgnoredUpdate{ObservedGeneration: cr.GetGeneration(), SubscriptionPlanID: d.Plan.ID}

@@ -42,12 +42,6 @@ func (u *Updater) AcceptUpdatedAt(s *gateway.Subscription) {
 	u.memory.updates.accepted = updatedAtInStatus(u.CR)
 }
 
-// StartOver follows a replacement, whose new subscription has had no update.
-func (u *Updater) StartOver(s *gateway.Subscription) {
-	u.AcceptUpdatedAt(s)
-	u.CR.Status.AtProvider.IgnoredUpdate = nil
-}
-
 // ForgetUpdatedAt drops the updatedAt of a subscription that the resource no longer owns.
 func (u *Updater) ForgetUpdatedAt() { u.memory.updates.accepted = time.Time{} }
 
