@@ -41,10 +41,10 @@ import (
 )
 
 // This file alone sets a Subscription's conditions: Ready, Applied, TokenInForce, Drifted and Contested.
-// A condition that no finding is about keeps its value.
+// A condition keeps its value unless a finding or an error changes it.
 
-// finish is the closing step of Observe, Create, Update and Delete. It turns the findings and the error of the
-// call into conditions, each line overruling the lines above it. It returns the error for the runtime.
+// finish ends Observe, Create and Update, and a Delete that cannot confirm a 404. It turns the findings and the
+// error into conditions; a later step overrules an earlier step. It returns the error for the runtime.
 func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	f := e.Found
 	e.Found = spec.Findings{}
@@ -141,10 +141,9 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 	case updatesOnlyStatus && !replaceable:
 		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it unless spec.replacementPolicy allows that")
 	}
-	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (its value at the import requests nothing)")
+	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (a value that was already set at the import does not rotate the token)")
 }
 
-// setOutcome sets Ready, Applied and Drifted.
 func (e *external) setOutcome(f spec.Findings) {
 	switch {
 	case meta.WasDeleted(e.CR):
@@ -161,12 +160,13 @@ func (e *external) setOutcome(f spec.Findings) {
 	case f.Outcome == spec.Absent:
 		f.Absence.SetConditions(e.CR)
 	case f.Gone != "" && e.is(xpv2.TypeReady):
-		// A failed request or a wait on the way to the create would leave Ready as it is.
+		// The subscription is gone. Ready must not stay true while the recreate waits or fails.
 		e.setUnready(f.Gone)
 	}
 }
 
-// applied returns Applied for a gateway that has all of the spec. It announces a new suspension that the spec does not show.
+// applied returns the condition Applied for a gateway that matches the spec. It also emits an event when an
+// expiry or a product's veto first suspends the subscription.
 func (e *external) applied() xpv2.Condition {
 	cr, c := e.CR, conditions.Applied("")
 	suspend := func(reason xpv2.ConditionReason, cause, message string) {
@@ -226,11 +226,11 @@ func (e *external) setError(err error, creating bool) error {
 	return rules.Report(e.CR, &reported)
 }
 
-// setLeak keeps a resource from being Ready while its current token is closed or may have leaked, and says why
-// a leak is still open. Another problem stays in Applied, since that problem may keep the token from being replaced.
+// setLeak makes a resource unready while its current token may have leaked, and says why a leak is still open.
+// If Applied already reports another problem, that reason stays, since it may be blocking the new token.
 func (e *external) setLeak(ctx context.Context) {
 	if len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
-		// The proof may be the deletion of another subscription, which does not enqueue this resource.
+		// Deleting another subscription may end the leak, and that deletion does not enqueue this resource.
 		scheduling.KeepPolling(ctx)
 	}
 	problem, unproven := e.leaks.Explain()

@@ -37,8 +37,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// prove reserves a candidate, and sends it an update with the token. The gateway accepts that only for the
-// subscription that has this token already. A refused update changes nothing.
+// prove reports whether a candidate has the token, by sending it an update with that token. The token is taken,
+// so the gateway accepts the update only for the subscription that has it. A refused update changes nothing.
 func (e *external) prove(ctx context.Context, c creation, t token.Token, candidate *gateway.Subscription) (bool, error) {
 	if !e.owners.Reserve(candidate) {
 		return false, nil
@@ -62,7 +62,7 @@ func (e *external) reportAdopted(s *gateway.Subscription) {
 	e.Recorder.Event(e.CR, events.Adopted(fmt.Sprintf("subscription %q", s.ID)))
 }
 
-// checkMissedRead ends a recreate that has collided with the very subscription that it was to replace.
+// checkMissedRead cancels a recreate that got a 409 because the owned subscription still exists: the 404 was wrong.
 func (e *external) checkMissedRead(c creation, there owner.Obstacles) error {
 	b := c.Baseline
 	if b == nil || c.earlierInFlight || !slices.ContainsFunc(there.Listed, func(s gateway.Subscription) bool { return s.ID == b.ID && e.records.AsRecorded(b, &s) }) {
@@ -70,7 +70,7 @@ func (e *external) checkMissedRead(c creation, there owner.Obstacles) error {
 	}
 	e.closeAttempt(c)
 	e.memory.refusals.fingerprint = ""
-	return scheduling.RetryAfter(errors.Errorf("a read missed subscription %q, but the gateway still has it; reading it again", b.ID), owner.LockPause)
+	return scheduling.RetryAfter(errors.Errorf("subscription %q seemed to be deleted, but the gateway still has it; reading it again", b.ID), owner.LockPause)
 }
 
 // refuseConflict records and reports a 409 that led to no adoption.
@@ -101,8 +101,8 @@ func (e *external) checkKnownConflict(ctx context.Context, c creation, t token.T
 	return "", e.owners.ConflictWith(c.Inputs, there)
 }
 
-// conflictFingerprint covers everything that could cure a 409. It is a hash, since it is recorded
-// and may cover any number of IDs. It includes the version of a Secret, never its content.
+// conflictFingerprint changes whenever a create that got a 409 is worth repeating. It is a hash, because it is
+// stored in an annotation and may cover any number of IDs. It includes a Secret's version, never its content.
 func (e *external) conflictFingerprint(t token.Token, o owner.Obstacles) string {
 	sum := sha256.Sum256(fmt.Append(nil, e.CR.GetGeneration(), t.Version, e.Gateway.ConfigVersion(), o.Key()))
 	return hex.EncodeToString(sum[:8])

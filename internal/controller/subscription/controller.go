@@ -52,7 +52,7 @@ type controller struct {
 	mu       sync.Mutex
 	memories map[types.UID]*memory
 
-	// started is the time of the first reconcile, which in a replica follows its election.
+	// started is the time of the first reconcile. With several replicas, that is after the leader election.
 	started time.Time
 	start   sync.Once
 }
@@ -106,7 +106,7 @@ func (e *external) Disconnect(context.Context) error { return nil }
 // A memory carries the state of one resource from reconcile to reconcile. A restart loses it, which
 // costs at most one request that changes nothing, or restarts a replacement.
 type memory struct {
-	// now is the clock for forget, which has no reconcile to take one from.
+	// now is the clock for forget, which runs outside a reconcile.
 	now func() time.Time
 
 	tokens      secrets.Memory
@@ -127,7 +127,7 @@ type memory struct {
 	// hadSubscription is true once this process has seen the resource's subscription at the gateway. Until
 	// then, the records may be from a backup.
 	hadSubscription bool
-	// checkedBesideUnowned is true if another subscription of the application may have answered the token's check.
+	// checkedBesideUnowned is true if an unowned subscription may have caused the 409 of the last token check.
 	checkedBesideUnowned bool
 }
 
@@ -142,7 +142,7 @@ func (c *controller) memoryOf(env *remote.Env) *memory {
 	return c.memories[uid]
 }
 
-// forgetSubscription drops the memory that does not hold for a subscription that the resource newly owns.
+// forgetSubscription drops the memory of the previous subscription, when the resource gets another.
 func (e *external) forgetSubscription() {
 	e.tokens.ForgetApplied()
 	e.updater.ForgetUpdatedAt()

@@ -35,16 +35,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A creation is the work of Create.
+// A creation holds the values that Observe passes to Create.
 type creation struct {
 	spec.Inputs
 
 	// recovered is the result of an earlier create. If it is set, the fields below are empty.
 	recovered *gateway.Subscription
 
-	// toSend is the token, as far as Observe has read it.
+	// toSend is the token to send. Its value is empty if Observe did not need to read the Secret.
 	toSend token.Token
-	// status to create the subscription with.
 	status string
 
 	// keepToken is true if a requested rotation is postponed; see checkRecreate.
@@ -65,7 +64,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 		status:         spec.StatusForCreate(e.CR, in),
 		keepToken:      keepToken,
 		earlierPending: e.records.PendingHere(in) || e.records.PendingElsewhere(),
-		// Unless status confirms a record, it is unknown whether anything was sent.
+		// The annotation alone does not show that a create was sent, so status has to confirm the create.
 		earlierInFlight: e.records.PendingHere(in) && records.ConfirmedCreate(e.CR) != nil && e.Now().Before(e.Target.WriteDeadline(records.SentAt(e.CR))),
 	}
 	if p := cmp.Or(in.Desired.APIProblem, in.Desired.Plan.Problem); p != nil {
@@ -78,7 +77,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 	if c.lockFreeAt, err = e.owners.AwaitLock(ctx, in.Desired); err != nil {
 		return nil, err
 	}
-	// A first create that is still pending may yet take effect, with the published token.
+	// A pending first create may still take effect with the published token, so that token must not be rotated.
 	t, err := e.tokens.PublishBeforeCreate(ctx, in, keepToken || in.Baseline == nil && c.earlierPending)
 	if err != nil {
 		return nil, err
@@ -88,7 +87,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 		return nil, p
 	}
 	if name := e.CR.Spec.ForProvider.SubscriptionPlanName; name != nil && !e.Read.IsFresh() {
-		// A legacy gateway cannot change the plan later, so the name needs a fresh read.
+		// A legacy gateway cannot correct the plan later, so do not take the plan's ID from a stale cache.
 		if in.Desired.Plan = e.references.PlanNamed(ctx, e.Read.Fresh(), *name); in.Desired.Plan.Problem != nil {
 			return nil, in.Desired.Plan.Problem
 		}
@@ -172,17 +171,17 @@ func (e *external) beforePost(ctx context.Context, c creation) (t token.Token, f
 	if err := e.owners.ReserveAndLock(c.Attempt, c.lockFreeAt); err != nil {
 		return t, "", err
 	}
-	// Other resources keep away from the result of a confirmed create, so status confirms a create
-	// only when nothing else can stop it.
+	// Confirm the create last. Other resources do not adopt a subscription that a confirmed create may have
+	// made, so confirming a create that is then not sent would block them for nothing.
 	if err := e.records.ConfirmCreate(ctx); err != nil {
 		return t, "", err
 	}
-	// That write took time, and the reservation has to outlast the create.
+	// Writing status took time. Renew the reservation and the lock, so that they outlast the create.
 	return t, fingerprint, e.owners.ReserveAndLock(c.Attempt, c.lockFreeAt)
 }
 
-// rollBack deletes a recreated subscription whose response revealed another gateway. The resource
-// keeps its baseline, or the original could never be revoked.
+// rollBack deletes a subscription that was recreated on an unexpected gateway, as the response has revealed.
+// The resource keeps its baseline, or the subscription on the original gateway could never be revoked.
 func (e *external) rollBack(ctx context.Context, c creation, s *gateway.Subscription) error {
 	if e.Policies.ShouldDelete() && e.Gateway.DeleteSubscription(ctx, s.ID) == nil {
 		e.closeAttempt(c)
@@ -200,8 +199,8 @@ func describeRecreated(oldID, newID string) string {
 	return fmt.Sprintf("subscription %q (now %q)", oldID, newID)
 }
 
-// closeAttempt records that a create made nothing, and frees its reservations. A create that was
-// sent before without a response stays pending until it has settled.
+// closeAttempt records that a create made nothing, and frees its reservations. It does neither while an
+// earlier, unanswered create may still take effect.
 func (e *external) closeAttempt(c creation) {
 	if !c.earlierInFlight {
 		e.owners.ReleaseAll()

@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A deletion is the work of Delete.
+// A deletion holds the values that Observe passes to Delete.
 type deletion struct {
 	spec.Inputs
 
@@ -56,8 +56,8 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 	return &observation{exists: true, remove: &deletion{Inputs: in, id: live.ID}}, nil
 }
 
-// findBothToDelete returns the second subscription of a replacement, and then the owned subscription.
-// A failure to read the second subscription does not keep the owned subscription alive.
+// findBothToDelete returns the next subscription to delete: a replacement's second subscription, then the owned
+// subscription. The owned subscription is deleted even if the second cannot be read.
 func (e *external) findBothToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	second, secondErr := e.replacer.ReadSecond(ctx, in.Baseline, true)
 	if second != nil {
@@ -74,7 +74,7 @@ func (e *external) findBothToDelete(ctx context.Context, in spec.Inputs) (*gatew
 func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	b := in.Baseline
 	if stored, err := record.ReadBaseline(e.CR); err == nil && stored != nil && stored.ID != b.ID {
-		// Once the subscription in status is gone, an edited annotation would be believed.
+		// Repair the edited annotation first. After the delete, the subscription that it names could be deleted too.
 		if err := e.records.StoreBaseline(ctx, b); err != nil {
 			return nil, err
 		}
@@ -109,17 +109,17 @@ func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gate
 		if err := remote.CheckGateway(b, e.Target); err != nil {
 			return nil, err
 		}
-		e.Recorder.Event(e.CR, event.Warning("NotHeld", fmt.Errorf("subscription %q has another API or application than this Subscription recorded, so it is not deleted", live.ID)))
+		e.Recorder.Event(e.CR, event.Warning("NotHeld", fmt.Errorf("subscription %q belongs to a different API or application than this Subscription recorded, so it is not deleted", live.ID)))
 		return nil, nil
 	}
 	if b.Endpoint != e.Target.Endpoint || b.GatewayID != live.GatewayID {
-		// After the delete, its absence counts only on the recorded gateway.
+		// Record the new location first: after the delete, only a 404 from the recorded gateway counts as gone.
 		return live, e.records.StoreBaseline(ctx, e.records.WithLocation(*b, live))
 	}
 	return live, nil
 }
 
-// confirmDeleted checks that a 404 comes from the recorded gateway. An acknowledged delete has shown that already.
+// confirmDeleted checks that a 404 comes from the recorded gateway. After an acknowledged delete, it sends no request.
 func (e *external) confirmDeleted(ctx context.Context, b *record.Baseline) error {
 	if e.memory.deleted {
 		return remote.CheckGateway(b, e.Target)
@@ -139,15 +139,15 @@ func (e *external) readToDelete(ctx context.Context, in spec.Inputs) (*gateway.S
 	return live, err
 }
 
-// findPendingToDelete returns the result of a pending create, or nil. Until that create has settled,
-// finding nothing proves nothing.
+// findPendingToDelete returns the subscription that a pending create made, or nil. While that create may still
+// take effect, it has the deletion wait, so that no subscription is left behind.
 func (e *external) findPendingToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	a := in.Attempt
 	if a == nil || a.Outcome != record.Pending {
 		return nil, nil
 	}
 	if a.Endpoint != e.Target.Endpoint {
-		// This endpoint may be an alias. An ID that is this resource's UID can be no other resource's.
+		// Both endpoints may lead to one gateway. A subscription whose ID is this resource's UID is safe to delete.
 		if e.records.PendingElsewhere() && a.RequestedID == string(e.CR.GetUID()) {
 			if found, _, err := e.owners.FindResult(ctx, in); err != nil || found != nil && found.ID == a.RequestedID {
 				return found, err
@@ -156,7 +156,7 @@ func (e *external) findPendingToDelete(ctx context.Context, in spec.Inputs) (*ga
 		e.Recorder.Event(e.CR, events.LeftElsewhere(events.BecauseDeleted, "subscription", a))
 		return nil, nil
 	}
-	// Twice, as the create may take effect and settle during the first list.
+	// List twice: the create may take effect, and then expire, while the first list is under way.
 	for range 2 {
 		switch found, ambiguous, err := e.owners.FindResult(ctx, in); {
 		case ambiguous != nil:

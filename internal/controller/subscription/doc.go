@@ -31,12 +31,12 @@ limitations under the License.
 //	references   resolves the API and the plan
 //	secrets      reads, schedules and publishes the token                token, its times, handledRotation
 //	owner        decides whether a subscription is this resource's       unownedIds
-//	leaks        decides which subscriptions a leak closes, and its end  leaks
+//	leaks        decides which subscriptions to suspend for a leak       leaks
 //	update       changes a subscription, and gets a revocation through   updatedAt, ignoredUpdate
 //	replacement  changes token or plan by way of a second subscription   replacement, retiring
 //
-// The one exception: when the resource gets another subscription, records starts status.atProvider anew.
-// The parts only note findings for the conditions. conditions.go sets all conditions, at the end of each call.
+// Exceptions: records resets status.atProvider, with handledRotation, when the resource gets or loses a subscription,
+// and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
 //
 // A resource can get its subscription in six ways:
 //

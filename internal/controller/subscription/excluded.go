@@ -79,8 +79,8 @@ func (e *external) closeAll(ctx context.Context) error {
 	return err
 }
 
-// closeOne suspends or revokes a subscription in status, if that is active, and returns its status. One that
-// is gone counts as closed. created is nil for a second subscription that no read has shown yet.
+// closeOne suspends or revokes a subscription if it is active, and returns its status. A deleted subscription
+// counts as closed. created is nil for a second subscription that no read has shown yet.
 func (e *external) closeOne(ctx context.Context, id string, created *metav1.MicroTime) (string, error) {
 	at, closed := e.CR.Status.AtProvider, spec.Suspended(spec.Value(e.CR.Spec.ForProvider.Status))
 	b := &record.Baseline{

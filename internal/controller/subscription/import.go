@@ -47,7 +47,7 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 	case p != nil:
 		return nil, p
 	case in.Desired.APIProblem != nil && pending && mayCreate:
-		// The result of the pending create may have to be revoked.
+		// Recover the pending create even without the API, because its subscription may have to be revoked.
 		return nil, nil
 	case in.Desired.APIProblem != nil:
 		return nil, in.Desired.APIProblem
@@ -81,8 +81,8 @@ func (e *external) namesImport() bool {
 	return meta.GetExternalName(e.CR) != "" || !e.Policies.ShouldCreate() && e.CR.Spec.ForProvider.ExternalRefID != nil
 }
 
-// mayExist asks the gateway only if an absent subscription would be created. Otherwise an absent
-// subscription must look like a mismatch.
+// mayExist reports whether a subscription has the ID. Without the Create policy it says true and sends no request,
+// so that a missing subscription gets the same message as a mismatch, and a tenant cannot probe for IDs.
 func (e *external) mayExist(ctx context.Context, id string) (bool, error) {
 	if !e.Policies.ShouldCreate() {
 		return true, nil
@@ -90,8 +90,7 @@ func (e *external) mayExist(ctx context.Context, id string) (bool, error) {
 	return e.Exists(ctx, id)
 }
 
-// importSubscription records the baseline of a subscription that matches the spec, and compares
-// the two.
+// importSubscription records the baseline of the named subscription, and compares that subscription with the spec.
 func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id string) (*observation, error) {
 	live, err := e.findImport(ctx, in, id)
 	if err != nil {
@@ -180,7 +179,7 @@ func (e *external) listForImport(ctx context.Context, api, id string) ([]gateway
 	return e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api})
 }
 
-// causeMistyped tells the problem of refuseMistyped from the other problem with its reason.
+// causeMistyped marks the problem of refuseMistyped, because other problems have the reason AdoptionRefused too.
 const causeMistyped rules.Cause = "mistyped"
 
 // refuseMistyped refuses to create a subscription under an external-name that was probably
@@ -226,9 +225,9 @@ func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string
 		"correct the annotation to import that subscription, or set spec.forProvider.externalRefId to the same ID to create a second subscription", id, d.APIID, application, hint).Because(causeMistyped)
 }
 
-// lateInitializeAgain fills in the plan and the status of an import whose record is gone, and
-// reports whether it did. kubectl replace drops the filled fields together with the record. The
-// spec would then remove the plan, and so the limit, and no longer enforce a revocation.
+// lateInitializeAgain restores the late-initialised plan and status of an import, and reports whether it did.
+// kubectl replace drops those fields together with the baseline. The next update would then remove the plan
+// and its rate limit, and a revocation would no longer be enforced.
 func (e *external) lateInitializeAgain(b *record.Baseline) bool {
 	if metav1.HasAnnotation(e.CR.ObjectMeta, v1alpha1.AnnotationBaseline) || !records.Imported(b) || !e.Policies.ShouldLateInitialize() {
 		return false

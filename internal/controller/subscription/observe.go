@@ -32,7 +32,7 @@ func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
 	records.ForgetUnnamedSecret(e.CR)
 	secrets.SkipPastRotation(e.CR)
 	if e.Veto.Changed {
-		// The spec's generation stays the same, but nobody has undone the last update.
+		// A veto changes the desired state without a new generation. Do not blame the difference on another client.
 		e.contests.Settled(e.CR.GetUID())
 	}
 	in, err := e.records.Load(ctx)
@@ -43,7 +43,7 @@ func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
 		return in, err
 	}
 	if !e.records.PendingHere(in) && !e.Confirming {
-		// An earlier reconcile's reservations are recorded by now, or came to nothing.
+		// Free the reservations of earlier reconciles: each subscription is in the baseline by now, or was not created.
 		e.owners.ReleaseAll()
 	}
 	in.Assumed = e.updater.Assume(in)
@@ -111,7 +111,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	}
 	in.Desired = desiredForRecreate(in.Baseline, in.Desired)
 
-	// The records may be from a backup, and the subscription have a successor.
+	// The baseline may be from a backup, and a later subscription may have replaced the recorded subscription.
 	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err
 	}

@@ -99,9 +99,9 @@ func (e *external) noteRead() {
 	}
 }
 
-// verifyOwned checks that a subscription with the recorded ID is this resource's, and returns the
-// baseline with its current location. An observation is returned for a subscription that cannot be
-// verified, and is revoked all the same.
+// verifyOwned checks that the subscription with the recorded ID is this resource's, and returns the baseline with
+// its current location. If the subscription cannot be verified but must be revoked, it returns an observation
+// that only revokes.
 func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*record.Baseline, *observation, error) {
 	b := in.Baseline
 	if e.owners.IsCopy(b, live) {
@@ -129,9 +129,9 @@ func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gatewa
 	return b, nil, nil
 }
 
-// listUnlessRevoking lists the recorded API, to verify a subscription that is not as recorded. If
-// the list fails or hangs, a revocation goes ahead: the recorded API and application are proof
-// enough, as for a deletion.
+// listUnlessRevoking lists the recorded API's subscriptions, to verify a subscription that differs from the
+// baseline. If the list fails or hangs, a revocation goes ahead: as for a deletion, the recorded API and
+// application are proof enough.
 func (e *external) listUnlessRevoking(ctx context.Context, in spec.Inputs, live *gateway.Subscription) ([]gateway.Subscription, *observation, error) {
 	api := in.Baseline.Fields[spec.FieldAPIID]
 	if !e.updater.NeedsRevoking(in.Desired, live) || !records.MatchesBaseline(in.Baseline, live) {
@@ -148,7 +148,7 @@ func (e *external) listUnlessRevoking(ctx context.Context, in spec.Inputs, live 
 	return nil, &observation{exists: true, change: update.RevokeOnly(in, live, p)}, nil
 }
 
-// relocate checks a subscription that is not as recorded like an import, and records its location.
+// relocate applies an import's checks to a subscription that differs from the baseline, and records its location.
 func (e *external) relocate(ctx context.Context, b *record.Baseline, listed []gateway.Subscription) (*record.Baseline, error) {
 	live := owner.Decide(spec.Desired{}.WithBaseline(b), listed, nil, owner.Named(b.ID)).Ours
 	if live == nil {
@@ -166,7 +166,7 @@ func (e *external) relocate(ctx context.Context, b *record.Baseline, listed []ga
 	return b, e.records.StoreBaseline(ctx, b)
 }
 
-// observeCopy refuses to own a copy. The copy grants access all the same, so it is revoked.
+// observeCopy refuses to own a copy on another gateway (see Judge.IsCopy). A revocation still reaches the copy.
 func (e *external) observeCopy(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*observation, error) {
 	p := e.refuseGateway(in, live.GatewayID)
 	if !e.updater.NeedsRevoking(in.Desired, live) {

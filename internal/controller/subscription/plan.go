@@ -45,7 +45,7 @@ type observation struct {
 	remove  *deletion
 	// check has Update ask the gateway about the token, and then decide.
 	check *update.Change
-	// ask has Update put a question to the gateway, whose answer the next reconcile needs.
+	// ask has Update ask whether the gateway has a token. The next reconcile uses the answer.
 	ask *secrets.Question
 	// revived has Update delete replaced subscriptions that are back at the gateway.
 	revived bool
@@ -104,8 +104,8 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 	return p
 }
 
-// RecallToken gives diff the memory that a running provider has of the applied token. The reader and the
-// resource are those from before an edit.
+// RecallToken tells the plugin's diff command which token was applied last, as a running provider would
+// remember. kube and cr show the cluster before the edit.
 func (e *external) RecallToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
 	e.tokens.Recall(ctx, kube, cr)
 }

@@ -30,8 +30,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// recoverPending is the phase that finds the result of a create whose response was lost. It returns
-// nil if there is none. A create at another endpoint counts too, as that may be an alias.
+// recoverPending is the phase that finds the subscription of a create whose response was lost, or returns nil.
+// A create at another endpoint counts too, because both endpoints may lead to one gateway.
 func (e *external) recoverPending(ctx context.Context, in spec.Inputs) (*observation, error) {
 	if !e.records.PendingHere(in) && !e.records.PendingElsewhere() {
 		return nil, nil
@@ -51,8 +51,8 @@ func recovered(in spec.Inputs, s *gateway.Subscription) *observation {
 	return &observation{create: &creation{Inputs: in, recovered: s}}
 }
 
-// recoverBeforeImport keeps an import from orphaning the result of a pending create. It returns nil
-// if the import may go ahead, which also settles an ambiguous result.
+// recoverBeforeImport keeps an import from orphaning the subscription that a pending create made. It returns nil
+// if the import may go ahead. If that create has several possible results, the import is the user's choice.
 func (e *external) recoverBeforeImport(ctx context.Context, in spec.Inputs, id string) (*observation, error) {
 	found, ambiguous, err := e.owners.FindResult(ctx, in)
 	switch wait := e.records.UntilSettled(); {
@@ -68,8 +68,8 @@ func (e *external) recoverBeforeImport(ctx context.Context, in spec.Inputs, id s
 	return nil, nil
 }
 
-// recoverNamed recovers the result of an ambiguous recreate that the user names in the
-// external-name. It returns nil if the name is no such result.
+// recoverNamed handles a lost recreate with several possible results, of which the user has put one in the
+// external-name. It returns nil if the external-name is not among them.
 func (e *external) recoverNamed(ctx context.Context, in spec.Inputs) (*observation, error) {
 	if !e.records.PendingHere(in) || !e.Policies.ShouldCreate() {
 		return nil, nil
@@ -81,8 +81,8 @@ func (e *external) recoverNamed(ctx context.Context, in spec.Inputs) (*observati
 	return recovered(in, found), nil
 }
 
-// recordRecovered records the result of an earlier create, with the fields that this create
-// requested. An edit since then counts as an edit of the subscription.
+// recordRecovered records the subscription that an earlier create made. The baseline gets the fields of that
+// request, not of the spec, so that an immutable field that was edited since is refused.
 func (e *external) recordRecovered(c creation, s *gateway.Subscription) error {
 	a := c.Attempt
 	if e.Target.Unconfirmed(c.Baseline, s.GatewayID) {

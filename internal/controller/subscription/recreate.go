@@ -41,7 +41,7 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 			return false, o, err
 		}
 		if !e.Gateway.Exclusive() || !e.mayHaveSuccessor() {
-			// Otherwise the name may choose a successor, which the takeover checks.
+			// Under Exclusive the edited name may choose a successor, so observeTakeover checks it instead.
 			return false, nil, renamed
 		}
 	}
@@ -65,8 +65,8 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 	return at.MayHaveChanged(b) && !e.Gateway.UpdatesToken(), nil, nil
 }
 
-// desiredForRecreate has the recorded immutable fields, not an edit that would have been refused.
-// It waits while the spec resolves to no API or another: the recorded handle may name another owner's API.
+// desiredForRecreate takes the immutable fields from the baseline, so that a recreate applies no refused edit. If the
+// spec resolves to no API or another API, the recreate waits: the recorded handle may be another owner's by now.
 func desiredForRecreate(b *record.Baseline, resolved spec.Desired) spec.Desired {
 	d := resolved.WithBaseline(b)
 	d.APIProblem = resolved.APIProblem

@@ -38,7 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A refusalMemory knows why a write was refused, so that it is not repeated until that changes.
+// A refusalMemory records why a write was refused, so that the write is repeated only after the cause changes.
 type refusalMemory struct {
 	// fingerprint identifies a create that got a 409. obstacles is the part of the fingerprint that comes
 	// from the gateway.
@@ -114,8 +114,8 @@ func (e *external) apiIsBack(ctx context.Context, in spec.Inputs) (bool, error) 
 	return err == nil, resource.Ignore(remote.IsProblem, err)
 }
 
-// ownedChanged reports whether the owned subscription was deleted externally, is back, or has
-// another status or perhaps another token, or a second subscription no longer matches it.
+// ownedChanged reports whether the owned subscription needs a reconcile: it was deleted, its gateway is back, it has
+// another status or perhaps another token, or its second subscription is gone or has the wrong status.
 func (e *external) ownedChanged(ctx context.Context, in spec.Inputs) (bool, error) {
 	b := in.Baseline
 	if lost, err := e.owners.Loses(ctx, in, owner.Recorded, nil); err != nil || lost {
@@ -188,8 +188,8 @@ func (e *external) importable(ctx context.Context, in spec.Inputs) (ok bool, err
 	return err == nil && !exists, err
 }
 
-// noteTokenRivals remembers the API's other subscriptions while the gateway refuses an update's
-// token as taken. One of them has the token, and a change among them may free it.
+// noteTokenRivals remembers the API's other subscriptions after an update got a 409. One of those subscriptions
+// has the token, so shouldRetry repeats the update when they change.
 func (e *external) noteTokenRivals(ctx context.Context, b *record.Baseline, refusal xpv2.ConditionReason) {
 	if b == nil || !e.CR.Status.Deployed || refusal != v1alpha1.ReasonConflict {
 		return
@@ -221,7 +221,7 @@ func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
 	return values
 }
 
-// awaits returns the keys of the unique values that a resource was refused.
+// awaits returns the keys of the ID and the token that a refused resource is waiting for.
 func awaits(cr *v1alpha1.Subscription) []string {
 	// An import that another resource owns reports ImmutableField, like a mismatch.
 	previous := spec.PreviousOf(cr)

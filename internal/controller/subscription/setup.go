@@ -105,7 +105,7 @@ func dueTimes(cr *v1alpha1.Subscription) (due []time.Time) {
 		due = append(due, at.NextRotationAt.Time)
 	}
 	if at.Retiring != nil {
-		// Status has whole seconds.
+		// Until is rounded down to a second, so the overlap may end up to a second later.
 		due = append(due, at.Retiring.Until.Add(time.Second))
 	} else if state := cr.Status.Replacement; state != nil {
 		due = append(due, state.Since.Time)

@@ -48,7 +48,7 @@ import (
 //   - The baseline. This annotation records the ID and the immutable fields of the owned subscription. A create
 //     takes them from the spec, and an import first completes the spec: see recordCreated and lateInitialize.
 
-// Observe decides the reconcile. It never writes to the gateway.
+// Observe decides which requests this reconcile sends. It never writes to the gateway.
 func (e *external) Observe(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalObservation, error) {
 	e.leaks.Store(ctx)
 	o, err := e.observe(ctx)
@@ -72,7 +72,7 @@ func (e *external) observe(ctx context.Context) (*observation, error) {
 		return e.observeDeleted(ctx, in)
 	}
 	if e.lateInitializeAgain(in.Baseline) {
-		// The runtime stores the fields, and that change brings the next reconcile.
+		// The runtime stores the spec, which triggers the next reconcile.
 		return &observation{exists: true, lateInitialized: true}, nil
 	}
 	if in, err = e.resolveInputs(ctx, in); err != nil {
@@ -136,7 +136,7 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 	} else {
 		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
 		if err == nil && e.leaks.State().Replaces {
-			// The next reconcile lets the new token through.
+			// Reconcile again soon, to activate the subscription that was suspended for the leak.
 			scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
 		}
 	}
@@ -180,8 +180,8 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	return managed.ExternalDelete{}, nil
 }
 
-// requestedID returns the ID that a create requests, and whether the external-name presets it. A legacy
-// gateway ignores the request and chooses the ID. Either way, the ID becomes the external-name.
+// requestedID returns the ID that a create asks for, and whether the user has set it in the external-name. A legacy
+// gateway ignores that ID and chooses its own. Either way, the subscription's ID becomes the external-name.
 func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, preset bool, p *rules.Problem) {
 	name, ref := meta.GetExternalName(cr), spec.Value(cr.Spec.ForProvider.ExternalRefID)
 	switch {
@@ -190,7 +190,7 @@ func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, pres
 	case name != "" && ref != "" && name != ref:
 		return "", false, rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q, but spec.forProvider.externalRefId is %q; both set the subscription's ID, so make them equal or remove either", name, ref)
 	case name != "" && ref == "" && !records.ValidID.MatchString(name):
-		return "", false, rules.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is no valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name)
+		return "", false, rules.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is not a valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name)
 	}
 	return cmp.Or(ref, name, string(cr.GetUID())), name != "", nil
 }
@@ -200,8 +200,8 @@ func immutableFields() []string {
 	return []string{spec.FieldExternalRefID, spec.FieldAPIID, spec.FieldApplicationID, spec.FieldBillingCustomerID, spec.FieldBillingSubscriptionID}
 }
 
-// checkImmutable refuses an edit of an immutable field. An absent field may get the gateway's
-// value, and a late-initialised field may be removed again.
+// checkImmutable refuses an edit of an immutable field. It allows two edits: setting an absent field to the
+// gateway's value, and removing a late-initialised field.
 func checkImmutable(b *record.Baseline, d spec.Desired, live *gateway.Subscription) *rules.Problem {
 	desired, observed := d.Fields(), spec.Desired{
 		ExternalRefID:         live.ExternalRefID,
@@ -259,7 +259,7 @@ func (e *external) post(ctx context.Context, c creation, t token.Token, fingerpr
 		return e.rollBack(ctx, c, s)
 	}
 	e.owners.ReserveCreated(c.Attempt, s)
-	// Before the lock is free, so that the next create's shared list includes this subscription.
+	// Cache the subscription before unlocking, or the next create's list of existing IDs could miss it.
 	e.Gateway.CacheSubscription(e.Read, s)
 	e.owners.Unlock()
 	e.StartReadLag()
@@ -316,13 +316,13 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice}
 	rotation := e.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	if c.RotationOpen && c.Baseline == nil {
-		// Keeper.PublishBeforeCreate has handled the request, unless it had to keep the token.
+		// The rotate-token request stays open if Keeper.PublishBeforeCreate had to keep the old token.
 		rotation = e.CR.Status.AtProvider.HandledRotation
 	}
 	orphaned := e.Gateway.TakeOrphaned(e.Subscriber())
 	if was := c.Baseline; was != nil {
 		if !orphaned {
-			// Otherwise the deletion counts against the RestApi, or was the provider's own.
+			// A subscription that was deleted with its API is no sign that another client keeps deleting subscriptions.
 			e.contests.Recreated(e.CR.GetUID(), e.Now())
 		}
 		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID)))
@@ -342,14 +342,14 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 	case t != nil:
 		e.tokens.MarkCreated(*t)
 	case origin == v1alpha1.OriginAdopted || !e.Gateway.UpdatesOnlyStatus():
-		// The token is unknown until an update sets it. A legacy gateway has no such update, but
-		// there a new token waits until earlier creates have settled, so the annotation is right.
+		// The token is unknown until an update sets it. A create that was recovered on a legacy gateway keeps the
+		// annotation: there no other token is sent until that create has expired, so the annotation is right.
 		records.RemoveCreateToken(e.CR)
 	}
 }
 
-// lateInitialize fills absent fields of the spec from the gateway, and returns their names, the
-// status excepted. It never fills the application, nor a plan that the spec names in another way.
+// lateInitialize fills absent spec fields from the gateway, and returns their names, without "status". It never
+// fills the application, nor the plan ID if the spec names a plan by reference, selector or name.
 func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string {
 	p := &cr.Spec.ForProvider
 	var filled []string

@@ -39,9 +39,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// observeTakeover is the phase that finds the subscription of a predecessor, after a cluster was
-// rebuilt. It goes by a restored connection Secret or, under ownership Exclusive, by the application.
-// It returns no observation if an import or a create is next.
+// observeTakeover is the phase that finds the subscription that this Subscription had before its cluster was
+// rebuilt. It looks for the ID in a restored connection Secret or, under ownership Exclusive, for the
+// application. It returns no observation if an import or a create is next.
 func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.Inputs, *observation, error) {
 	if !e.mayHavePredecessor(in) {
 		return in, nil, nil
@@ -64,7 +64,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 		return in, nil, err
 	}
 	if v.Ours == nil {
-		// Even if the takeover is refused below, the user learns that these may have a leaked token.
+		// Warn that the unowned subscriptions may have a leaked token, even if the takeover is refused below.
 		e.leaks.NoteUnowned(unowned)
 	}
 	named, only := meta.GetExternalName(e.CR), spec.OnlyTakesOver(e.CR, e.Policies)
@@ -72,7 +72,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	namesExisting := in.Baseline == nil && slices.ContainsFunc(listed, spec.HasID(named))
 	switch {
 	case namesExisting && (!bySecret || !v.Has(named)):
-		// The user has chosen an import. The Secret adds nothing, but may be from an older backup.
+		// The external-name overrules the Secret, which may be from an older backup. observeImport runs next.
 		if i := slices.IndexFunc(unowned, spec.HasID(named)); i >= 0 && e.Gateway.Exclusive() {
 			in, err = e.claimWith(ctx, in, &unowned[i], secret)
 		}
@@ -89,8 +89,8 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	case v.NeedsPlan:
 		return in, nil, in.Desired.Plan.Problem
 	case v.Doubt != nil && (in.Baseline != nil || spec.GeneratesToken(e.CR) || only):
-		// A create would add a token, or bring back a token that a replacement withdrew. Only a first create
-		// with a user's token goes ahead, because its 409 says more.
+		// A create would add a second token, or bring back a token that a replacement withdrew. Only a first create
+		// with a user's token goes ahead: if a candidate has that token, the 409 leads to an adoption.
 		return in, nil, e.owners.RefuseCandidates(in.Desired, v.Candidates, v.Doubt)
 	case only:
 		return in, nil, nil
@@ -108,8 +108,8 @@ func decideAdoption(id, externalName, idInSecret string) plan.Reason {
 	return plan.Takeover
 }
 
-// mayHavePredecessor reports whether a takeover is worth a look. The next phases report an API that does not
-// resolve, and recover a pending create.
+// mayHavePredecessor reports whether to search for a subscription to take over. It leaves an unresolved API and
+// a pending create to the later phases.
 func (e *external) mayHavePredecessor(in spec.Inputs) bool {
 	switch only := spec.OnlyTakesOver(e.CR, e.Policies); {
 	case only && e.stillNothingToTakeOver(in.Desired), !only && !e.Policies.ShouldCreate():
@@ -120,14 +120,14 @@ func (e *external) mayHavePredecessor(in spec.Inputs) bool {
 	return in.Baseline == nil || e.mayHaveSuccessor()
 }
 
-// mayHaveSuccessor reports whether another subscription may have replaced the recorded subscription. A leak
-// causes a replacement under every policy, and records from a backup do not show it.
+// mayHaveSuccessor reports whether another subscription may have replaced the recorded subscription. A leak causes
+// a replacement under every spec.replacementPolicy, and a baseline from an older backup does not show that replacement.
 func (e *external) mayHaveSuccessor() bool {
 	return spec.Replaceable(e.CR) || e.Gateway.Exclusive() && !e.memory.hadSubscription
 }
 
-// takeOver records a subscription, and compares it with the spec. The Secret is claimed first, so that
-// a takeover that is interrupted finds it again.
+// takeOver records a predecessor's subscription, and compares it with the spec. It claims the Secret before it
+// stores the baseline, so that the reconcile after a crash finds the Secret again.
 func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict, secret records.RestoredSecret) (o *observation, err error) {
 	for _, s := range []*gateway.Subscription{v.Ours, v.Second} {
 		if s != nil && !e.owners.Reserve(s) {
@@ -140,7 +140,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	was, named := in.Baseline, meta.GetExternalName(e.CR)
 	e.replacer.Inherit(v, secret)
 	if was == nil && named != "" {
-		// The manifest is that of an import, and may lack the fields that were filled in.
+		// A manifest with an external-name is an import, and may lack the fields that were late-initialised.
 		o, err = e.importSubscription(ctx, in, v.Ours.ID)
 		if !e.CR.Status.Deployed {
 			replacement.Drop(e.CR)
@@ -172,8 +172,8 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	return e.observeExisting(ctx, in, v.Ours)
 }
 
-// claimWith claims the Secret of a subscription that is taken over. A restored Secret may be older than
-// that subscription, and name another that is gone.
+// claimWith claims the connection Secret for a subscription that is taken over. A restored Secret that names
+// another subscription is claimed only if that subscription is gone.
 func (e *external) claimWith(ctx context.Context, in spec.Inputs, owned *gateway.Subscription, secret records.RestoredSecret) (spec.Inputs, error) {
 	if secret.ID != owned.ID {
 		if !secret.Abandoned() {
@@ -208,7 +208,7 @@ func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret re
 	return e.claim(ctx, in, secret)
 }
 
-// claim takes over a predecessor's Secret, and with it the record of the last rotation.
+// claim takes over a predecessor's Secret, and reads from it which rotate-token request was handled last.
 func (e *external) claim(ctx context.Context, in spec.Inputs, r records.RestoredSecret) (spec.Inputs, error) {
 	claimed, err := e.records.ClaimSecret(ctx, r)
 	if claimed && err == nil {
@@ -217,7 +217,7 @@ func (e *external) claim(ctx context.Context, in spec.Inputs, r records.Restored
 	return in, err
 }
 
-// A search has the values that decide whether a Subscription can take a subscription over, beside its spec.
+// A search identifies a search for a subscription to take over. If a value changes, the search is repeated.
 type search struct {
 	api       string
 	exclusive bool
@@ -233,15 +233,15 @@ func (e *external) reportNothingToTakeOver(d spec.Desired) *observation {
 	return e.reportAbsent(v1alpha1.ReasonNothingToTakeOver, "there is nothing to take over, because "+why+"; to create a subscription, add Create to spec.managementPolicies")
 }
 
-// stillNothingToTakeOver spares a list per poll for each waiting request for access. After the first
-// search, the count of unowned subscriptions shows when another list is worthwhile.
+// stillNothingToTakeOver reports whether the last search found nothing, and the gateway's count shows no unowned
+// subscription since. Otherwise each waiting APIAccess would cost a list request per poll.
 func (e *external) stillNothingToTakeOver(d spec.Desired) bool {
 	searched := e.Previous.SawSpec && e.Previous.Reason == v1alpha1.ReasonNothingToTakeOver && e.memory.refusals.nothingToTakeOver == search{d.APIID, e.Gateway.Exclusive()}
 	return searched && !e.namesImport() && !e.Gateway.MayHaveUnowned(d.ApplicationID)
 }
 
-// keepsInheritedToken reports whether a subscription that was taken over keeps its token for now. Without
-// a create, the token can neither be checked nor get its overlap.
+// keepsInheritedToken reports whether a subscription that was taken over keeps its token for now. Checking a
+// token and overlapping two tokens both need a create, which the management policies forbid.
 func (e *external) keepsInheritedToken(in spec.Inputs, live *gateway.Subscription) bool {
 	source, _ := spec.TokenSource(e.CR)
 	return spec.OnlyTakesOver(e.CR, e.Policies) && source != "" && !records.Imported(in.Baseline) && e.tokens.LastApplied(in, live) == nil

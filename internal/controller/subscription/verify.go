@@ -46,7 +46,7 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(), PhaseOver: e.replacer.PhaseIsOver()}
 	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() {
 		if seen.Second, err = e.replacer.ReadSecond(ctx, given.Baseline, given.Desired.Revokes()); err != nil {
-			// The replacement's phase reports the error. Until then, assume the worst.
+			// Replacer.Observe reports the error. Here, assume that the second subscription is active.
 			seen.Second = &gateway.Subscription{ID: records.SecondID(e.CR), Status: gateway.SubscriptionActive}
 		}
 	}
@@ -55,7 +55,7 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 		return in, nil, err
 	}
 	if len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
-		// The spec's generation stays the same, but nobody has undone the last update.
+		// A leak changes the desired state without a new generation. Do not blame the difference on another client.
 		e.contests.Settled(e.CR.GetUID())
 	}
 	found := e.leaks.State()
@@ -88,8 +88,8 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 	return in, o, nil
 }
 
-// unproven returns the token to check after a takeover, or nil. Beside an unowned subscription, as one from an
-// overlap, the check's 409 may be that subscription's. So the check is repeated once that subscription is gone.
+// unproven returns the token to check after a takeover, or nil. An unowned subscription, such as the leftover of an
+// overlap, may have caused the check's 409. So the check is repeated once no unowned subscription is left.
 func (e *external) unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	if e.memory.checkedBesideUnowned {
 		if unowned, err := e.owners.ListUnowned(ctx, in); err == nil && len(unowned) == 0 {
@@ -123,7 +123,7 @@ func question(cr *v1alpha1.Subscription, in spec.Inputs, value gateway.Secret) *
 	return &secrets.Question{APIID: in.Baseline.Fields[spec.FieldAPIID], SubscriptionID: in.Baseline.ID, Token: value}
 }
 
-// checkToken runs the check, and then the phases that waited for it.
+// checkToken asks the gateway whether it has the token, and then runs observeExisting again with the answer.
 func (e *external) checkToken(ctx context.Context, c update.Change) (*observation, error) {
 	if err := e.tokens.Check(ctx, c.Baseline, c.Token, e.started); err != nil {
 		return nil, err
@@ -134,7 +134,7 @@ func (e *external) checkToken(ctx context.Context, c update.Change) (*observatio
 	return e.observeExisting(ctx, c.Inputs, &c.Live)
 }
 
-// prepareNext sends the requests whose result the next reconcile needs, and asks for that reconcile.
+// prepareNext deletes revived subscriptions or asks about a token, and schedules the reconcile that uses the result.
 func (e *external) prepareNext(ctx context.Context, o *observation) (err error) {
 	if o.revived {
 		err = e.leaks.DeleteRevived(ctx)
@@ -168,7 +168,8 @@ func (e *external) observeRestoredToken(ctx context.Context, in spec.Inputs) (*o
 	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
 		return nil, err
 	}
-	// A later subscription has either a later token or, as after a rename, this token. The create then adopts it.
+	// A newer unowned subscription has a newer token or, after a rename, this token. If it has this token, the
+	// create adopts it; otherwise this token was withdrawn.
 	switch e.tokens.Answer(secret.Token()) {
 	case token.Unasked:
 		if e.tokens.MayAsk() {

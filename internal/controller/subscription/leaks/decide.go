@@ -37,7 +37,7 @@ type candidate struct {
 type facts struct {
 	Leaks     leak.Record
 	Generated bool
-	// Phase is empty if there is no other token. Due is true if its time is over anyway.
+	// Phase is empty if there is no other token. Due is true if the phase would end now even without a leak.
 	Phase v1alpha1.ReplacementPhase
 	Due   bool
 
@@ -46,7 +46,7 @@ type facts struct {
 	// SpecIsCurrent is true if the gateway has acknowledged the spec's token, and no write has followed.
 	// SpecIsOther is true if a replacement has sent the spec's token, and has yet to publish it.
 	SpecIsCurrent, SpecIsOther bool
-	// AskFailed is true if the last question got no answer.
+	// AskFailed is true if the gateway did not answer the last Keeper.Ask.
 	AskFailed bool
 }
 
@@ -56,17 +56,16 @@ type Response struct {
 	// phase of the replacement.
 	ClosesCurrent, ClosesOther bool
 	// Undecided is true if the provider cannot tell yet whether the gateway has a leaked token. Ask is the
-	// token whose answer would tell, or empty if the provider cannot ask.
+	// token to ask the gateway about, or empty if the provider cannot ask.
 	Undecided bool
 	Ask       gateway.Secret
 }
 
-// A holding is what the provider knows of one subscription's token. The zero value means that the token is in
-// no Secret.
+// A holding says which token one subscription has. The zero value means that its token is in no Secret.
 type holding struct {
 	candidate
 
-	// known is true if the subscription has the candidate, and undecided if only an answer would show that.
+	// known is true if the subscription has the candidate. undecided is true if the gateway must be asked first.
 	known, undecided bool
 	// certain is true if the resource's other subscription cannot have the candidate instead.
 	certain bool
@@ -100,7 +99,7 @@ func (f facts) current() holding {
 	return holding{}
 }
 
-// other finds the other token.
+// other finds the old token of an overlap, or the new token that is not published yet.
 func (f facts) other() holding {
 	unpublished := token.Unpublished(f.Phase)
 	switch previous := f.Previous; {
@@ -118,7 +117,7 @@ func (f facts) other() holding {
 	return holding{}
 }
 
-// isAbsent reports whether the gateway has said that no subscription to the API has a leaked token.
+// isAbsent reports whether the gateway has answered that no subscription to the API has the token of leak l.
 func (f facts) isAbsent(l v1alpha1.Leak) bool {
 	return slices.ContainsFunc([]candidate{f.Spec, f.Published}, func(c candidate) bool { return c.Is(l) && c.Answer == token.Absent })
 }
@@ -158,7 +157,7 @@ func decide(f facts) (r Response) {
 		return true
 	}
 	r.ClosesCurrent = closes(current)
-	// If the current token has leaked, the replacement's phase ends now, unless an overlap is still running.
+	// A leak of the current token ends the replacement's phase now. Only a running overlap keeps its old token.
 	overlapRuns := !token.Unpublished(f.Phase) && !f.Due
 	endsPhase = endsPhase || f.Phase != "" && r.ClosesCurrent && !overlapRuns
 	r.ClosesOther = closes(other) || endsPhase

@@ -41,7 +41,7 @@ type Observed struct {
 	PhaseOver bool
 }
 
-// gatherFacts reads the resource's Secrets. It first reopens the leaks whose proof may be out of date.
+// gatherFacts reads the resource's Secrets. It first reopens any ended leak whose token may be back at the gateway.
 func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o Observed) (f facts, err error) {
 	f = facts{Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), AskFailed: g.tokens.AskFailed()}
 	if f.Spec, err = g.readSpec(ctx); err != nil {
@@ -77,7 +77,7 @@ func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o Observed) (f 
 			f.Previous = g.withAnswer(token.Token{Value: gateway.Secret(s.Data[records.KeyPreviousToken])})
 			f.Leaks.NoteMatches(f.Published.Value.Reveal(), f.Previous.Value.Reveal())
 			if records.Commits(s, g.CR.Status.Replacement) {
-				// A crash has left status behind: the published token is the one that status calls the other.
+				// A crash kept status from recording the publish, so the Secret has the new token and not the current token.
 				f.Published, f.SpecIsCurrent = candidate{}, false
 			}
 		}
@@ -85,7 +85,7 @@ func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o Observed) (f 
 	return f, nil
 }
 
-// readSpec reads the spec's token. A Secret that cannot be read is no error, which would block a revocation.
+// readSpec reads the spec's token. An unreadable Secret is not an error, because an error would block a revocation.
 func (g *Guard) readSpec(ctx context.Context) (candidate, error) {
 	if name, _ := spec.TokenSource(g.CR); name == "" {
 		return candidate{}, nil

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package leaks ends a Subscription's leaked tokens, and says how far that has come.
+// Package leaks disables a Subscription's leaked tokens, and reports the progress in status.leaks.
 //
 // A leak is Removed only on proof: the gateway has shown another token for each of the resource's
 // subscriptions, and no subscription without an owner can have the leaked token. decide.go weighs the tokens,
@@ -35,10 +35,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
-// Pause separates the steps that end a leak.
+// Pause is the delay between the reconciles that end a leak.
 const Pause = 100 * time.Millisecond
 
-// A Guard decides which subscriptions of one resource a leak closes. The later phases carry that out.
+// A Guard decides which of a resource's subscriptions to suspend for a leak. The later phases send the updates.
 type Guard struct {
 	*remote.Env
 
@@ -54,9 +54,9 @@ type Guard struct {
 
 // A Memory carries the findings about open leaks to the next reconcile.
 type Memory struct {
-	// unmatched is true from a new report until that report closes a subscription.
+	// unmatched is true while a newly reported leak has matched none of the resource's tokens.
 	unmatched bool
-	// others describes the API's other subscriptions at the time of the last question about them.
+	// others identifies the API's other subscriptions when the gateway was last asked. A change voids the answer.
 	others string
 	// askedBesideOthers is true if another subscription may have caused a 409 that the guard relies on.
 	askedBesideOthers bool
@@ -85,8 +85,8 @@ type State struct {
 // State returns the result of Observe.
 func (g *Guard) State() State { return g.found }
 
-// Store stores a new report before anything is done about it. If a GitOps tool removed the annotation
-// now, the last write of status would fail with a conflict, and the report would be lost.
+// Store writes a newly reported leak to status at once. If a GitOps tool removed the annotation during this
+// reconcile, the runtime's write of status would fail with a conflict, and the report would be lost.
 func (g *Guard) Store(ctx context.Context) {
 	if g.NewLeak && g.CR.Status.Deployed {
 		g.memory.unmatched = true
@@ -94,8 +94,8 @@ func (g *Guard) Store(ctx context.Context) {
 	}
 }
 
-// Reopen drops all proof about the leaks, because the resource has another subscription than before, or the
-// gateway has gone back in time.
+// Reopen has all leaks checked again, because the resource has another subscription than before, or the
+// gateway's database was restored.
 func (g *Guard) Reopen() {
 	leak.Record(g.CR.Status.Leaks).Reopen()
 }
@@ -121,7 +121,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.I
 	}
 	in.TokenLeaked = f.leaked(f.Spec)
 	s.Replaces = s.ClosesCurrent || f.Generated && in.TokenLeaked
-	// A good generated token stays, even if the gateway has gone back to a leaked token.
+	// Generate a token only if the Secret's token has leaked or is missing. A good token is sent again instead.
 	in.RotationDue = s.Replaces && (in.TokenLeaked || f.Spec.Value == "")
 	s.ClosesOwned, s.ClosesSecond = s.closes(g.CR.Status.Replacement)
 	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
@@ -132,7 +132,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.I
 	case s.ClosesOwned:
 		in.Desired.Status = spec.Suspended(cmp.Or(in.Desired.Status, o.Owned.Status))
 	case s.Undecided && !isActive(o.Owned) && !in.Desired.Revokes():
-		// The subscription may be suspended for this very leak.
+		// Do not activate the subscription yet: it may have been suspended for this leak.
 		in.Desired.Status = spec.Suspended(o.Owned.Status)
 	}
 	g.setStates(ctx, in, f)
@@ -143,8 +143,8 @@ func isActive(s *gateway.Subscription) bool {
 	return s != nil && s.Status == gateway.SubscriptionActive
 }
 
-// resumeImport has an imported subscription become active again after its leak. Its spec may have no status
-// to go back to, so the baseline records that the suspension is the provider's.
+// resumeImport activates an imported subscription again once its leak has ended. An import's spec may set no
+// status, so the baseline records that the provider, and not a user, suspended the subscription.
 func (g *Guard) resumeImport(ctx context.Context, in spec.Inputs, live *gateway.Subscription) spec.Inputs {
 	b := *in.Baseline
 	if live.Status != gateway.SubscriptionInactive {

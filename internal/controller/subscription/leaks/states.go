@@ -40,7 +40,7 @@ func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
 	for i, l := range f.Leaks {
 		if l.State != v1alpha1.LeakRemoved && !l.Located && f.Spec.Is(l) && g.isAcknowledged(f) {
-			// Stored at once, because the token's replacement erases the evidence.
+			// Store this at once: after the token is replaced, nothing shows that this subscription had it.
 			f.Leaks[i].Located = true
 			_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
 		}
@@ -61,18 +61,18 @@ func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 	}
 	if m.unmatched && len(f.Leaks.Open()) == 0 {
 		m.unmatched = false
-		g.Recorder.Event(g.CR, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; kubectl apiplatform whose finds a token's owner")))
+		g.Recorder.Event(g.CR, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; to find the token's owner, run kubectl apiplatform whose")))
 	}
 }
 
-// isAcknowledged reports whether the gateway has accepted the spec's token for this very subscription. Any other
-// proof is a 409, as after a takeover, and another subscription may have caused that.
+// isAcknowledged reports whether the gateway has accepted the spec's token for this very subscription. After a
+// takeover the only proof is a 409, which another subscription may have caused.
 func (g *Guard) isAcknowledged(f facts) bool {
 	return f.SpecIsCurrent && (!g.Gateway.Exclusive() || f.Generated || records.CreateToken(g.CR) != nil)
 }
 
-// distrustAnswers keeps leaks unconfirmed while another subscription may have caused the 409 that cleared the
-// resource's own subscription. Once that other subscription is gone, the gateway is asked again.
+// distrustAnswers keeps leaks open while the only proof of a good token is a 409 that an unowned subscription
+// may have caused. Once that subscription is gone, the gateway is asked again.
 func (g *Guard) distrustAnswers(f facts, before leak.Record) {
 	wasBeside := g.memory.askedBesideOthers
 	g.memory.askedBesideOthers = g.unproven != "" && (f.Spec.Answer == token.Present && !f.leaked(f.Spec) || f.Published.Answer == token.Present || f.SpecIsCurrent)
@@ -155,8 +155,8 @@ func (g *Guard) describeActive(unowned []gateway.Subscription) string {
 	return g.owners.DescribeUnowned(active)
 }
 
-// describeOthers returns "" if no other active subscription to the API has a user's leaked token. Such a token
-// can be older than the resource, and be in use under another application.
+// describeOthers returns a warning if another active subscription to the API may have a user's leaked token, or "".
+// A user's token can be older than the resource, and be in use under another application.
 func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, t token.Token) string {
 	d, ours := in.Desired, []string{records.SecondID(g.CR)}
 	if in.Baseline != nil {
@@ -179,17 +179,17 @@ func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, t token.Toke
 	if g.withAnswer(t).Answer == token.Unasked {
 		g.found.Ask = cmp.Or(g.found.Ask, t.Value)
 	}
-	return "another subscription to the API may have it; delete that subscription, or report the leak on its Subscription, before you change the Secret"
+	return "another subscription to the API may have it; before you change the token's Secret, delete that subscription, or report the leak on the Subscription that manages it"
 }
 
-// NoteUnowned has Explain name the active subscriptions among these, if a leak is open.
+// NoteUnowned has Explain name the unowned subscriptions that are active, if a leak is open.
 func (g *Guard) NoteUnowned(unowned []gateway.Subscription) {
 	if len(leak.Record(g.CR.Status.Leaks).Open()) > 0 {
 		g.unproven = g.describeActive(unowned)
 	}
 }
 
-// listUnowned gives up soon, because the rest of the reconcile may be a revocation.
+// listUnowned lists with a short timeout, so that a hanging list cannot delay a revocation.
 func (g *Guard) listUnowned(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
 	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
 	defer cancel()
@@ -226,15 +226,14 @@ func (g *Guard) DeleteRevived(ctx context.Context) error {
 	return nil
 }
 
-// ObserveOnly follows the read of a subscription that the resource only observes, and whose token it has
-// never known.
+// ObserveOnly keeps the leaks of an observe-only resource open, because the provider does not know its token.
 func (g *Guard) ObserveOnly() {
 	g.Reopen()
 	g.found.Undecided, g.unproven = len(g.CR.Status.Leaks) > 0, ""
 }
 
-// Explain returns the message of a resource that a leak keeps from being Ready, and the reason why a leak stays
-// open although no subscription of the resource has the token. Either may be empty.
+// Explain returns two messages, each of which may be empty. problem says why a leak keeps the resource from being
+// Ready. unproven says why a leak stays open although none of the resource's subscriptions has the token.
 func (g *Guard) Explain() (problem, unproven string) {
 	switch s := g.found; {
 	case (s.Replaces || s.ClosesOther || s.Undecided) && !g.Policies.ShouldUpdate():

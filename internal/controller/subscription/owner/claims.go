@@ -113,7 +113,8 @@ func (j *Judge) contestFor(ctx context.Context, in spec.Inputs, claim Claim, s *
 	return c, nil
 }
 
-// losesDespiteAlias lets an outranked resource keep a subscription whose creation time it has seen at another endpoint.
+// losesDespiteAlias reports whether an outranked resource really loses. The resource keeps the subscription if its
+// status has the exact creation time, which shows that it read the same gateway through another endpoint.
 func (j *Judge) losesDespiteAlias(ctx context.Context, c contest) (bool, error) {
 	if c.self.InStatus || c.self.ObjectCreatedAt == nil {
 		return true, nil

@@ -110,7 +110,7 @@ func (j *Judge) ConflictWith(in spec.Inputs, there Obstacles) *rules.Problem {
 		return j.Conflict(in.Attempt)
 	}
 	why := &Doubt{
-		"the gateway refuses the ID or the token as taken, and does not show that one of these has it",
+		"the gateway refuses the ID or the token as taken, and does not show whether one of these subscriptions has that ID or token",
 		"If none is this Subscription's, choose another token or spec.forProvider.externalRefId",
 	}
 	if j.CR.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
@@ -119,8 +119,8 @@ func (j *Judge) ConflictWith(in spec.Inputs, there Obstacles) *rules.Problem {
 	return j.RefuseCandidates(in.Desired, candidates, why)
 }
 
-// Conflict says that the ID or the token is taken. It does not say which, nor by whom: the
-// gateway's response is unreliable there, and the owner may be another tenant.
+// Conflict says that the ID or the token is taken. It does not say which of the two, because the gateway's
+// response is unreliable about that. It does not name the owner, which may be another tenant.
 func (j *Judge) Conflict(a *record.Attempt) *rules.Problem {
 	var afterRebuild string
 	if !j.Gateway.Exclusive() && j.CR.Spec.AdoptionPolicy != v1alpha1.SubscriptionAdoptNever {

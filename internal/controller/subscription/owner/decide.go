@@ -113,9 +113,9 @@ func (c collision) weigh(d spec.Desired, listed, candidates []gateway.Subscripti
 	return Verdict{}
 }
 
-// A lostCreate is a create whose response was lost. Its result did not exist before, and equals the request
-// in every readable field. If the gateway may have chosen the ID, there can be several candidates. If the record
-// does not say which subscriptions existed before, only the requested ID counts.
+// A lostCreate is a create whose response was lost. The subscription that it made did not exist before, and matches
+// the request in every readable field. If the gateway may have chosen the ID, several subscriptions can match. If
+// the record does not list the subscriptions that existed before, only the requested ID counts.
 type lostCreate struct {
 	Attempt *record.Attempt
 	// Born is when the resource was created.
@@ -142,8 +142,8 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 	return Verdict{Candidates: results}
 }
 
-// existedBefore reports whether the record of a create lists a subscription, or has a time in place
-// of too many IDs, and the subscription is not newer.
+// existedBefore reports whether a subscription existed before a create. The create's record lists the existing
+// IDs or, if there were more than MaxKnown, the newest creation time.
 func existedBefore(a *record.Attempt, s gateway.Subscription) bool {
 	if len(a.Known) == 1 {
 		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !s.CreatedAt.After(newest) {
@@ -153,8 +153,8 @@ func existedBefore(a *record.Attempt, s gateway.Subscription) bool {
 	return slices.Contains(a.Known, s.ID)
 }
 
-// predates reports whether a subscription is older than a resource by more than clock skew, and so
-// is not its result, whatever the record says. If it is after all, the next create gets a 409.
+// predates reports whether a subscription is older than the resource, allowing for clock skew. The resource cannot
+// have created such a subscription. If the clocks are further apart, the next create gets a 409.
 func predates(s gateway.Subscription, born time.Time) bool {
 	const skew = 10 * time.Minute
 	return !s.CreatedAt.IsZero() && s.CreatedAt.Before(born.Add(-skew))
@@ -168,8 +168,8 @@ type predecessor struct {
 	Never bool
 	// Secret is the predecessor's connection Secret. It is empty if there is none.
 	Secret records.RestoredSecret
-	// Chosen is the external-name of a resource whose recorded subscription is gone. Any other resource
-	// imports its external-name.
+	// Chosen is the external-name, if the resource's recorded subscription is gone. Without a baseline Chosen is
+	// empty, because the external-name then asks for an import.
 	Chosen string
 	// HasRival is true if another Subscription fits the only candidate as well.
 	HasRival bool
@@ -177,8 +177,8 @@ type predecessor struct {
 	OnlyTakesOver bool
 }
 
-// weigh asks for one more proof of a Subscription that only takes over: the plan. The plan can rule a match
-// out, but never chooses among candidates.
+// weigh also requires the spec's plan if the Subscription only takes over. The plan can rule a match out,
+// but never chooses among candidates.
 func (p predecessor) weigh(d spec.Desired, _, candidates []gateway.Subscription) Verdict {
 	v := p.match(d, candidates)
 	switch {
@@ -192,7 +192,8 @@ func (p predecessor) weigh(d spec.Desired, _, candidates []gateway.Subscription)
 	return v
 }
 
-// match takes a subscription whose ID is recorded, or the only candidate of the only resource.
+// match picks the subscription that the Secret, the external-name or externalRefId names. Failing that, under
+// Exclusive, it picks the only candidate, unless another Subscription fits that candidate too.
 func (p predecessor) match(d spec.Desired, candidates []gateway.Subscription) Verdict {
 	// A revoked token must not come back to life under a resource that never had it.
 	usable := func(s gateway.Subscription) bool { return !spec.Revives(s.Status, d.Status) }
@@ -212,7 +213,7 @@ func (p predecessor) match(d spec.Desired, candidates []gateway.Subscription) Ve
 	case requested != nil && usable(*requested):
 		return Verdict{Ours: requested}
 	case d.ApplicationID == "":
-		return unsure(&Doubt{"they could be any caller's", "To get a new subscription, use a Subscription with spec.forProvider.applicationId"})
+		return unsure(&Doubt{"a subscription without an application could belong to any caller", "To get a new subscription, use a Subscription with spec.forProvider.applicationId"})
 	case len(candidates) > 1:
 		return unsure(&Doubt{"there is more than one", assignOthers})
 	case p.HasRival:

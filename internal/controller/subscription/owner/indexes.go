@@ -98,7 +98,7 @@ func (j *Judge) others(ctx context.Context, index, key string) ([]v1alpha1.Subsc
 	return slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return o.GetUID() == j.CR.GetUID() }), errors.Wrap(err, "cannot list Subscriptions")
 }
 
-// Fingerprint covers the owners of the ID that a resource wants. A change ends its blocked back-off.
+// Fingerprint identifies the owners of the ID that a resource wants. When they change, the resource is retried.
 func Fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
 	var parts []string
 	id := cmp.Or(spec.Value(cr.Spec.ForProvider.ExternalRefID), meta.GetExternalName(cr))

@@ -48,7 +48,7 @@ func NewJudge(env *remote.Env, r *Registry, started time.Time) *Judge {
 	return &Judge{Env: env, registry: r, records: records.Writer{Env: env}, references: references.Resolver{Env: env}, started: started}
 }
 
-// A Registry has the claims of all Subscriptions that their records may not show yet.
+// A Registry holds, in memory, the claims on subscriptions that annotations and status may not show yet.
 type Registry struct {
 	reservations ownership.Reservations
 	lastOwners   ownership.LastOwners
@@ -66,13 +66,13 @@ func (r *Registry) Forget(uid types.UID, now time.Time) {
 	r.lastOwners.Forget(uid)
 }
 
-// Reserve keeps other resources from a subscription until this resource's records show it. It fails if
-// another resource was first.
+// Reserve keeps other resources from claiming a subscription until this resource's baseline is stored. It returns
+// false if another resource has reserved the subscription.
 func (j *Judge) Reserve(s *gateway.Subscription) bool {
 	return j.registry.reservations.Reserve(j.CR.GetUID(), j.identify(s), j.Now())
 }
 
-// ReserveID reserves the requested ID until a create that is sent now has settled.
+// ReserveID reserves the requested ID for as long as a create that is sent now can take effect.
 func (j *Judge) ReserveID(a *record.Attempt) bool {
 	return j.registry.reservations.ReserveUntil(j.CR.GetUID(), j.identifyID(a.RequestedID), j.Now(), j.Target.WriteDeadline(j.Now()))
 }
@@ -102,7 +102,7 @@ func (j *Judge) ReleaseRecorded(b *record.Baseline) {
 // ReleaseAll frees the reservations and create locks of a resource.
 func (j *Judge) ReleaseAll() { j.registry.releaseAll(j.CR.GetUID(), j.Now()) }
 
-// NoteOwner remembers the owner of a recorded subscription, which decides a later tie.
+// NoteOwner remembers this resource as the subscription's owner, so that it wins a later tie with another resource.
 func (j *Judge) NoteOwner(b *record.Baseline) {
 	j.registry.lastOwners.Set(j.CR.GetUID(), identifyBaseline(b))
 }
@@ -136,7 +136,7 @@ func identifyOwned(cr *v1alpha1.Subscription) ownership.Object {
 	at := cr.Status.AtProvider
 	h := ownership.Object{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.APIInternalID}
 	if err != nil {
-		// Whatever a newer provider recorded, the external-name is the ID.
+		// The baseline is in a newer release's format, but the external-name is the ID in every release.
 		h.ID = meta.GetExternalName(cr)
 	}
 	return h

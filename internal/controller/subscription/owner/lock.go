@@ -38,7 +38,7 @@ const (
 	// LockPause is how soon a create that waits for another create is retried.
 	LockPause = time.Second
 
-	// lockMemory is how long a released lock is remembered, which exceeds any reconcile.
+	// lockMemory is how long a released lock is remembered. It must be longer than any reconcile.
 	lockMemory = 10 * time.Minute
 
 	// restartPatience is how long after a start the pending creates of an earlier process are
@@ -54,7 +54,7 @@ func (j *Judge) AwaitLock(ctx context.Context, d spec.Desired) (time.Time, error
 	}
 	name, now := lockName{j.Target.Endpoint, d.APIID, d.ApplicationID}, j.Now()
 	others, err := j.pendingAfterRestart(ctx, name)
-	// An earlier process took its locks with it, but its creates may still take effect.
+	// The locks of an earlier process are lost, but its creates may still take effect.
 	inherited := slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
 		return records.SentAt(&o).Before(j.started.Truncate(time.Second)) && now.Before(j.Target.WriteDeadline(records.SentAt(&o)))
 	})
@@ -78,7 +78,8 @@ func (j *Judge) ReserveAndLock(a *record.Attempt, freeAt time.Time) error {
 // Unlock frees the create locks of a resource.
 func (j *Judge) Unlock() { j.registry.locks.release(j.CR.GetUID(), j.Now()) }
 
-// LockExpiredSince reports whether an unanswered create for the same API and application could take effect after a time.
+// LockExpiredSince reports whether an unanswered create for the same API and application could take effect after t.
+// A list from time t may then lack that create's subscription.
 func (j *Judge) LockExpiredSince(a *record.Attempt, t time.Time) bool {
 	return j.registry.locks.lastExpiry(lockOf(a)).After(t)
 }
@@ -87,8 +88,8 @@ func lockHeld(name lockName) error {
 	return scheduling.RetryAfter(errors.Errorf("waiting for another Subscription's create for application %q and API %q", name.application, name.api), LockPause)
 }
 
-// pendingAfterRestart returns the other unpaused resources with a confirmed create under a lock,
-// but only within restartPatience.
+// pendingAfterRestart returns the other unpaused resources that have a confirmed create for the lock's API and
+// application. It returns none once this process has run for restartPatience.
 func (j *Judge) pendingAfterRestart(ctx context.Context, name lockName) ([]v1alpha1.Subscription, error) {
 	if j.Now().Sub(j.started) > restartPatience {
 		return nil, nil
@@ -172,7 +173,6 @@ func (l *createLocks) heldByOther(uid types.UID, name lockName, now time.Time) b
 	return held.uid != uid && now.Before(held.until)
 }
 
-// release ends all locks of a resource.
 func (l *createLocks) release(uid types.UID, now time.Time) {
 	l.mu.Lock()
 	defer l.mu.Unlock()

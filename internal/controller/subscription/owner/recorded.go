@@ -39,9 +39,9 @@ func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gate
 	return found != nil, err
 }
 
-// IsCopy reports whether a subscription may come from this resource's recreate on another gateway
-// at the same endpoint. Owning the copy would abandon the original, which is recognised by its
-// creation time, whatever ID its gateway reports.
+// IsCopy reports whether this resource may have recreated a subscription on another gateway behind the same
+// endpoint. Owning that copy would abandon the original. A subscription with the creation time in status is the
+// original, whatever gateway ID it reports.
 func (j *Judge) IsCopy(b *record.Baseline, s *gateway.Subscription) bool {
 	created := j.CR.Status.AtProvider.CreationStamp
 	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || records.ConfirmedCreate(j.CR) != nil
@@ -55,9 +55,9 @@ func Unproven() *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonConflict, "the subscription in the annotation %s is not on the gateway as recorded, or another resource owns it, so this Subscription sends nothing to the gateway; correct the annotation, delete this Subscription, or remove that annotation and crossplane.io/external-name to create a new subscription", v1alpha1.AnnotationBaseline)
 }
 
-// ImportRefused is the same for an absent, mismatching or owned subscription, so that an import
-// reveals nothing about other tenants.
+// ImportRefused refuses an import. The message is the same for an absent, mismatching or owned subscription, so
+// that an import reveals nothing about other tenants.
 func ImportRefused(api, id string) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"API %q has no unowned subscription %q that matches spec.forProvider; correct the annotation crossplane.io/external-name, or give the subscription's apiId and applicationId, and its externalRefId, billingCustomerId and billingSubscriptionId if you set them", api, id)
+		"API %q has no unowned subscription %q that matches spec.forProvider; correct the annotation crossplane.io/external-name, or set apiId and applicationId to the subscription's values; externalRefId, billingCustomerId and billingSubscriptionId must match too, if set", api, id)
 }

@@ -58,7 +58,7 @@ func (j *Judge) FindResult(ctx context.Context, in spec.Inputs) (*gateway.Subscr
 	confirmed, here := records.ConfirmedCreate(j.CR) != nil, a.Endpoint == j.Target.Endpoint
 	switch {
 	case ambiguous != nil && !confirmed:
-		// Its author must not learn the candidates' IDs.
+		// Leave out the candidates' IDs, or a forged annotation would reveal them.
 		return nil, rules.Problemf(v1alpha1.ReasonAmbiguousAttempt, "the response to a create was lost, and several subscriptions may be its result; set the annotation crossplane.io/external-name to the right ID, or remove the annotation %s to create a new subscription", v1alpha1.AnnotationCreateAttempt), nil
 	case found == nil, !here && !confirmed:
 		return nil, ambiguous, nil
@@ -97,7 +97,7 @@ func (j *Judge) listCandidates(ctx context.Context, in spec.Inputs) ([]gateway.S
 	var listed []gateway.Subscription
 	var err error
 	if a.APIID != "" && a.APIID == in.Desired.APIID {
-		// Wait for a missing API that the spec still names: if the 404 is wrong, the result exists.
+		// If the spec still names the API, wait while it is missing: the 404 may be wrong, and hide the create's result.
 		listed, err = j.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: a.APIID})
 		err = j.NoteMissingAPI(in.Desired, err)
 	} else {
@@ -157,11 +157,11 @@ func (j *Judge) awaitOtherCreates(ctx context.Context, a *record.Attempt, found 
 	return err
 }
 
-// MaxKnown limits the IDs in the record of a create: all annotations together end at 256 KiB.
+// MaxKnown limits the IDs in the record of a create, because Kubernetes limits an object's annotations to 256 KiB.
 const MaxKnown = 1000
 
-// ExistingIDs returns the IDs of the application's subscriptions on the API, owned or not, as an
-// owner may orphan its subscription. The newest creation time stands in for too many IDs.
+// ExistingIDs returns the IDs of the application's subscriptions on the API. It includes owned subscriptions, which
+// may be orphaned later. Above MaxKnown IDs, it returns only the newest creation time.
 func (j *Judge) ExistingIDs(ctx context.Context, read connection.ReadOptions, d spec.Desired) ([]string, error) {
 	listed, err := j.ListApplication(ctx, read, d)
 	ids := []string{}
@@ -178,9 +178,9 @@ func (j *Judge) ExistingIDs(ctx context.Context, read connection.ReadOptions, d 
 	return ids, err
 }
 
-// createdForOther reports whether a subscription may be the result of another resource's create, at
-// any alias: its ID is that resource's UID, or that resource's status confirms a matching create.
-// If this resource's create matches too, the older resource recovers first.
+// createdForOther reports whether another resource's create, at any endpoint, may have made a subscription: the ID
+// is that resource's UID, or that resource's status confirms a matching create. If this resource's create matches
+// too, the older resource recovers first.
 func (j *Judge) createdForOther(ctx context.Context, in spec.Inputs, s *gateway.Subscription) (bool, error) {
 	if statusNames(j.CR, j.identify(s)) || s.ID == string(j.CR.GetUID()) {
 		return false, nil
@@ -222,12 +222,12 @@ func (j *Judge) createdHere(cr *v1alpha1.Subscription) bool {
 	return v != nil && v.Endpoint == j.Target.Endpoint
 }
 
-// recoveryPatience is how long a resource has to recover its create, once that has settled or this
-// process has started.
+// recoveryPatience is how long other resources wait for a resource to recover its create. It counts from the
+// expiry of that create, or from the start of this process if that is later.
 const recoveryPatience = 10 * time.Minute
 
-// recoversFirst reports whether another resource with a matching create goes before this resource: it is
-// older, and its create had not settled when this resource's create was sent. The wait for it is limited.
+// recoversFirst reports whether resource o, whose create also matches, may recover before this resource: o is older,
+// and its create could still take effect when this resource's create was sent. recoveryPatience limits the wait.
 func (j *Judge) recoversFirst(o *v1alpha1.Subscription) bool {
 	if !ownership.Older(o, j.CR) || meta.IsPaused(o) {
 		return false
@@ -236,18 +236,18 @@ func (j *Judge) recoversFirst(o *v1alpha1.Subscription) bool {
 	waitFrom := settled
 	if !j.createdHere(o) {
 		if a, err := record.ReadAttempt(o); err != nil || a != nil && records.ConfirmedCreate(o) == nil {
-			// Its annotation is not the create that it sent.
+			// The annotation of o does not describe the create that o sent, so o cannot recover that create.
 			return false
 		}
-		// It may be sending create after create to another gateway.
+		// Count from this resource's create: o may keep sending creates to another gateway, and extend the wait for ever.
 		waitFrom = j.Target.WriteDeadline(records.SentAt(j.CR))
 	}
 	patient := j.Now().Before(waitFrom.Add(recoveryPatience)) || j.Now().Before(j.started.Add(recoveryPatience))
 	return patient && !settled.Before(records.SentAt(j.CR))
 }
 
-// mayHaveCreated reports whether a subscription on api can be the result of the create in a
-// resource's status, whether that is pending, or acknowledged and not read yet.
+// mayHaveCreated reports whether the create in the status of resource o can have made subscription s on api.
+// That create is either pending, or acknowledged with a result that no read has shown yet.
 func (j *Judge) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription, s *gateway.Subscription, api string) (bool, error) {
 	v, a := o.Status.CreateAttempt, records.ConfirmedCreate(o)
 	if !record.CreatedNear(v, s.CreatedAt) {

@@ -28,10 +28,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// rivals returns the other resources whose records name a subscription. Another endpoint may be a
-// gateway that reports whatever its operator likes. So a record from there, unless it has the exact
-// creation time, does not count against a resource with evidence in status, and an owner's status
-// from there does not count against a create that is pending here.
+// rivals returns the other resources whose records name a subscription. A gateway at another endpoint can report any
+// ID, so a record from there counts only if it has the exact creation time, or this resource has no evidence in status.
+// Without that time, an owner's status from there also does not count against a create that is pending here.
 func (j *Judge) rivals(ctx context.Context, h ownership.Object) ([]ownership.Candidate, error) {
 	others, err := j.others(ctx, IndexID, h.ID)
 	if err != nil {
@@ -91,8 +90,8 @@ func statusNames(cr *v1alpha1.Subscription, h ownership.Object) bool {
 	return at.ID != "" && (at.ID == h.ID || r != nil && r.SecondID == h.ID) && at.Endpoint == h.Endpoint
 }
 
-// createConfirmsBaseline reports whether status has an acknowledged create at that endpoint, which
-// may have made the subscription in a baseline that was only just recorded.
+// createConfirmsBaseline reports whether status.createAttempt confirms a new baseline that status.atProvider does not
+// show yet: it has an acknowledged create, at the same endpoint, that may have made the subscription.
 func createConfirmsBaseline(cr *v1alpha1.Subscription, h ownership.Object, now time.Time) bool {
 	v, created := cr.Status.CreateAttempt, h.CreatedAt
 	b, _ := records.LoadBaseline(cr)
@@ -107,7 +106,7 @@ func createConfirmsBaseline(cr *v1alpha1.Subscription, h ownership.Object, now t
 	return v.ID == h.ID || !h.CreatedAt.IsZero() && v.APIID != "" && b.Fields[spec.FieldAPIID] == v.APIID && b.Fields[spec.FieldApplicationID] == v.ApplicationID
 }
 
-// ConfirmedByStatus reports whether more than an annotation speaks for a baseline.
+// ConfirmedByStatus reports whether status confirms a baseline. Any user can write the annotation alone.
 func (j *Judge) ConfirmedByStatus(b *record.Baseline) bool {
 	return j.asOwner(j.CR, identifyBaseline(b)).ConfirmedByStatus()
 }

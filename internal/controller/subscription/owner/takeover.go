@@ -62,8 +62,8 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 	return Decide(in.Desired, unowned, nil, p), unowned, nil
 }
 
-// maySucceed reports whether a subscription may have replaced the recorded subscription. An earlier subscription
-// has a withdrawn token, and came back with the gateway's database.
+// maySucceed reports whether a subscription may have replaced the recorded subscription. It rules out older
+// subscriptions, which a restore of the gateway's database can bring back with a withdrawn token.
 func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret records.RestoredSecret) bool {
 	if s.ID == b.ID || slices.Contains(b.FormerIDs, s.ID) {
 		return false
@@ -95,7 +95,7 @@ func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscrip
 		if err != nil {
 			return false, err
 		}
-		// A RestApi that is not deployed yet may have any handle but that of this resource's own RestApi.
+		// A rival whose RestApi is not deployed yet may mean this API, unless this resource has a RestApi for that handle.
 		api = cmp.Or(o.Status.AtProvider.APIID, api)
 		if api != d.APIID && (api != "" || j.CR.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
 			continue
@@ -112,8 +112,8 @@ func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscrip
 	return false, nil
 }
 
-// ruledOutByPlan reports whether another Subscription only takes over, and names a plan that a
-// subscription is not on. A plan that is not deployed yet, or that only the gateway can resolve, may be any.
+// ruledOutByPlan reports whether another Subscription cannot take s over, because it only takes over and names
+// another plan. A plan that is not deployed yet, or that only the gateway can resolve, rules nothing out.
 func (j *Judge) ruledOutByPlan(ctx context.Context, other *v1alpha1.Subscription, s gateway.Subscription) (bool, error) {
 	if !spec.OnlyTakesOver(other, managed.NewManagementPoliciesResolver(true, other.GetManagementPolicies())) || other.Spec.ForProvider.SubscriptionPlanName != nil {
 		return false, nil
@@ -122,8 +122,8 @@ func (j *Judge) ruledOutByPlan(ctx context.Context, other *v1alpha1.Subscription
 	return !plan.Pending && !plan.Has(s), err
 }
 
-// MayReattach reports whether the adoption policy accepts a connection Secret. Any tenant can write a
-// Secret, so that is no proof. But an in-place gateway lets IfProven adopt by ID anyway.
+// MayReattach reports whether the adoption policy accepts a connection Secret as evidence. Any tenant can write a
+// Secret, so IfProven accepts it only under Exclusive, or on an in-place gateway, where the ID alone allows adoption.
 func (j *Judge) MayReattach() bool {
 	p := j.AdoptionPolicy()
 	return p != v1alpha1.SubscriptionAdoptNever && (p != v1alpha1.SubscriptionAdoptIfProven || j.Gateway.AcceptsIDs() || j.Gateway.Exclusive())

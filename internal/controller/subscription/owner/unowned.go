@@ -55,7 +55,7 @@ type Survey struct {
 // Unowned returns the subscriptions that no Subscription owns, or may just have created.
 func (s Survey) Unowned(g *connection.Gateway, active []connection.ActiveSubscription) []connection.ActiveSubscription {
 	endpoint := g.Endpoint().String()
-	// The cache may lag behind a create, and a reservation does not.
+	// Also drop reserved subscriptions: the informer cache may not show their owner's create yet.
 	return slices.DeleteFunc(withoutOwned(active, endpoint, s.Resources), func(a connection.ActiveSubscription) bool {
 		return s.Registry.reservations.Reserved(ownership.Object{ID: a.ID, Endpoint: endpoint, CreatedAt: a.CreatedAt}, "", s.Now())
 	})
@@ -118,8 +118,8 @@ func UnownedChanged(g *connection.Gateway, cr *v1alpha1.Subscription) bool {
 	return !slices.Equal(cr.Status.UnownedIDs, unownedBeside(g, cr, consumerInStatus(cr), cr.Status.AtProvider.ID))
 }
 
-// unownedBeside returns the value for status.unownedIds. The count may be from before this resource
-// took its subscriptions over. Without a count, as after a restart, status stays as it is.
+// unownedBeside returns the value for status.unownedIds. It leaves out the resource's own subscriptions, which the
+// last survey may have seen before a takeover. Before the first survey, as after a restart, the value stays.
 func unownedBeside(g *connection.Gateway, cr *v1alpha1.Subscription, of connection.Consumer, owned string) (ids []string) {
 	all, known := g.UnownedSubscriptions(of)
 	if !known {
@@ -199,7 +199,7 @@ func (j *Judge) ListUnowned(ctx context.Context, in spec.Inputs) (unowned []gate
 	return unowned, err
 }
 
-// DescribeUnowned names some results of ListUnowned, and says what to do about them.
+// DescribeUnowned returns a warning that names up to maxNamedIDs unowned subscriptions, and the remedy.
 func (j *Judge) DescribeUnowned(unowned []gateway.Subscription) string {
 	var ids []string
 	for _, s := range unowned {

@@ -44,7 +44,7 @@ func SetAttempt(cr *v1alpha1.Subscription, in spec.Inputs, a *record.Attempt, se
 	return in
 }
 
-// ConfirmCreate repeats the stored record of a create in status, right before the request.
+// ConfirmCreate copies the create-attempt annotation into status, right before the create is sent.
 func (w Writer) ConfirmCreate(ctx context.Context) error {
 	return persist.RecordCreateInStatus(ctx, w.Kube, w.CR, &w.CR.Status.CreateAttempt, w.Now())
 }

@@ -131,7 +131,7 @@ func NeedsStoring(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 		!equality.Semantic.DeepEqual(stored.Replacement, replacementForBaseline(cr))
 }
 
-// originOf keeps the successor of an import an import, whose status the spec may leave open.
+// originOf returns Imported for the successor of an imported subscription, because its spec may still set no status.
 func originOf(b *record.Baseline, otherwise v1alpha1.Origin) v1alpha1.Origin {
 	if Imported(b) {
 		return v1alpha1.OriginImported
@@ -181,8 +181,8 @@ func WithFormerID(ids []string, id, externalName string) []string {
 	return slices.Delete(ids, drop, drop+1)
 }
 
-// pinsFormerID reports whether a manifest has set the external-name back to a replaced ID. The name
-// then stays, or the provider and a GitOps tool would overwrite each other.
+// pinsFormerID reports whether a manifest has set the external-name back to a replaced ID. The provider then
+// leaves the external-name alone, or it and a GitOps tool would keep overwriting each other.
 func pinsFormerID(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 	name := meta.GetExternalName(cr)
 	stored, _ := record.ReadBaseline(cr)

@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package records makes every write to Kubernetes that the runtime does not make for a Subscription.
 //
-// There are three places for records, and no write reaches two of them:
+// Records are kept in three places. Each needs its own write, so a crash can come between any two:
 //
 //   - Annotations: the baseline names the owned subscription, and the attempt describes the last create. They
 //     survive a restore, but any user can edit them.
@@ -36,6 +36,6 @@ limitations under the License.
 // A step of a replacement writes the Secret, then status, then the annotations: see StoreReplacement. A takeover
 // claims the Secret before it stores the baseline, so that it finds the Secret again after a crash.
 //
-// Methods that begin with Store send their write at once, as do ConfirmCreate and ClaimSecret. Those that begin
-// with Set or Report change the resource in memory, for a later Store or for the runtime.
+// Functions that begin with Store, Confirm, Claim or Give write at once, except StoreImport under LateInitialize.
+// Those that begin with Set or Report change the resource in memory, for a later Store or for the runtime.
 package records

@@ -47,7 +47,7 @@ func (w Writer) Load(ctx context.Context) (spec.Inputs, error) {
 	return spec.Inputs{Baseline: b, Attempt: r.Attempt}, err
 }
 
-// LoadBaseline returns the baseline, or nil, without changing the resource, which may be the cache's.
+// LoadBaseline returns the baseline, or nil. It does not change cr, so it is safe on an object from the cache.
 func LoadBaseline(cr *v1alpha1.Subscription) (*record.Baseline, error) {
 	b, err := record.ReadBaseline(cr)
 	if err != nil {
@@ -59,10 +59,10 @@ func LoadBaseline(cr *v1alpha1.Subscription) (*record.Baseline, error) {
 // ValidID matches the IDs that a gateway accepts from a caller.
 var ValidID = regexp.MustCompile(`^[A-Za-z0-9][A-Za-z0-9._-]{0,63}$`)
 
-// baselineOrStatus rebuilds a removed or garbled annotation from status, which only the provider
-// should be able to write, and writes only for an owner.
+// baselineOrStatus returns b, or rebuilds a removed or garbled baseline from status. Status can be trusted: only
+// the provider should be able to write it, and does so only for the subscription's owner.
 func baselineOrStatus(cr *v1alpha1.Subscription, b *record.Baseline) *record.Baseline {
-	// While a create is recorded, its result in status is not stored yet, and recovery finds it.
+	// While the create-attempt annotation is there, leave it to recoverPending to find and record the result.
 	_, creating := cr.GetAnnotations()[v1alpha1.AnnotationCreateAttempt]
 	switch {
 	case b != nil && ValidID.MatchString(b.ID):
@@ -110,9 +110,9 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	return b
 }
 
-// preferStatus replaces an edited baseline by the baseline from status. The application of an ID
-// never changes. Another ID may also mean that status was not written since a recreate, but then
-// the subscription in status is gone.
+// preferStatus returns the baseline from status if a user has edited the annotation. Another application under the
+// same ID is always an edit. Another ID is an edit only if the subscription in status still exists; otherwise
+// status was not written after a recreate.
 func (w Writer) preferStatus(ctx context.Context, b *record.Baseline) (*record.Baseline, error) {
 	if b == nil || !w.CR.Status.Deployed || w.CR.Status.AtProvider.ID == "" {
 		return b, nil

@@ -32,8 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 )
 
-// A RestoredSecret is the connection Secret of a predecessor: of this Subscription in a cluster that is
-// lost. It is empty if there is no such Secret.
+// A RestoredSecret is the connection Secret that this Subscription had before its cluster was rebuilt. It is
+// empty if there is no such Secret.
 type RestoredSecret struct {
 	// ID is the subscription that the Secret names, and SecondID the other subscription of its last overlap.
 	ID, SecondID string
@@ -89,8 +89,8 @@ func (w Writer) ClaimSecret(ctx context.Context, r RestoredSecret) (bool, error)
 	return true, GiveSecret(ctx, w.Kube, r.secret, w.CR)
 }
 
-// ClaimSecretWithoutToken is ClaimSecret for a Secret whose token must not be sent. It is one write, because
-// only a Secret without an owner is known to be restored.
+// ClaimSecretWithoutToken claims a Secret and removes its tokens, in one write. After a crash between two writes,
+// the Secret would have an owner and no longer look restored, so its withdrawn token would be sent.
 func (w Writer) ClaimSecretWithoutToken(ctx context.Context, r RestoredSecret) error {
 	change := connectionsecret.Change{Data: map[string][]byte{KeyToken: nil, KeyPreviousToken: nil}}
 	_, err := connectionsecret.Write(ctx, w.Kube, w.CR, v1alpha1.SubscriptionGroupVersionKind, r.secret, change)

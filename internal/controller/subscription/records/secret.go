@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// Keys of a connection Secret. They are permanent.
+// Keys of a connection Secret. Consumers read them, so they must never change.
 const (
 	KeyToken          = v1alpha1.DefaultTokenKey
 	KeyPreviousToken  = "previousToken"
@@ -85,7 +85,7 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 		change.Annotations = issueAnnotations(cr, issuedAt)
 	}
 	if other := SecondID(cr); other != "" {
-		// A rebuilt cluster learns from this which subscription is to end with the overlap.
+		// After a rebuild, this annotation tells the provider which subscription to delete when the overlap ends.
 		if other == string(details[KeySubscriptionID]) {
 			other = cr.Status.AtProvider.ID
 		}
@@ -114,8 +114,8 @@ func IssuedAtOf(s *corev1.Secret) time.Time {
 	return t
 }
 
-// Commits reports whether a connection Secret has the token that a replacement, which may be nil, still calls
-// unpublished. Earlier releases gave only a generated token its time, but on a legacy gateway the ID tells too.
+// Commits reports whether the connection Secret already has a replacement's new token, although state, which may be
+// nil, does not show that yet. Earlier releases stored no issue time for a user's token, so the ID is compared too.
 func Commits(s *corev1.Secret, state *v1alpha1.Replacement) bool {
 	return state != nil && token.Unpublished(state.Phase) && len(s.Data[KeyToken]) > 0 &&
 		(IssuedAtOf(s).Equal(state.Since.Time) || string(s.Data[KeySubscriptionID]) == state.SecondID)
@@ -134,8 +134,8 @@ func ForgetUnnamedSecret(cr *v1alpha1.Subscription) {
 	}
 }
 
-// LeaveToItsWriter refuses the name of a deleted connection Secret that another Subscription is
-// about to write again. The Secret's readers would get another subscription's token.
+// LeaveToItsWriter refuses to write a connection Secret that another Subscription's status names, as after the
+// Secret was deleted. The Secret's readers would otherwise get the wrong subscription's token.
 func LeaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Subscription, name string) error {
 	isWriter := func(o *v1alpha1.Subscription) bool {
 		return o.Status.Deployed && connectionsecret.Name(o) == name && o.Status.ConnectionSecretName == name

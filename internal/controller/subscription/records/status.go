@@ -68,7 +68,6 @@ func (w Writer) StoreLeaks(ctx context.Context) error {
 	return persist.StoreLeaks(ctx, w.Kube, w.CR, w.CR.Status.Leaks)
 }
 
-// reportLive writes a subscription that was read into status.
 func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {
 	at := &w.CR.Status.AtProvider
 	if at.ID == "" && !in.RotationOpen {

@@ -130,7 +130,7 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 		if b != nil && b.PlanChoice != "" {
 			return s.GetName() == b.PlanChoice
 		}
-		// If the choice was lost, the applied plan shows it.
+		// The baseline has lost the selector's choice, so keep the plan that the subscription is on.
 		return s.Status.AtProvider.ID != "" && s.Status.AtProvider.ID == cr.Status.AtProvider.SubscriptionPlanID
 	})
 	if err != nil {
@@ -156,7 +156,7 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 	return d, nil
 }
 
-// PlanNamed looks up a plan on the gateway. A failure is a problem, which cannot block a revocation.
+// PlanNamed looks up a plan on the gateway. It returns a failure in Plan.Problem, so as not to block a revocation.
 func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, name string) spec.Plan {
 	id, err := r.Gateway.ObservePlanID(ctx, opts, name)
 	switch {
@@ -168,7 +168,7 @@ func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, na
 	return spec.Plan{ID: id}
 }
 
-// planNamedForRevocation looks up a plan for a revocation, which is better sent alone than late.
+// planNamedForRevocation is PlanNamed with a short timeout. After that, the revocation is sent without the plan.
 func (r Resolver) planNamedForRevocation(ctx context.Context, opts connection.ReadOptions, name string) spec.Plan {
 	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
 	defer cancel()

@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// FollowAPI has the resource reconciled as soon as the provider learns that its API went or came.
+// FollowAPI has the resource reconciled as soon as the provider learns that its API was deleted or deployed.
 func (e *Env) FollowAPI(in spec.Inputs) {
 	at := e.CR.Status.AtProvider
 	api, internalID := cmp.Or(in.Desired.APIID, at.APIID), at.APIInternalID
@@ -55,14 +55,14 @@ func APIParent(api string) connection.Parent {
 	return connection.Parent{Kind: gateway.KindRestAPI, Handle: api}
 }
 
-// APIWentSince reports whether the API went after a create was sent. A 404 for the created
-// subscription is then no read lag.
+// APIWentSince reports whether the API was deleted after a create was sent. A 404 for the created
+// subscription is then real, and not a read that lags.
 func (e *Env) APIWentSince(sent time.Time) bool {
 	return slices.ContainsFunc(e.parents, func(p connection.Parent) bool { return e.Gateway.ParentHistory(p).Went.After(sent) })
 }
 
-// CheckAPI returns a problem while the API is known to be missing. A resource that was just edited
-// checks for itself.
+// CheckAPI returns a problem while the API is known to be missing. It asks the gateway again once per poll,
+// or at once for an urgent read, as after an edit.
 func (e *Env) CheckAPI(ctx context.Context, d spec.Desired) error {
 	// Less than a poll, as polls have jitter.
 	maxAge := e.Options.PollInterval * 8 / 10
@@ -93,7 +93,7 @@ func (e *Env) NoteMissingAPI(d spec.Desired, err error) error {
 	if !gateway.IsAPIMissing(err) {
 		return err
 	}
-	// The API may have come since the request was sent.
+	// Use the start of the reconcile as the time, so that an API that was deployed since does not count as missing.
 	e.shared.missing.add(apiKey{e.Gateway.Ref(), e.Target.Endpoint, d.APIID}, e.began, e.Options.PollInterval)
 	return e.apiMissing(d)
 }
@@ -115,7 +115,7 @@ type missingAPIs struct {
 	m  map[apiKey]time.Time
 }
 
-// An apiKey includes the provider config, as a response to other credentials must not be revealed.
+// An apiKey identifies an API. It includes the provider config, so that no tenant sees another login's response.
 type apiKey struct {
 	config       connection.Ref
 	endpoint, id string

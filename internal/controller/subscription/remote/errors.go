@@ -61,7 +61,7 @@ func IsProblem(err error) bool {
 	return errors.As(err, &p)
 }
 
-// RetryWithin limits the blocked back-off of a new problem.
+// RetryWithin changes p so that the refused resource is retried after d at the latest.
 func RetryWithin(d time.Duration, p *rules.Problem) *rules.Problem {
 	p.RetryWithin = d
 	return p

@@ -69,8 +69,8 @@ func (r *Replacer) sendStatusAlone(ctx context.Context, step Step, cause error) 
 		cause = remote.ProblemOf(cause)
 	}
 	if step.Token.State == token.Applied {
-		// The ID that a restored plan gave is published here, as no reconcile compares while the new
-		// plan is refused. Should that fail, the refusal matters more.
+		// Restoring the old plan gave the subscription a new ID. Publish that ID here, because Updater.Compare does not
+		// run while the new plan is refused. If this write fails, report the refusal instead.
 		if version, err := r.tokens.PublishApplied(ctx, step.Baseline, step.Token); err == nil {
 			secrets.MarkUnchanged(r.CR, version)
 		}
@@ -105,14 +105,14 @@ func (r *Replacer) prepareSecond(ctx context.Context, step Step) (Step, error) {
 		return step, err
 	}
 	if err = r.records.StoreCreate(ctx, step.Inputs); err != nil {
-		// Nothing was sent. If the record stays all the same, the next create waits for it to settle.
+		// Nothing was sent. If the record cannot be removed, the next create waits until this create has expired.
 		_ = r.forgetCreate(ctx, step.Baseline)
 	}
 	return step, err
 }
 
-// newSecondID returns an ID that no other client can guess, and so has not taken. It stays the same
-// while a create keeps failing, because the gateway client's errors quote it.
+// newSecondID returns an ID that no other client can guess or have taken. The ID stays the same while a create
+// keeps failing: errors quote it, so a new ID would change the conditions at every retry.
 func (r *Replacer) newSecondID() string {
 	at := r.CR.Status.AtProvider
 	sum := r.key.MAC(gateway.Secret(fmt.Sprint(r.CR.GetUID(), at.ID, at.Token, records.SecondID(r.CR))))
@@ -168,9 +168,9 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 }
 
-// giveUpOnSecond follows a refused create whose token may well be the owned subscription's. An
-// in-place gateway gets a normal update. On a legacy gateway the token stays unknown, and the
-// record of the create keeps it from being tried again.
+// giveUpOnSecond handles a refused create whose token the owned subscription may already have. An in-place
+// gateway gets a normal update instead. On a legacy gateway the token stays unknown, and the refusal is
+// recorded so that the create is not repeated.
 func (r *Replacer) giveUpOnSecond(ctx context.Context, step Step) error {
 	if r.endCreate(); r.Gateway.UpdatesOnlyStatus() {
 		records.SetReplacementRefused(r.CR, step.Attempt.Replaces)

@@ -80,8 +80,8 @@ type replacementFacts struct {
 	// UpdatesOnlyStatus is true if the gateway cannot change a subscription's plan or token.
 	UpdatesOnlyStatus bool
 
-	// Wanted is true if the spec has a replacement policy for a legacy gateway, or an overlap for an
-	// in-place gateway. Allowed is true if the management policies include Create and Delete.
+	// Wanted is the result of Replacer.Wanted, and AllowDowntime is true under that spec.replacementPolicy.
+	// Allowed is true if the management policies include Create and Delete.
 	Wanted, AllowDowntime, Allowed bool
 
 	// Blocked is true if a problem keeps plan and token from being sent.
@@ -89,7 +89,7 @@ type replacementFacts struct {
 
 	PlanRestoredRecently bool
 
-	// LeakSparesOldToken is true if the generated current token has leaked, and no other.
+	// LeakSparesOldToken is true if the generated current token has leaked, and the overlap's old token has not.
 	LeakSparesOldToken bool
 
 	// Token compares the spec's token with the published token.
@@ -131,7 +131,7 @@ func decideReplacement(f replacementFacts) stepKind {
 	case f.Create != createNone:
 		return decidePendingCreate(f)
 	case f.LeakSparesOldToken && f.Phase != "" && !f.SecondGone && (f.bridging() || f.UpdatesOnlyStatus && f.Allowed):
-		// In the remaining kind of overlap, a normal update reaches the current token.
+		// In phase Retiring on an in-place gateway, a normal update replaces the owned subscription's token instead.
 		return stepReplaceLeaked
 	case f.propagating() && (f.Due || f.Published):
 		return stepPublish
@@ -158,7 +158,7 @@ func (f replacementFacts) secondIsObsolete() bool {
 		// The owned subscription is then recreated with the spec's token.
 		return true
 	case f.Phase == v1alpha1.ReplacementPropagating:
-		// One apply edits a Secret and a spec in turn, and a legacy gateway cannot add the plan later.
+		// kubectl apply may change the plan just after the token. A legacy gateway cannot change it later, so start again.
 		return f.SecondGone || !f.HasSentToken || f.UpdatesOnlyStatus && f.SecondPlanDiffers
 	}
 	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
@@ -208,7 +208,7 @@ func decidePendingCreate(f replacementFacts) stepKind {
 	case f.Create == createFound:
 		return stepRecordCreate
 	case f.DeletesFirst && f.HasSentToken:
-		// Calls are being refused. A token is unique, so two creates cannot both succeed.
+		// Do not wait: the consumer has no subscription. A token is unique, so two creates cannot both succeed.
 		return stepRecreate
 	case f.Create == createUnanswered:
 		return stepAwaitCreate

@@ -36,8 +36,8 @@ limitations under the License.
 // On a legacy gateway the two subscriptions swap their roles at publish, so the ID changes. A new plan under
 // the same token has no state there: the subscription is deleted and created again in one step.
 //
-// The write of the connection Secret commits a replacement. Before that write, a lost token or an edit abandons
-// the replacement. After it consumers have the new token, so the step is finished whatever status or the spec says.
+// Writing the new token to the connection Secret commits a replacement. Before that write, a lost token or an edit
+// abandons the replacement. Afterwards consumers have the new token, so the step is finished in any case.
 //
 // Each reconcile takes one step. observe.go gathers the facts, decide.go chooses the step, create.go and
 // steps.go take it, and state.go stores the next state.

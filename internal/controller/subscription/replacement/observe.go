@@ -51,7 +51,7 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 	}
 	next := decideReplacement(f)
 	if next == stepForgetCreate {
-		// This is no Update, whose success would reset the back-off of a create that keeps failing.
+		// Do this in Observe: a successful Update would reset the back-off of a create that keeps failing.
 		if err := r.forgetCreate(ctx, in.Baseline); err != nil {
 			return in, nil, err
 		}
@@ -59,7 +59,7 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		next = decideReplacement(f)
 	}
 	if f.bridging() && live != nil && in.TokenInDoubt == nil {
-		// An external write is not answered now: the end of the overlap sends the token anyway.
+		// Do not resend the token after another client's update: the end of the overlap sends it anyway.
 		r.updater.AcceptUpdatedAt(live)
 	}
 	if in.Refusal = refusalOf(next); in.Refusal != nil || next == stepNone {
@@ -127,8 +127,8 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		f.Create, f.DeletesFirst = createUnanswered, pending.DeletesFirst
 	}
 	if f.MustRevoke || f.SecondStatusDiffers && (d.Revokes() || step.secondStatus != step.status) {
-		// A revocation must not wait for a list or a Secret, nor fail with them. The sent token is
-		// assumed to be published, so that the second subscription is not deleted unseen.
+		// A revocation must not wait for a list or a Secret, nor fail with them. Without that read, assume that the new
+		// token is published, so that a second subscription that consumers use is not deleted.
 		f.HasSentToken, f.Published = true, token.Unpublished(f.Phase)
 		return step, f, nil
 	}
@@ -206,7 +206,7 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 		return token.Token{}, false, err
 	}
 	if leak.Record(r.CR.Status.Leaks).Has(string(s.Data[records.KeyToken])) {
-		// Nobody may use that token, so there is nothing to finish.
+		// The published token has leaked, so the replacement is not finished with it.
 		return token.Token{}, false, nil
 	}
 	return token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: state.Token}, true, nil
@@ -222,9 +222,9 @@ func tokenUnverifiable(in spec.Inputs, t token.Token) bool {
 func refusalOf(s stepKind) *rules.Problem {
 	switch s { //nolint:exhaustive // The other steps refuse nothing.
 	case stepNotAllowed:
-		return rules.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete; add both, or undo the change, or on an in-place gateway remove spec.rotation.overlap")
+		return rules.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete; add both policies, or undo the change; on an in-place gateway, you can remove spec.rotation.overlap instead")
 	case stepUnknownToken:
-		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot create it again because it does not know the subscription's token for certain; rotate the token, which also applies the plan, or restore the plan in the spec")
+		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; rotate the token, which also applies the plan, or restore the plan in the spec")
 	case stepRestoredRecently:
 		return remote.RetryWithin(flapping.Pause, rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec"))
 	}

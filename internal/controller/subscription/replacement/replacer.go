@@ -67,7 +67,7 @@ func (m *Memory) restoredRecently(generation int64, now time.Time) bool {
 	return m.restoredGeneration == generation && now.Sub(m.restored) < flapping.Pause
 }
 
-// A Step is the work of one reconcile, with the facts that the work needs.
+// A Step is one reconcile's part of a replacement. Observe chooses it, and Take carries it out.
 type Step struct {
 	update.Change
 

@@ -63,8 +63,8 @@ func (r *Replacer) SecondChanged(ctx context.Context, b *record.Baseline, live *
 	return r.CR.Status.Replacement != nil && (second == nil || second.Status != r.statusForSecond(live.Status, second, *live))
 }
 
-// statusForBoth is the spec's status. If that is unset or may not be granted, the second
-// subscription follows the owned subscription.
+// statusForBoth returns the spec's status. If the spec sets none, or would grant access while the external-name
+// is edited, it returns the owned subscription's status.
 func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) string {
 	if in.Desired.Status == "" || records.CheckExternalName(in.Baseline, cr) != nil && !in.Desired.Revokes() {
 		return live.Status
@@ -72,9 +72,9 @@ func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subs
 	return in.Desired.Status
 }
 
-// statusForSecond derives the second subscription's status from the owned subscription's. On a legacy
-// gateway the old token of an overlap keeps its plan, which the product may refuse. A leak closes one
-// token, and not the other.
+// statusForSecond returns the second subscription's desired status, usually that of the owned subscription. The two
+// differ if only one token has leaked, or if the product refuses the old plan, which the second subscription
+// keeps on a legacy gateway.
 func (r *Replacer) statusForSecond(status string, second *gateway.Subscription, owned gateway.Subscription) string {
 	if r.leaks.State().ClosesSecond {
 		return spec.Suspended(status)
@@ -83,7 +83,7 @@ func (r *Replacer) statusForSecond(status string, second *gateway.Subscription, 
 		status = cmp.Or(r.leaks.State().Status, second.Status)
 	}
 	if r.leaks.State().Undecided && second != nil && status == gateway.SubscriptionActive {
-		// The second subscription may be suspended for this very leak.
+		// Do not activate the second subscription yet: it may have been suspended for this leak.
 		return second.Status
 	}
 	if status != gateway.SubscriptionActive || second == nil || second.SubscriptionPlanID == owned.SubscriptionPlanID {

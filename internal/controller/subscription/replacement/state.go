@@ -41,7 +41,7 @@ import (
 // save stores a new state of a replacement, which may be nil.
 func (r *Replacer) save(ctx context.Context, b *record.Baseline, state *v1alpha1.Replacement) error {
 	if was := r.CR.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
-		// A restore of the gateway's database can bring this subscription back, with a token that has leaked since.
+		// Record the ended subscription's ID: a restore of the gateway's database can bring it back, with a leaked token.
 		ended := *b
 		ended.FormerIDs = records.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))
 		b = &ended
@@ -96,7 +96,7 @@ func (r *Replacer) Inherit(v owner.Verdict, secret records.RestoredSecret) {
 		Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(since),
 	}
 	if r.Gateway.UpdatesToken() {
-		// Whichever subscription has the published token, the owned subscription has that token after this phase.
+		// Either subscription may have the published token. Bridging ends by sending it to the owned subscription.
 		state.Phase = v1alpha1.ReplacementBridging
 	}
 	r.CR.Status.Replacement = state
@@ -113,7 +113,7 @@ func (r *Replacer) ReportOverlap() {
 	}
 }
 
-// PhaseIsOver reports whether a replacement's phase has had its time, even without a leak.
+// PhaseIsOver reports whether the planned end of a replacement's phase has passed. It ignores leaks.
 func (r *Replacer) PhaseIsOver() bool {
 	return r.CR.Status.Replacement != nil && !r.Now().Before(r.plannedPhaseEnd())
 }
@@ -126,7 +126,7 @@ func (r *Replacer) phaseEnd() time.Time {
 	return r.plannedPhaseEnd()
 }
 
-// plannedPhaseEnd follows edits of the overlap.
+// plannedPhaseEnd reads spec.rotation.overlap each time, so that an edit changes an overlap that is running.
 func (r *Replacer) plannedPhaseEnd() time.Time {
 	state, rotation := r.CR.Status.Replacement, r.CR.Spec.Rotation
 	if token.Unpublished(state.Phase) {
@@ -135,8 +135,8 @@ func (r *Replacer) plannedPhaseEnd() time.Time {
 	return timing.OverlapEnd(state.Since.Time, ptr.Deref(rotation, v1alpha1.Rotation{}).Overlap, r.Target.EventPoll())
 }
 
-// routerBacklog returns the backlog ahead of a token that was just sent, or nil if there is none. It is
-// stored, so that neither a restart shortens the wait nor later writes lengthen it.
+// routerBacklog returns how long the router needs for the writes ahead of a token that was just sent, or nil. The
+// value is stored in status, so that a restart cannot shorten the wait, nor later writes lengthen it.
 func (r *Replacer) routerBacklog() *metav1.Duration {
 	backlog := r.Gateway.RouterBacklog(r.Target.EventPoll()).Round(time.Millisecond)
 	if backlog == 0 {

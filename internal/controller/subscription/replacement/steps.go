@@ -152,7 +152,7 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	}
 	_, err = r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value})
 	if gateway.IsConflict(err) && t.State == token.Unknown {
-		// The Secret changed while its token did not: the second subscription has that token.
+		// The Secret was edited but has the same token: the 409 comes from the second subscription.
 		r.tokens.MarkApplied(t.Value, t.Version)
 		return nil
 	}
@@ -179,7 +179,7 @@ func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
 		}
 		return r.tokens.PublishAfterUpdate(ctx, step.Baseline, step.Token)
 	}
-	// The overlap has both subscriptions that a resource may have, so the leaked token's subscription goes first.
+	// A resource has at most two subscriptions, so delete the leaked token's subscription before the create.
 	step.Desired.Plan = spec.Plan{ID: step.Live.SubscriptionPlanID}
 	if step, err = r.prepareSecond(ctx, step); err != nil {
 		return err
@@ -198,7 +198,6 @@ func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
 	return r.save(ctx, b, r.CR.Status.Replacement)
 }
 
-// deleteSecond deletes the second subscription, if it exists.
 func (r *Replacer) deleteSecond(ctx context.Context, step Step) error {
 	second := step.second
 	if second == nil {
@@ -224,10 +223,9 @@ func (r *Replacer) lostOverlap(step Step) bool {
 	return phase == v1alpha1.ReplacementBridging || phase == v1alpha1.ReplacementRetiring && step.second == nil && r.Now().Before(r.phaseEnd())
 }
 
-// endReplacement deletes the second subscription, and removes the state.
 func (r *Replacer) endReplacement(ctx context.Context, step Step) error {
 	if token.Unpublished(r.CR.Status.Replacement.Phase) && step.second != nil {
-		// This write fails if the cache is stale, and so may hide that the token was published.
+		// A stale cache may hide that the token was published. This write then fails, and prevents the delete.
 		if err := r.records.StoreAnnotations(ctx, step.Baseline); err != nil {
 			return err
 		}
@@ -263,7 +261,7 @@ func (r *Replacer) moveTokenToOwned(ctx context.Context, step Step) (err error) 
 		r.tokens.NoteInDoubt(err)
 		return err
 	}
-	// A plan that the gateway refuses must not take the token with it.
+	// Keep the present plan: if the gateway refused a new plan, the published token would not be applied either.
 	step.Desired.Plan, step.Desired.Status = spec.Plan{ID: step.Live.SubscriptionPlanID}, step.status
 	if r.leaks.State().ClosesOwned && !r.leaks.State().ClosesSecond {
 		// The subscription was suspended for the token that it now loses.

@@ -40,24 +40,24 @@ type Question struct {
 
 // An askMemory has the gateway's answers, so that no poll repeats a question.
 type askMemory struct {
-	// answers are by the token's MAC. They are valid until a subscription's ID or updatedAt changes, which
-	// about records.
+	// answers are keyed by the token's MAC. The field about holds the IDs and updatedAt of the resource's
+	// subscriptions; when those change, the answers are dropped.
 	answers map[string]token.Answer
 	about   string
 
-	// finished is false if a question may have left a subscription, or may yet create one. That question was
-	// sent at the time sent, or by an earlier process.
+	// finished is false if the create of an earlier Ask may have left a subscription, or may still make one.
+	// sent is when that create was sent, or zero if an earlier process sent it.
 	finished bool
 	sent     time.Time
 	// failed is true if the last question got no answer.
 	failed bool
 }
 
-// MayAsk reports whether the management policies allow a question. The delete that follows an accepted create
-// needs no policy, because that subscription is not the external resource.
+// MayAsk reports whether the management policies allow Ask. Ask does not need the Delete policy, because it
+// deletes only the subscription that it has just created.
 func (k *Keeper) MayAsk() bool { return k.Policies.ShouldCreate() && k.Policies.ShouldUpdate() }
 
-// Answer returns what the gateway has said about a token.
+// Answer returns the gateway's last answer to whether it has a token.
 func (k *Keeper) Answer(value gateway.Secret) token.Answer {
 	return k.memory.asked.answers[string(k.key.MAC(value))]
 }
@@ -70,8 +70,8 @@ func (k *Keeper) ForgetAnswer(value gateway.Secret) {
 	delete(k.memory.asked.answers, string(k.key.MAC(value)))
 }
 
-// ForgetOutdatedAnswers drops the answers if one of the resource's subscriptions may have got another token
-// since. Each may be nil.
+// ForgetOutdatedAnswers drops the answers if a subscription of the resource may have got another token since
+// the last call. It skips nil subscriptions.
 func (k *Keeper) ForgetOutdatedAnswers(subscriptions ...*gateway.Subscription) {
 	about := ""
 	for _, s := range subscriptions {
@@ -88,9 +88,9 @@ func (k *Keeper) ForgetOutdatedAnswers(subscriptions ...*gateway.Subscription) {
 	}
 }
 
-// Ask sends a create, because a gateway reveals a token only by the 409 of a create, which changes
-// nothing. A create that succeeds is deleted at once. It grants no access, and it has an application
-// of its own, by which it is found after a crash.
+// Ask finds out whether the gateway has a token by creating a subscription with it: a 409 means yes. If the create
+// succeeds, the subscription is deleted at once. That subscription is INACTIVE, so it grants no access, and its
+// application is "token-check-<ID>", so it can be found after a crash.
 func (k *Keeper) Ask(ctx context.Context, q Question) (token.Answer, error) {
 	m, application := &k.memory.asked, "token-check-"+q.SubscriptionID
 	earlierMayLand := !m.finished
@@ -141,7 +141,7 @@ func (k *Keeper) deleteLeftovers(ctx context.Context, apiID, application string)
 			return false, err
 		}
 	}
-	// Only a question's own subscription is deleted, whatever application a tenant names.
+	// A tenant can use this application name too, so delete only INACTIVE subscriptions, as Ask creates them.
 	left = slices.DeleteFunc(spec.OfApplication(left, application), func(s gateway.Subscription) bool { return s.Status != gateway.SubscriptionInactive })
 	for _, s := range left {
 		if err := k.Gateway.DeleteSubscription(ctx, s.ID); resource.Ignore(gateway.IsNotFound, err) != nil {
@@ -151,5 +151,5 @@ func (k *Keeper) deleteLeftovers(ctx context.Context, apiID, application string)
 	return len(left) > 0, nil
 }
 
-// ResetCheck notes that no question can be under way, because the resource has owned no such subscription.
+// ResetCheck notes that no earlier Ask is pending, so that the first Check of a new subscription need not wait.
 func (k *Keeper) ResetCheck() { k.memory.asked.finished = true }

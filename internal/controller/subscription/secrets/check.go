@@ -32,8 +32,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A check asks the gateway about the spec's token, and records the answer as the token's state. There are two
-// reasons for one: a takeover has no proof of the token, and a restored Secret may have a withdrawn token.
+// A check asks the gateway whether it has the spec's token, and records the answer. It is needed after a takeover,
+// which has no proof of the token, and for a restored Secret, which may have a withdrawn token.
 
 // Unproven returns the token of a subscription that was taken over without proof of that token, or nil.
 // Without the check, the resource could be Ready and publish a token that the gateway never got.
@@ -113,7 +113,7 @@ func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, live, second *gate
 	return nil, nil
 }
 
-// HoldBack returns the problem that keeps a doubted token from being sent before its check.
+// HoldBack returns the problem that keeps a token from Doubted from being sent until Check has run.
 func (k *Keeper) HoldBack() *rules.Problem {
 	name, _ := spec.TokenSource(k.CR)
 	if k.MayAsk() {
@@ -127,9 +127,9 @@ func (k *Keeper) HoldBack() *rules.Problem {
 // this process began to reconcile.
 func (k *Keeper) Check(ctx context.Context, b *record.Baseline, t token.Token, started time.Time) error {
 	if last := k.memory.asked; !last.finished && !t.MayBeWithdrawn {
-		// An absent token is sent next, and would conflict with the late result of an earlier check.
+		// If the gateway lacks the token, it is sent next, and would get a 409 if an earlier check's create arrived late.
 		if wait := k.Target.WriteDeadline(slices.MaxFunc([]time.Time{last.sent, started}, time.Time.Compare)).Sub(k.Now()); wait > 0 {
-			return rules.WaitFor(wait, fmt.Sprintf("the check of the token of subscription %q waits until any earlier check has expired", b.ID))
+			return rules.WaitFor(wait, fmt.Sprintf("waiting to check the token of subscription %q, because the gateway may still carry out a request of an earlier check", b.ID))
 		}
 	}
 	answer, err := k.Answer(t.Value), error(nil)
@@ -148,8 +148,8 @@ func (k *Keeper) Check(ctx context.Context, b *record.Baseline, t token.Token, s
 	return err
 }
 
-// CheckAgain has the token checked again once a second subscription is gone, if no create of this
-// resource sent the token: the check may have found it in that second subscription.
+// CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription
+// may have caused the check's 409. A token that this resource's create sent needs no check.
 func (k *Keeper) CheckAgain() {
 	if k.Gateway.Exclusive() && records.CreateToken(k.CR) == nil {
 		k.MarkUnknown()

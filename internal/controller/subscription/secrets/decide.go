@@ -72,7 +72,7 @@ func decideToken(f tokenFacts) (s token.State, rotate bool) {
 
 // doubtFacts describe a generated token in its Secret, and the subscription that should have the token.
 type doubtFacts struct {
-	// Trusted is true if this process has known that the gateway had the resource's token.
+	// Trusted is true if this process has applied or verified the resource's token.
 	Trusted bool
 	// Unchanged is true if nobody has updated the subscription since status recorded its token.
 	Unchanged bool
@@ -92,7 +92,7 @@ func decideDoubt(f doubtFacts) bool {
 	case !f.Restored && (f.Trusted || f.Unchanged):
 		return false
 	}
-	// A restored database makes the gateway older than the token or than status, and then the token is sent.
+	// If updatedAt is before the token's issue time or the accepted updatedAt, the gateway is behind: send the token.
 	return !f.IssuedAt.After(f.UpdatedAt) && !f.UpdatedAt.Before(f.Accepted)
 }
 

@@ -56,11 +56,11 @@ type Memory struct {
 	// gateway ignored.
 	applied, ignored []byte
 	asked            askMemory
-	// trusted is true once this process has known that the gateway had the generated token. withdrawn is true
-	// once it has removed a withdrawn token from the connection Secret.
+	// trusted is true once this process has applied or verified the token. withdrawn is true once this process
+	// has removed a withdrawn token from the connection Secret.
 	trusted, withdrawn bool
 
-	// secretState is the state of the connection Secret when it was last known to be right.
+	// secretState identifies the last content that PublishApplied wrote, so that an unchanged Secret is not read.
 	secretState string
 	// ignoredRotation is the last value of rotate-token that got the event RotationIgnored.
 	ignoredRotation string
@@ -75,7 +75,7 @@ func (k *Keeper) LastApplied(in spec.Inputs, live *gateway.Subscription) *v1alph
 		// It is unknown which of several creates took effect.
 		return nil
 	case live != nil && !k.Gateway.UpdatesOnlyStatus() && !remote.SameMillisecond(live.CreatedAt, live.UpdatedAt):
-		// An update may have replaced the create's token, and a restore have lost that status.
+		// An update may have replaced the create's token, and a restore may have lost the status that recorded it.
 		return nil
 	}
 	return records.CreateToken(k.CR)
@@ -86,7 +86,7 @@ func (k *Keeper) IsLastApplied(in spec.Inputs, live *gateway.Subscription, t tok
 	return t.Value != "" && (token.SameVersion(k.LastApplied(in, live), t.Version) || hmac.Equal(k.memory.applied, k.key.MAC(t.Value)))
 }
 
-// MarkApplied records that the gateway has a token, which is in that version of its Secret.
+// MarkApplied records that the gateway has the token value, which the given version of its Secret holds.
 func (k *Keeper) MarkApplied(value gateway.Secret, version *v1alpha1.TokenVersion) {
 	k.memory.applied, k.memory.trusted, k.CR.Status.AtProvider.Token = k.key.MAC(value), true, version
 }
@@ -115,8 +115,8 @@ func (k *Keeper) ForgetApplied() {
 	k.memory.applied, k.memory.trusted, k.memory.asked.answers = nil, false, nil
 }
 
-// Remember learns the MAC of an applied token after a restart. Without the MAC, the next edit
-// of its Secret could not be told from a new token but by a create.
+// Remember computes the MAC of the applied token after a restart. Without the MAC, it would take a create to
+// find out whether the next edit of the Secret changed the token.
 func (k *Keeper) Remember(ctx context.Context, t token.Token) {
 	if k.memory.applied != nil || t.State != token.Applied || spec.GeneratesToken(k.CR) {
 		return
@@ -149,10 +149,10 @@ func (k *Keeper) Inherit(ctx context.Context, r records.RestoredSecret) error {
 	return nil
 }
 
-// NoteInDoubt follows a failed request that ends the published token. Other failed requests
-// leave Ready as it is.
+// NoteInDoubt makes the resource unready if a failed request, which would have disabled the published token,
+// may have been carried out. Other failed requests leave Ready as it is.
 func (k *Keeper) NoteInDoubt(err error) {
 	if gateway.MayHaveBeenApplied(err) {
-		k.Found.Unready = "the gateway may have carried out a failed request, and may refuse the published token until the provider has repeated that request"
+		k.Found.Unready = "a request to replace the token or plan failed, but may have taken effect; the gateway may refuse the published token until the provider has repeated that request"
 	}
 }

@@ -164,7 +164,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 		return nil, err
 	}
 	if cached != nil && k.memory.secretState == state(t.Version, cached) {
-		// The status with this name may not have been stored.
+		// Set status.connectionSecretName again, in case the last write of status failed.
 		records.ReportSecretWritten(k.CR)
 		return t.Version, nil
 	}
@@ -191,7 +191,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 		t.Version = after
 	}
 	if _, hasToken := details[records.KeyToken]; hasToken || t.State == token.Unmanaged || generated && t.State == token.Applied {
-		// Otherwise the token is still to be published, once it is applied.
+		// Skip later reads only if no token is left to publish.
 		k.memory.secretState = state(t.Version, after)
 	}
 	return t.Version, nil
@@ -215,8 +215,8 @@ func (k *Keeper) publish(ctx context.Context, details map[string][]byte, issuedA
 	return before, after, err
 }
 
-// tokenToPublish returns the form of an applied token that the connection Secret repeats. If an
-// earlier release sent it uncleaned, the gateway accepts only the copy that is published already.
+// tokenToPublish returns the bytes of an applied token for the connection Secret. Earlier releases sent a token with
+// its byte order mark. If that form is published, it stays, because the gateway accepts no other.
 func (k *Keeper) tokenToPublish(ctx context.Context, t token.Token) ([]byte, error) {
 	if sentByThisProcess := k.memory.applied != nil; sentByThisProcess || t.Uncleaned == t.Value {
 		return []byte(t.Value.Reveal()), nil

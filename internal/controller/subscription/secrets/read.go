@@ -175,7 +175,7 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 	}, nil
 }
 
-// LeakProblem says why a resource is closed, or why the token in its Secret is not used.
+// LeakProblem says that the token has leaked, and how it gets replaced.
 func LeakProblem(cr *v1alpha1.Subscription) *rules.Problem {
 	const reason = v1alpha1.ReasonCredentialLeaked
 	switch name, _ := spec.TokenSource(cr); {

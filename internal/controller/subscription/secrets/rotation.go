@@ -41,8 +41,8 @@ func RotationRequested(cr *v1alpha1.Subscription) bool {
 	return requested != "" && requested != cr.Status.AtProvider.HandledRotation
 }
 
-// SkipPastRotation remembers the handled value of rotate-token once the annotation has another. If that is an
-// earlier value, as after a revert in Git, it counts as handled.
+// SkipPastRotation adds the handled value of rotate-token to status.pastRotations when the annotation changes. A
+// return to a past value counts as handled, so that a revert in Git does not rotate the token.
 func SkipPastRotation(cr *v1alpha1.Subscription) {
 	at, requested := &cr.Status.AtProvider, cr.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	if requested == at.HandledRotation || at.ID == "" {
@@ -54,9 +54,9 @@ func SkipPastRotation(cr *v1alpha1.Subscription) {
 	}
 }
 
-// RestoreHandledRotation stands in for a status that is not written yet, or was lost. The connection
-// Secret has the value of rotate-token under which its token was generated. Without that record, a
-// value counts as handled: an import or a restore must not rotate. It reports whether a request is open.
+// RestoreHandledRotation fills in handledRotation while status is empty, and reports whether a rotation is requested.
+// The connection Secret records the value of rotate-token under which its token was generated. Without that
+// record, the present value counts as handled, so that an import or a restore does not rotate the token.
 func (k *Keeper) RestoreHandledRotation(ctx context.Context) (open bool, err error) {
 	at := &k.CR.Status.AtProvider
 	if at.ID != "" {

@@ -70,7 +70,7 @@ func KnownStatus(s string) bool {
 	return s == gateway.SubscriptionActive || s == gateway.SubscriptionInactive || s == gateway.SubscriptionRevoked
 }
 
-// Suspended returns the status that refuses calls in place of a desired status.
+// Suspended returns the status that denies access: REVOKED stays, and any other status becomes INACTIVE.
 func Suspended(status string) string {
 	if status == gateway.SubscriptionRevoked {
 		return status

@@ -78,9 +78,9 @@ type TokenFinding struct {
 // TokenOverwritten is the TokenDoubt after an update that did not send the token.
 const TokenOverwritten = "the subscription was updated on the gateway after its token was last sent, and may have another token; the token is sent again once the whole spec can be applied"
 
-// Previous describes the reconcile before, perhaps that of an earlier process, by its stored conditions.
-// No other code of a Subscription's reconcile reads a condition. These facts only save requests, and time
-// retries and events: they never prove that a token works or has ended.
+// Previous describes the last reconcile, perhaps that of an earlier process, by its stored conditions. The phases
+// read conditions only through Previous. They use it to save requests and to time retries and events, never as
+// proof that a token works or has ended.
 type Previous struct {
 	// Reason is that of Applied, which last changed at Since.
 	Reason xpv2.ConditionReason

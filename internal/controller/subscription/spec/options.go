@@ -68,8 +68,8 @@ func Overlaps(cr *v1alpha1.Subscription) bool {
 	return r != nil && r.Overlap != nil && r.Overlap.Duration > 0
 }
 
-// OnlyTakesOver reports whether a Subscription may take over its predecessor's subscription, but not
-// create a subscription. That is how an access that is refused in a rebuilt cluster ends its former token.
+// OnlyTakesOver reports whether a Subscription may take over its predecessor's subscription, but not create
+// one. After a cluster is rebuilt, this lets a refused APIAccess suspend the token that it had before.
 func OnlyTakesOver(cr *v1alpha1.Subscription, p managed.ManagementPoliciesChecker) bool {
 	return cr.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptIfExclusive && !p.ShouldCreate() && p.ShouldUpdate()
 }

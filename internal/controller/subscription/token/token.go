@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// A Token is the spec's token, as far as it was read.
+// A Token is the spec's token. Its value is filled in only when needed.
 type Token struct {
 	State   State
 	Problem *rules.Problem
@@ -45,7 +45,7 @@ type Token struct {
 	// SecondID is the second subscription that a connection Secret names, or empty.
 	SecondID string
 
-	// Rotate is true if a new token is to be generated, and Lost if no rotation was asked for.
+	// Rotate is true if a new token is to be generated. Lost is true if that is because the Secret has no usable token.
 	Rotate, Lost bool
 	// Unreadable is true if reading the Secret failed, so that the token may well exist.
 	Unreadable bool

@@ -92,7 +92,6 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 	return *after, u.recordUpdated(ctx, c, t, after)
 }
 
-// recordUpdated records and reports a full update that the gateway accepted.
 func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, after *gateway.Subscription) error {
 	if fields := spec.Differs(c.Desired, c.Live); len(fields) > 0 {
 		u.contests.Wrote(u.CR.GetUID(), u.CR.GetGeneration(), fields, u.Now())
@@ -119,9 +118,9 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	return nil
 }
 
-// PutStatus sends the status alone, if it differs, and returns the cause that blocked the rest. The
-// new updatedAt is not accepted: it may hide a token that was replaced a moment before, so a full
-// update has to follow.
+// PutStatus sends the status alone, if it differs, and returns cause, the error that blocked plan and token. It does
+// not accept the new updatedAt, which may hide that another client replaced the token a moment before. So a
+// full update follows.
 func (u *Updater) PutStatus(ctx context.Context, c Change, cause error) (gateway.Subscription, error) {
 	live, status := c.Live, c.Desired.Status
 	if status == "" || status == live.Status {

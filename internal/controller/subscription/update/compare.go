@@ -16,9 +16,9 @@ limitations under the License.
 
 // Package update changes an owned subscription in place.
 //
-// A revocation overtakes other errors. decideUpdate sends the status alone when a problem blocks plan or
-// token, and PutAll does so when the gateway refuses them. To get that far, a broken reference or token Secret
-// is a value and not an error. revocation.go limits the wait for lists, and skips the read where it can.
+// No other problem may block a revocation. decideUpdate sends the status alone when a problem blocks plan or token,
+// and PutAll does so when the gateway refuses them. So a broken reference or token Secret is passed on as a value,
+// not returned as an error. revocation.go limits the wait for lists, and skips the read where it can.
 package update
 
 import (
@@ -89,7 +89,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		return nil, err
 	}
 	if t.SentBefore {
-		// The Secret changed, and not the token.
+		// The Secret was edited, but still has the token that the gateway ignored. Do not send that token again.
 		u.CR.Status.AtProvider.IgnoredUpdate.Token = t.Version
 	}
 	if t.State == token.Unmanaged && !u.Gateway.UpdatesOnlyStatus() {
@@ -120,7 +120,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 	}
 	u.records.ReportOwned(ctx, in, live)
 	if accepted.IsZero() {
-		// Whatever else is wrong, an external write from now on has to be noticed.
+		// Record a first updatedAt even if the spec has a problem, or another client's later update would go unnoticed.
 		u.AcceptUpdatedAt(live)
 	}
 	if !u.Policies.ShouldUpdate() {
@@ -169,7 +169,7 @@ func (u *Updater) upToDate(ctx context.Context, c Change) error {
 		u.memory.updates.mayHaveWritten = false
 	}
 	if n := u.CR.Status.AtProvider.IgnoredUpdate; n != nil && n.Token == nil {
-		// The ignored plan was reverted. An ignored token has to be remembered for longer.
+		// The spec no longer asks for the ignored plan. An ignored token stays recorded: the gateway may have applied it.
 		u.CR.Status.AtProvider.IgnoredUpdate = nil
 	}
 	u.Found.Outcome = spec.Applied

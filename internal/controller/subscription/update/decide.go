@@ -76,7 +76,8 @@ type decision struct {
 	Problem *rules.Problem
 	Waiting bool
 
-	// ExternalWrite is true if updatedAt shows an external write, and Contested if such writes recur.
+	// ExternalWrite is true if updatedAt shows another client's update. Contested is true if updates are paused,
+	// because another client keeps writing or keeps undoing them.
 	ExternalWrite, Contested bool
 }
 
@@ -141,8 +142,8 @@ func (f updateFacts) blocker() *rules.Problem {
 	return nil
 }
 
-// retryStatusAlone reports whether the status is sent alone after a full update failed: if plan or
-// token was refused, or for a revocation may have been. Gateways also answer 500 to invalid input.
+// retryStatusAlone reports whether to send the status alone after a full update failed. That is so if the gateway
+// refused the plan or token. A revocation is also retried after a 500, which gateways return for invalid input too.
 func retryStatusAlone(err error, d spec.Desired) bool {
 	if remote.Rejected(err) {
 		return gateway.SubjectOf(err) != gateway.SubjectStatus

@@ -51,7 +51,7 @@ func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
 	if s == nil || len(s.Data[records.KeyToken]) == 0 {
 		return err
 	}
-	// A rotation that is only requested leaves the applied token published, and a restore does not.
+	// If a rotation is merely waiting, the Secret still has the applied token. After a restore, it may not.
 	published := token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: records.VersionOf(s, records.KeyToken)}
 	if unsure || !u.tokens.IsLastApplied(c.Inputs, &c.Live, published) {
 		u.Found.Unready = "the gateway may have another token than the connection Secret; add Create and Update to spec.managementPolicies, so that the provider can check the token"

@@ -42,9 +42,9 @@ func NewMemory(unapplied bool) Memory {
 type updateMemory struct {
 	// accepted is the accepted updatedAt, or zero if it is unknown.
 	accepted time.Time
-	// stale was in status before the last write, and is ignored if the new status is lost.
+	// stale is the updatedAt that status had before the last update. If status still has it, the write of status failed.
 	stale time.Time
-	// timesDiffer is true if a read showed another updatedAt than the response to the write before.
+	// timesDiffer is true if the gateway stores another updatedAt than it returns in the response to an update.
 	timesDiffer bool
 	// mayHaveWritten is true if a status-only or unanswered update may explain a new updatedAt.
 	mayHaveWritten bool
@@ -74,7 +74,7 @@ func (m *updateMemory) resentRecently(now time.Time) bool {
 	return !m.mayHaveWritten && !m.resent.IsZero() && now.Sub(m.resent) < flapping.Pause
 }
 
-// A statusMemory knows which status the subscription may have, though no read has shown it.
+// A statusMemory records the statuses that were sent to the gateway, and that no read may have shown yet.
 type statusMemory struct {
 	// sent is the status of the last update, which the resource's status may not show.
 	sent string
@@ -88,11 +88,11 @@ func (m *statusMemory) agreesWith(status string) bool { return m.sent == "" || m
 
 func (m *statusMemory) noteLostGrant(deadline time.Time) { m.lostGrantUntil = deadline }
 
-// mayBeUndone reports whether a lost grant may overtake a revocation.
+// mayBeUndone reports whether an unanswered update to ACTIVE may still arrive, and undo a revocation.
 func (m *statusMemory) mayBeUndone() bool { return !m.lostGrantUntil.IsZero() }
 
-// noteRevoked records a read that shows the revocation. Only a read that began after a lost grant's
-// deadline is final.
+// noteRevoked records a read that shows the revocation. The revocation is final only if the read began after
+// every unanswered update to ACTIVE had expired.
 func (m *statusMemory) noteRevoked(readBegan time.Time) {
 	if readBegan.After(m.lostGrantUntil) {
 		m.lostGrantUntil = time.Time{}

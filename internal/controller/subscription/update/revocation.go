@@ -32,7 +32,7 @@ type revocationFacts struct {
 	// Desired is empty if the spec sets no status. Observed is from the resource's status.
 	Desired, Observed string
 
-	// ObservedSinceEdit is false if an update for an earlier spec may have changed it unseen.
+	// ObservedSinceEdit is false if the gateway was not read since the spec changed, so that Observed may be stale.
 	ObservedSinceEdit bool
 
 	// MayBeUndone is true if an update that grants access failed, and may take effect late.
@@ -58,8 +58,8 @@ func (u *Updater) Revoking(b *record.Baseline) bool {
 	})
 }
 
-// ReadOwned reads the owned subscription. For a revocation it does not fail with the shared list, and
-// waits for it only briefly, in a burst.
+// ReadOwned reads the owned subscription. During a revocation it waits only briefly for the shared list, and
+// does not fail if that list fails.
 func (u *Updater) ReadOwned(ctx context.Context, b *record.Baseline, opts connection.ReadOptions) (*gateway.Subscription, error) {
 	if !u.Revoking(b) {
 		return u.Gateway.ObserveSubscription(ctx, opts, b.ID)
@@ -92,7 +92,7 @@ func (u *Updater) Put(ctx context.Context, id string, body gateway.SubscriptionU
 	return after, err
 }
 
-// NeedsRevoking reports whether a subscription lacks the spec's status, which denies access.
+// NeedsRevoking reports whether the desired status denies access, and still has to be sent.
 func (u *Updater) NeedsRevoking(d spec.Desired, live *gateway.Subscription) bool {
 	return u.Policies.ShouldUpdate() && d.Revokes() && d.Status != live.Status
 }

@@ -45,8 +45,8 @@ func (u *Updater) AcceptUpdatedAt(s *gateway.Subscription) {
 // ForgetUpdatedAt drops the updatedAt of a subscription that the resource no longer owns.
 func (u *Updater) ForgetUpdatedAt() { u.memory.updates.accepted = time.Time{} }
 
-// ExpectUpdatedAt notes that an update may have changed updatedAt. The full update that follows is
-// then not blamed on an external write, unless there was such a write before.
+// ExpectUpdatedAt notes that the provider's own update may have changed updatedAt, so that the change is not blamed
+// on another client. It does nothing if another client had already updated the subscription.
 func (u *Updater) ExpectUpdatedAt(before *gateway.Subscription, err error) {
 	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(u.AcceptedUpdatedAt(), *before) {
 		return
@@ -55,9 +55,9 @@ func (u *Updater) ExpectUpdatedAt(before *gateway.Subscription, err error) {
 	u.memory.updates.mayHaveWritten = true
 }
 
-// recordUpdatedAt accepts the updatedAt of a full update, from its response. After a suspected
-// external write it reads the subscription instead, and keeps doing so if the two times differ: a
-// database without time zones would turn every update into the next suspicion.
+// recordUpdatedAt accepts the updatedAt in the response to a full update. After a suspected external write it reads
+// the subscription instead, and keeps doing so while the two times differ. A database without time zones stores
+// another time than the response has, and every update would then look like another client's.
 func (u *Updater) recordUpdatedAt(ctx context.Context, c Change, written *gateway.Subscription) {
 	live := written
 	if !c.decision.ExternalWrite && !u.memory.updates.timesDiffer {
@@ -69,8 +69,9 @@ func (u *Updater) recordUpdatedAt(ctx context.Context, c Change, written *gatewa
 	u.AcceptUpdatedAt(live)
 }
 
-// readBack reads a subscription after a write. It returns nil if there was an external write already,
-// which the old updatedAt reveals. If the read fails, the result is empty, and the next read counts.
+// readBack reads a subscription after an update. It returns nil if another client has changed it again, so that the
+// old updatedAt stays and reveals that change. After a failed read it returns an empty subscription, so that the
+// next read's updatedAt is accepted.
 func (u *Updater) readBack(ctx context.Context, written *gateway.Subscription) *gateway.Subscription {
 	ctx, cancel := context.WithTimeout(ctx, scheduling.ConfirmTimeout)
 	defer cancel()
@@ -84,7 +85,7 @@ func (u *Updater) readBack(ctx context.Context, written *gateway.Subscription) *
 	return nil
 }
 
-// reportUpdatedAt keeps a time that differs only by rounding, which would cost a status update.
+// reportUpdatedAt sets updatedAt in status. It ignores a rounding difference, which would cost a write of status.
 func reportUpdatedAt(cr *v1alpha1.Subscription, t time.Time) {
 	if !remote.SameMillisecond(updatedAtInStatus(cr), t) {
 		cr.Status.AtProvider.UpdatedAt = conditions.Microseconds(t)

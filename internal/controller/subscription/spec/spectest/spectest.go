@@ -40,7 +40,7 @@ func ReasonOf(p *rules.Problem) xpv2.ConditionReason {
 	return p.Reason
 }
 
-// Decisions are how often each rule of a decision is tried: it takes no server.
+// Decisions is the number of runs for a property of a pure function. Such runs need no server, and are cheap.
 const Decisions = 5000
 
 // Runs sets the number of runs of a property, unless -rapid.checks does.
