@@ -111,7 +111,7 @@ func (e *external) setTokenInForce(f spec.Findings) {
 		conditions.Set(e.CR, tokenUnsure("another client updated this subscription on the gateway, and may have changed its token"))
 	case f.Token != nil:
 		conditions.Set(e.CR, tokenCondition(*f.Token, e.Gateway.UpdatesOnlyStatus(), spec.Replaceable(e.CR)))
-	case f.Gone != "" && f.Outcome != spec.Absent:
+	case f.Gone != "" && f.Outcome != spec.Absent && f.Outcome != spec.Observed:
 		conditions.Set(e.CR, tokenUnsure(f.Gone))
 	}
 	if f.TokenDoubt != "" && e.is(v1alpha1.TypeTokenInForce) {

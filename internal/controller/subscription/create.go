@@ -114,7 +114,7 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 		a.Conflict = earlier.Conflict
 	}
 	if c.earlierPending {
-		same := sameRequest(*earlier, a) && (e.Gateway.AcceptsIDs() || token.SameVersion(records.CreateToken(e.CR), t.Version))
+		same := sameRequest(*earlier, a) && (e.Gateway.UpdatesToken() || token.SameVersion(records.CreateToken(e.CR), t.Version))
 		if same && c.earlierInFlight {
 			return earlier, nil
 		}

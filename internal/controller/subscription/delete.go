@@ -99,7 +99,7 @@ func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gate
 	if e.owners.IsCopy(b, live) {
 		return nil, e.refuseGateway(in, live.GatewayID)
 	}
-	if lost, err := e.owners.Loses(ctx, in, owner.Found, live); err != nil || lost {
+	if lost, err := e.owners.Loses(ctx, in, owner.Read, live); err != nil || lost {
 		return nil, err
 	}
 	if fits, err := e.owners.FitsBaseline(ctx, b, live); err != nil {

@@ -108,7 +108,7 @@ func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gatewa
 		o, err := e.observeCopy(ctx, in, live)
 		return nil, o, err
 	}
-	if lost, err := e.owners.Loses(ctx, in, owner.Found, live); err != nil {
+	if lost, err := e.owners.Loses(ctx, in, owner.Read, live); err != nil {
 		return nil, nil, err
 	} else if lost {
 		return nil, nil, e.reportLost(b)
@@ -172,7 +172,7 @@ func (e *external) observeCopy(ctx context.Context, in spec.Inputs, live *gatewa
 	if !e.updater.NeedsRevoking(in.Desired, live) {
 		return nil, p
 	}
-	if lost, err := e.owners.Loses(ctx, in, owner.Found, live); err != nil || lost {
+	if lost, err := e.owners.Loses(ctx, in, owner.Read, live); err != nil || lost {
 		return nil, cmp.Or[error](err, p)
 	}
 	if fits, err := e.owners.FitsBaseline(ctx, in.Baseline, live); err != nil || !fits {

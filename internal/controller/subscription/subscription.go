@@ -125,6 +125,8 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		if o, err = e.checkToken(ctx, *o.check); err != nil || o.check != nil || o.result().ResourceUpToDate {
 			return err
 		}
+		// The check has run the phases of Observe again. A replacement stores status before Update ends.
+		_ = e.finish(ctx, nil, false)
 	}
 	if o.ask != nil || o.revived {
 		return e.prepareNext(ctx, o)

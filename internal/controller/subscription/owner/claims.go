@@ -36,7 +36,7 @@ const (
 	Imported               // The external-name names the subscription.
 	Requested              // The recorded create asks for an ID. Nothing is read yet.
 	Recorded               // The baseline names an ID. Nothing is read yet.
-	Found                  // The subscription that the baseline names was read.
+	Read                   // The subscription that the baseline names was read.
 	result                 // The subscription may be the result of the resource's pending create.
 )
 
@@ -57,19 +57,20 @@ func (j *Judge) Loses(ctx context.Context, in spec.Inputs, claim Claim, s *gatew
 	outranked := ownership.Loses(c.self, c.rivals, lastOwner(c.object))
 	outrankedAtAlias := ownership.LosesAt(c.object.Endpoint, c.object.CreatedAt, c.self, c.rivals, lastOwner)
 	// Any user can write a baseline for a subscription that another resource is about to create or recover.
-	unproven := !c.self.HasObserved(c.object.CreatedAt) && (c.self.Endpoint != c.object.Endpoint || !c.self.InStatus && lastOwner(c.self.Object) != j.CR.GetUID())
+	knownOwner := c.self.Endpoint == c.object.Endpoint && (c.self.InStatus || lastOwner(c.self.Object) == j.CR.GetUID())
+	unproven := !knownOwner && !c.self.HasObserved(c.object.CreatedAt)
 	seenByRival := slices.ContainsFunc(c.rivals, func(o ownership.Candidate) bool { return o.HasObserved(c.object.CreatedAt) })
 	idExists := claim == Requested && !in.Attempt.AbsentBefore
 	observed := c.self.InStatus
 
 	// A claim loses to a rival's records, to a reservation in this process, or to a create of another resource.
 	losesTo := [...]struct{ records, reservation, create bool }{
-		Candidate: {anyRival, true, true},
-		Imported:  {observed && outrankedAtAlias || !observed && anyRival, false, !observed},
-		Requested: {anyRival && (idExists || outranked), false, true},
-		Recorded:  {outranked, false, false},
-		Found:     {outrankedAtAlias, unproven, unproven},
-		result:    {outranked || seenByRival, true, false},
+		Candidate: {records: anyRival, reservation: true, create: true},
+		Imported:  {records: observed && outrankedAtAlias || !observed && anyRival, create: !observed},
+		Requested: {records: anyRival && (idExists || outranked), create: true},
+		Recorded:  {records: outranked},
+		Read:      {records: outrankedAtAlias, reservation: unproven, create: unproven},
+		result:    {records: outranked || seenByRival, reservation: true},
 	}[claim]
 
 	switch {
@@ -91,14 +92,14 @@ func (j *Judge) contestFor(ctx context.Context, in spec.Inputs, claim Claim, s *
 		c.object = j.identifyID(in.Attempt.RequestedID)
 	case Recorded:
 		c.object = identifyBaseline(in.Baseline)
-	case Candidate, Imported, Found, result:
+	case Candidate, Imported, Read, result:
 		c.object = j.identify(s)
 	}
 	c.self = j.asOwner(j.CR, c.object)
 	if c.rivals, err = j.rivals(ctx, c.object); err != nil {
 		return c, err
 	}
-	if claim == Found {
+	if claim == Read {
 		recorded := identifyBaseline(in.Baseline)
 		recorded.CreatedAt = s.CreatedAt
 		c.self = j.asOwner(j.CR, recorded)

@@ -184,6 +184,6 @@ func LeakProblem(cr *v1alpha1.Subscription) *rules.Problem {
 	case name == "":
 		return rules.Problemf(reason, "the token has leaked, so the subscription stays suspended; name a Secret with another token in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have one generated")
 	default:
-		return rules.Problemf(reason, "the token has leaked, and the gateway never accepts it again; put a new token into Secret %q", name)
+		return rules.Problemf(reason, "the token has leaked, and the provider never sends it again; put a new token into Secret %q", name)
 	}
 }

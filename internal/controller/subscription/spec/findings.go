@@ -44,7 +44,7 @@ type Findings struct {
 
 	// Token is nil unless a phase has compared or sent the token.
 	Token *TokenFinding
-	// TokenDoubt says why the gateway may no longer have a token that was in force.
+	// TokenDoubt says why the gateway may no longer have the token. It changes TokenInForce only if that is True.
 	TokenDoubt string
 
 	// Contested is true if another client keeps undoing the updates of the fields in Undone. ForeignWrites is

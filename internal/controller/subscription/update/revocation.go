@@ -128,7 +128,7 @@ func decideAssume(f assumeFacts) bool {
 // be sent without a read. Otherwise it returns nil.
 func (u *Updater) Assume(in spec.Inputs) *gateway.Subscription {
 	at, b := u.CR.Status.AtProvider, in.Baseline
-	if b == nil || at.CreationStamp == nil || !u.Gateway.ChoosesIDs() && !u.Gateway.AcceptsIDs() {
+	if b == nil || at.CreationStamp == nil || u.Gateway.Generation() == connection.GenerationUnknown {
 		return nil
 	}
 	s := &gateway.Subscription{
