@@ -38,11 +38,12 @@ func TestOneWriter(t *testing.T) {
 		assigns("UpdatedAt|IgnoredUpdate"): {"update/"},
 		assigns("Replacement|Retiring"):    {"replacement/"},
 	}
-	err := fs.WalkDir(os.DirFS("."), ".", func(path string, _ fs.DirEntry, err error) error {
+	sources := os.DirFS(".")
+	err := fs.WalkDir(sources, ".", func(path string, _ fs.DirEntry, err error) error {
 		if err != nil || !strings.HasSuffix(path, ".go") || strings.HasSuffix(path, "_test.go") {
 			return err
 		}
-		code, err := os.ReadFile(path)
+		code, err := fs.ReadFile(sources, path)
 		for pattern, writers := range allowed {
 			found := regexp.MustCompile(pattern).Find(code)
 			if found != nil && !slices.ContainsFunc(writers, func(w string) bool { return strings.HasPrefix(path, w) }) {
