@@ -28,6 +28,9 @@ type Result struct {
 	// Resource is a copy of the resource, with the status that references to it will find.
 	Resource resource.Managed
 
+	// Problem is what the condition Applied reports although the write has succeeded. Optional.
+	Problem *Problem
+
 	// Takes has the unique values that the object has afterwards, and Frees those that it has now.
 	Takes, Frees []Unique
 
@@ -53,6 +56,7 @@ type Artifact struct {
 type Write struct {
 	Changes  []Change
 	Notes    []string
+	Problem  *Problem
 	Document *gateway.Document
 	Artifact *Artifact
 }

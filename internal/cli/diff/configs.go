@@ -32,7 +32,6 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -182,8 +181,8 @@ func (p *preview) findClusterID(ctx context.Context) (id string, known bool) {
 		}
 		if key, ok := r.Managed.(*gatewayv1alpha1.ApiKey); ok && !askedGateway && r.Endpoint == p.endpoint {
 			// The keys come last, and only the gateway has their owners.
-			owner = p.ownerOfKey(ctx, key.Status.AtProvider)
-			askedGateway = owner != ""
+			stored, _ := recordOfKey(ctx, p.gateway.Client, key.Status.AtProvider) // The key's own comparison reports a failure.
+			owner, askedGateway = stored.Owner, stored.Owner != ""
 		}
 		if o, ok := rules.ParseOwner(owner); ok && o.Namespace == r.GetNamespace() && o.Name == r.GetName() {
 			return o.Cluster, true
@@ -192,14 +191,4 @@ func (p *preview) findClusterID(ctx context.Context) (id string, known bool) {
 	system := namespaceMetadata()
 	_ = p.cluster.Get(ctx, client.ObjectKey{Name: metav1.NamespaceSystem}, system) // The ID then stays empty.
 	return string(system.UID), false
-}
-
-func (p *preview) ownerOfKey(ctx context.Context, at gatewayv1alpha1.ApiKeyObservation) string {
-	keys, _ := p.gateway.ListAPIKeys(ctx, gateway.APIKeyParent{Kind: gateway.Kind(at.ParentKind), Handle: at.ParentID}) // The key's own comparison reports a failure.
-	for i := range keys {
-		if keys[i].Name == cmp.Or(at.CurrentID, at.ID) {
-			return convert.ReadAPIKeyRecord(&keys[i]).Owner
-		}
-	}
-	return ""
 }

@@ -25,6 +25,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -64,7 +66,7 @@ func credentialIn(ctx context.Context, kube client.Reader, namespace, name, key 
 
 // appliedCredential returns the token or key that the gateway has of a stored resource, or "".
 func (p *preview) appliedCredential(ctx context.Context, mg managedResource) string {
-	if name, key := ownCredential(mg); name != "" && mg.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionTrue {
+	if name, key := ownCredential(mg); name != "" && (mg.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionTrue || p.tokenIsApplied(ctx, mg)) {
 		return credentialIn(ctx, p.cluster, mg.GetNamespace(), name, key)
 	}
 	key := v1alpha1.DefaultTokenKey
@@ -76,6 +78,19 @@ func (p *preview) appliedCredential(ctx context.Context, mg managedResource) str
 	}
 	return credentialIn(ctx, p.cluster, mg.GetNamespace(), connectionsecret.Name(mg), key)
 }
+
+// tokenIsApplied reports whether a Subscription's status names the present version of its token's Secret. The
+// gateway then has that token, even if it refuses another part of the spec.
+func (p *preview) tokenIsApplied(ctx context.Context, mg managedResource) bool {
+	name, key := ownCredential(mg)
+	s, ok := mg.(*v1alpha1.Subscription)
+	secret := &corev1.Secret{}
+	return ok && s.Status.AtProvider.Token != nil && p.cluster.Get(ctx, client.ObjectKey{Namespace: s.Namespace, Name: name}, secret) == nil &&
+		*s.Status.AtProvider.Token == v1alpha1.TokenVersion{UID: string(secret.UID), Key: key, ResourceVersion: secret.ResourceVersion}
+}
+
+// unreadKey stands for the value of a resource's key, if no Secret shows that value.
+func unreadKey(resource string) uniqueValue { return credentialValue("", "\n"+resource) }
 
 // A token is unique within its API, and a key at the whole gateway, where api is empty.
 func credentialValue(api, value string) uniqueValue {
@@ -99,14 +114,19 @@ func (p *preview) checkKey(ctx context.Context, it *item) {
 	}
 }
 
-// claimCredential is for a write that sends a token or a key. The gateway shows neither, so only
-// those in Secrets that the user may read are known to be taken.
+// claimCredential is for a write that sends a token or a key. The gateway shows neither, so a value is
+// known to be taken only from a Secret that the user may read, or from the digest in a key's record.
 func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 	name, key := ownCredential(it.mg)
 	if value := credentialIn(ctx, p.overlay, it.Namespace, name, key); value != "" {
 		p.readCredentials(ctx, it, api)
 		u := credentialValue(api, value)
 		it.unique = append(it.unique, u)
+		for c, record := range p.unread {
+			if c.site == it.site && api == "" && record.IsOf(gateway.Secret(value)) {
+				it.unique = append(it.unique, c.uniqueValue)
+			}
+		}
 		for _, other := range p.mayHave[claim{it.site, u}] {
 			if other != it.String() && p.taken[claim{it.site, u}] == "" {
 				it.Action = Unknown
@@ -124,6 +144,8 @@ func (p *preview) freeCredential(ctx context.Context, it *item, api string) {
 	}
 	if value := p.appliedCredential(ctx, it.stored); value != "" {
 		it.frees = append(it.frees, credentialValue(api, value))
+	} else if api == "" {
+		it.frees = append(it.frees, unreadKey(it.String()))
 	}
 }
 
@@ -137,11 +159,43 @@ func (p *preview) readCredentials(ctx context.Context, it *item, api string) {
 		if s, ok := r.Managed.(*v1alpha1.Subscription); string(r.Kind) != it.Kind || !r.Owns || p.deleted.Has(managedName(it.Kind, r)) || !it.site.has(r) || ok && s.Status.AtProvider.APIID != api {
 			continue
 		}
-		if value := p.appliedCredential(ctx, r.Managed); value != "" {
-			p.taken[claim{it.site, credentialValue(api, value)}] = r.String()
-		} else if name, key := ownCredential(r.Managed); name != "" {
-			c := claim{it.site, credentialValue(api, credentialIn(ctx, p.cluster, r.GetNamespace(), name, key))}
-			p.mayHave[c] = append(p.mayHave[c], r.String())
+		p.readCredential(ctx, it, r, api)
+	}
+}
+
+// readCredential records the token or key that the gateway has of a stored resource.
+func (p *preview) readCredential(ctx context.Context, it *item, r *inventory.Resource, api string) {
+	if api != "" && r.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue {
+		// Status keeps the ID of a subscription that was deleted with its API.
+		if _, err := it.connection.GetSubscription(ctx, r.CommonStatus().ID); gateway.IsNotFound(err) {
+			return
 		}
 	}
+	name, key := ownCredential(r.Managed)
+	if value := p.appliedCredential(ctx, r.Managed); value != "" {
+		p.taken[claim{it.site, credentialValue(api, value)}] = r.String()
+		return
+	} else if name == "" {
+		return
+	}
+	if k, ok := r.Managed.(*v1alpha1.ApiKey); ok {
+		if record, err := recordOfKey(ctx, it.connection.Client, k.Status.AtProvider); err == nil || gateway.IsAbsent(err) {
+			c := claim{it.site, unreadKey(r.String())}
+			p.taken[c], p.unread[c] = r.String(), record
+			return
+		}
+	}
+	c := claim{it.site, credentialValue(api, credentialIn(ctx, p.cluster, r.GetNamespace(), name, key))}
+	p.mayHave[c] = append(p.mayHave[c], r.String())
+}
+
+// recordOfKey returns the record that the provider has stored with a key. It is zero if the gateway lacks the key.
+func recordOfKey(ctx context.Context, gw *gateway.Client, at v1alpha1.ApiKeyObservation) (convert.APIKeyRecord, error) {
+	keys, err := gw.ListAPIKeys(ctx, gateway.APIKeyParent{Kind: gateway.Kind(at.ParentKind), Handle: at.ParentID})
+	for i := range keys {
+		if keys[i].Name == cmp.Or(at.CurrentID, at.ID) {
+			return convert.ReadAPIKeyRecord(&keys[i]), nil
+		}
+	}
+	return convert.APIKeyRecord{}, err
 }

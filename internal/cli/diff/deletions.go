@@ -19,10 +19,13 @@ package diff
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
+	"maps"
 	"net/url"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -35,6 +38,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // deletions predict what the pruned resources do at their gateways. Most go before the other resources
@@ -43,7 +48,8 @@ type deletions struct {
 	*preview
 
 	pruned []*item
-	gone   hidden
+	// gone has the deleted objects that the snapshot has yet to hide.
+	gone hidden
 	// users keep the object of a pruned resource at the gateway.
 	users map[*item][]gatewayObject
 	// documents and subscriptions are read once for each gateway.
@@ -70,6 +76,7 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 		return it.Pruned
 	})
 	if len(d.pruned) == 0 {
+		d.addAffected()
 		return d
 	}
 	// An object's users come before it.
@@ -83,15 +90,28 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 		progress.Step()
 	}
 	for _, it := range d.pruned {
-		if stored := p.overlay.get(it.mg, it.name().key); stored != nil && stored.GetUID() == it.mg.GetUID() && len(d.users[it]) == 0 && (it.Action == Delete || it.Action == Unchanged) {
-			_ = p.overlay.table(reflect.TypeOf(stored)).Delete(stored) // It fails only for a value without metadata.
+		if len(d.users[it]) == 0 && (it.Action == Delete || it.Action == Unchanged) {
+			d.removeResource(it)
 		}
 	}
 	d.addAffected()
-	// A pool keeps the lists that it has decoded.
-	p.options.Gateways = p.newPool()
-	p.snapshot.hide(d.gone)
+	d.showGone()
 	return d
+}
+
+// removeResource takes a pruned resource out of the cluster, unless a new resource has its name.
+func (d *deletions) removeResource(it *item) {
+	if stored := d.overlay.get(it.mg, it.name().key); stored != nil && stored.GetUID() == it.mg.GetUID() {
+		_ = d.overlay.table(reflect.TypeOf(stored)).Delete(stored) // It fails only for a value without metadata.
+	}
+}
+
+// showGone makes the gateways answer without the objects that were deleted since its last call.
+func (d *deletions) showGone() {
+	// A pool keeps the lists that it has decoded.
+	d.options.Gateways = d.newPool()
+	d.snapshot.hide(d.gone)
+	d.gone = hidden{}
 }
 
 func (d *deletions) start(ctx context.Context, it *item) (err error) {
@@ -256,95 +276,194 @@ func (d *deletions) addDependent(it *item, dependent Dependent, id string) {
 	it.Dependents = append(it.Dependents, dependent)
 }
 
-// addAffected adds the cluster's resources that lose their parent, or that refer to a pruned resource.
+// addAffected adds the cluster's resources that lose their parent, or that depend on a pruned resource or on
+// a plan that gets another name.
 func (d *deletions) addAffected() {
 	if d.stored == nil {
 		return
 	}
-	compared, pruned, namespaces := sets.New[fullName](), sets.New[client.ObjectKey](), sets.New[string]()
+	compared := sets.New[fullName]()
 	for _, it := range slices.Concat(d.items, d.pruned) {
-		if compared.Insert(it.name()); it.Pruned {
-			pruned.Insert(it.name().key)
-			namespaces.Insert(it.Namespace)
-		}
+		compared.Insert(it.name())
 	}
+	onPruned, onRenamed := dependsOn(d.pruned), dependsOn(d.itemsWhere(func(it *item) bool {
+		plan, ok := it.mg.(*v1alpha1.SubscriptionPlan)
+		return ok && plan.Status.Deployed && plan.Spec.ForProvider.PlanName != plan.Status.AtProvider.PlanName
+	}))
 	for _, r := range d.stored.Resources {
-		name := managedName(string(r.Kind), r)
-		if compared.Has(name) || meta.WasDeleted(r) {
+		name, cause := managedName(string(r.Kind), r), ""
+		switch {
+		case compared.Has(name) || meta.WasDeleted(r):
+			continue
+		case d.deleted.Has(name) || onPruned(r.Managed):
+			cause = "it is not in the files, but depends on a resource that is pruned"
+		case onRenamed(r.Managed):
+			cause = "it is not in the files, but depends on a plan that is renamed"
+		default:
 			continue
 		}
-		affected := d.deleted.Has(name)
-		if !affected && namespaces.Has(r.GetNamespace()) {
-			// A reference to another kind of that name only costs a comparison.
-			eachReference(parametersOf(r.Managed), "", func(_ string, ref fields) {
-				affected = affected || pruned.Has(client.ObjectKey{Namespace: r.GetNamespace(), Name: textAt(ref, "name")})
-			})
-		}
-		if affected {
-			it := d.add(name.objectName, r.Managed, r.Managed)
-			it.indirect, it.cause = true, "it is not in the files, but depends on a resource that is pruned"
-		}
+		it := d.add(name.objectName, r.Managed, r.Managed)
+		it.indirect, it.cause = true, cause
 	}
 }
 
-// finish decides the deletions that wait for users, now that the other resources are compared.
-func (d *deletions) finish(ctx context.Context) {
-	if len(d.pruned) == 0 {
-		return
+// dependsOn returns the test of whether a resource refers to one of some items, or has its plan by name or
+// by a selector. A reference to another kind of the same name passes too, which only costs a comparison.
+func dependsOn(items []*item) func(managedResource) bool {
+	names, namespaces, plans := sets.New[client.ObjectKey](), sets.New[string](), sets.New[string]()
+	for _, it := range items {
+		names.Insert(it.name().key)
+		namespaces.Insert(it.Namespace)
+		if id := it.mg.CommonStatus().ID; id != "" && it.Kind == v1alpha1.SubscriptionPlanKind {
+			plans.Insert(id)
+		}
 	}
-	holders, creators := map[gatewayObject]*item{}, map[gatewayObject]*item{}
+	return func(mg managedResource) (depends bool) {
+		if s, ok := mg.(*v1alpha1.Subscription); ok && plans.Has(s.Status.AtProvider.SubscriptionPlanID) {
+			depends = s.Spec.ForProvider.SubscriptionPlanName != nil || s.Spec.ForProvider.SubscriptionPlanIDSelector != nil
+		}
+		if namespaces.Has(mg.GetNamespace()) {
+			eachReference(parametersOf(mg), "", func(_ string, ref fields) {
+				depends = depends || names.Has(client.ObjectKey{Namespace: mg.GetNamespace(), Name: textAt(ref, "name")})
+			})
+		}
+		return depends
+	}
+}
+
+// holders returns the item of each object at the gateways.
+func (d *deletions) holders() map[gatewayObject]*item {
+	holders := map[gatewayObject]*item{}
 	for _, it := range slices.Concat(d.pruned, d.items) {
 		switch {
 		case it.connection == nil, it.Action == Conflict, it.Action == Unknown:
-		case it.Action == Create && it.routes() != nil:
-			creators[it.object(it.Kind, it.plan.ID)] = it
 		case it.Kind == v1alpha1.SubscriptionKind && it.stored != nil:
 			holders[it.object(it.Kind, it.stored.CommonStatus().ID)] = it
 		case it.handle != "":
 			holders[it.object(it.Kind, it.handle)] = it
 		}
 	}
+	return holders
+}
+
+// proceed ends the deletions whose users have left, or whose object has passed to another resource. It
+// reports whether a resource has left the cluster.
+func (d *deletions) proceed(ctx context.Context) bool {
+	var left []*item
+	holders := d.holders()
 	for _, it := range d.pruned {
-		if it.Action != Delete {
-			continue
-		}
-		self := it.object(it.Kind, it.handle)
-		if creator := creators[self]; creator != nil {
-			it.note(creator.String() + " creates it again, and calls fail meanwhile")
-		}
 		if len(d.users[it]) == 0 {
 			continue
 		}
-		var staying []string
-		for _, user := range d.users[it] {
-			if holder := holders[user]; holder == nil {
-				staying = append(staying, fmt.Sprintf("the %s %q at the gateway", user.kind, user.id))
-			} else if !holder.leaves(it) {
-				staying = append(staying, holder.String())
-			}
-		}
-		switch successor := holders[self]; {
-		case successor != it && successor.Action != Refused:
+		switch successor := holders[it.object(it.Kind, it.handle)]; {
+		case successor != it && successor.isDecided() && successor.plan.Has(plan.Adopt):
 			it.Action = Unchanged
 			it.note("it is pruned, and its object passes to " + successor.String())
-		case len(staying) > 0:
+		case len(d.staying(it, holders)) > 0:
 			it.Action = Refused
-			it.note("its deletion waits while it is used by " + firstOf(staying) + "; restore it, or change them too")
+			continue
 		default:
-			if err := d.addKeys(ctx, it); err != nil {
+			it.Action = Delete
+			d.release(it)
+			if err := d.hide(ctx, it); err != nil {
 				d.explain(it, err)
 			}
 		}
+		delete(d.users, it)
+		d.removeResource(it)
+		left = append(left, it)
 	}
+	if len(left) == 0 {
+		return false
+	}
+	d.showGone()
+	onLeft := dependsOn(left)
+	for _, it := range d.itemsWhere(func(it *item) bool { return it.writes() && it.Reason == "" && onLeft(it.mg) }) {
+		d.checkReferences(ctx, it)
+	}
+	return true
+}
+
+// release frees the name and the routes of an object that is deleted after the other resources have read them.
+func (d *deletions) release(it *item) {
+	s := it.site
+	maps.DeleteFunc(d.taken, func(c claim, holder string) bool {
+		return c.site == s && c.kind == it.Kind && holder == atGateway(it.handle)
+	})
+	delete(s.routes, routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle})
+	s.plans = slices.DeleteFunc(s.plans, func(plan gateway.SubscriptionPlan) bool { return plan.ID == it.handle })
+	s.secrets = nil
+}
+
+// checkReferences is for an item whose write went ahead while a pruned resource was still in the cluster. It
+// records a reference that no longer resolves.
+func (d *deletions) checkReferences(ctx context.Context, it *item) {
+	defer d.overlay.put(d.overlay.get(it.mg, it.name().key)) // Observe would put back the status from before the write.
+	again := *it
+	err := d.observe(ctx, &again)
+	if r := again.plan.Result; r != nil && r.Problem != nil {
+		err = &rules.Problem{Reason: r.Problem.Reason, Message: r.Problem.Message}
+	}
+	if problem, ok := errors.AsType[*rules.Problem](err); ok && strings.HasSuffix(string(problem.Reason), "Missing") {
+		it.refusePart(string(problem.Reason), problem.Message)
+	}
+}
+
+// staying names the users of a pruned resource's object that do not leave it, and the resources that begin to use it.
+func (d *deletions) staying(it *item, holders map[gatewayObject]*item) (names []string) {
+	for _, user := range d.users[it] {
+		if holder := holders[user]; holder == nil {
+			names = append(names, fmt.Sprintf("the %s %q at the gateway", user.kind, user.id))
+		} else if !holder.leaves(it) {
+			names = append(names, holder.String())
+		}
+	}
+	for _, other := range d.items {
+		if other.writes() && other.site == it.site && other.uses(it) {
+			names = append(names, other.String())
+		}
+	}
+	return names
+}
+
+// finish explains the deletions that still wait, and those that another resource undoes.
+func (d *deletions) finish() {
+	holders, creators := d.holders(), map[gatewayObject]*item{}
+	for _, it := range d.items {
+		if it.Action == Create && it.routes() != nil {
+			creators[it.object(it.Kind, it.plan.ID)] = it
+		}
+	}
+	for _, it := range d.pruned {
+		if len(d.users[it]) > 0 {
+			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too")
+		} else if it.Action == Delete && creators[it.object(it.Kind, it.handle)] != nil {
+			it.note(creators[it.object(it.Kind, it.handle)].String() + " creates it again, and calls fail meanwhile")
+		}
+	}
+}
+
+// writes reports whether the gateway is predicted to accept a create, an update or a replacement.
+func (it *item) writes() bool {
+	return it.Action == Create || it.Action == Update || it.Action == Replace
+}
+
+// uses reports whether an item's write names another item's object.
+func (it *item) uses(used *item) bool {
+	if s := it.plan.Subscription; s != nil {
+		return used.Kind == v1alpha1.SubscriptionPlanKind && s.NewPlan == used.handle
+	}
+	needs := convert.Needs(gateway.Kind(used.Kind))
+	return needs != nil && it.result != nil && it.result.Document != nil && needs(*it.result.Document, used.handle)
 }
 
 // leaves reports whether the predicted write makes a user stop using another item's object.
 func (it *item) leaves(used *item) bool {
 	switch {
-	case it.Action != Update && it.Action != Replace:
+	case !it.writes():
 		return it.Action == Delete
 	case it.result != nil && it.result.Document != nil:
-		return !convert.Needs(gateway.Kind(used.Kind))(*it.result.Document, used.handle)
+		return !it.uses(used)
 	}
 	return slices.ContainsFunc(it.Changes, func(c Change) bool { return c.Path == pathPlanID })
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 const fieldArtifactName = "displayName and version"
@@ -40,7 +41,9 @@ func (p *preview) expect(ctx context.Context, it *item) error {
 	if r == nil {
 		return nil
 	}
-	it.result = r
+	if it.result = r; r.Problem != nil {
+		it.refusePart(string(r.Problem.Reason), r.Problem.Message)
+	}
 	for _, u := range r.Takes {
 		it.unique = append(it.unique, uniqueValue{it.Kind, u})
 	}
@@ -66,6 +69,9 @@ func nameOfArtifact(a gateway.Routed) uniqueValue {
 	return uniqueValue{string(a.Kind), plan.Unique{Field: fieldArtifactName, Value: a.Name}}
 }
 
+// atGateway names the holder of a unique value, if no predicted write has taken it.
+func atGateway(id string) string { return "the object " + id + " at the gateway" }
+
 // readNames lists once the names that the gateway's objects of an item's kind have taken.
 func (p *preview) readNames(ctx context.Context, it *item) error {
 	names := claim{it.site, uniqueValue{kind: it.Kind}}
@@ -77,14 +83,14 @@ func (p *preview) readNames(ctx context.Context, it *item) error {
 			return err
 		}
 		for _, a := range listed {
-			p.taken[claim{it.site, nameOfArtifact(a)}] = "the object " + a.Metadata.Name + " at the gateway"
+			p.taken[claim{it.site, nameOfArtifact(a)}] = atGateway(a.Metadata.Name)
 		}
 	case kind == gateway.KindSubscriptionPlan:
 		if err := it.site.readPlans(ctx, it.connection.Client); err != nil {
 			return err
 		}
 		for _, other := range it.site.plans {
-			p.taken[claim{it.site, uniqueValue{it.Kind, plan.Unique{Field: "planName", Value: other.PlanName}}}] = "the plan " + other.ID + " at the gateway"
+			p.taken[claim{it.site, uniqueValue{it.Kind, plan.Unique{Field: "planName", Value: other.PlanName}}}] = atGateway(other.ID)
 		}
 	}
 	p.listed[names] = true
@@ -95,6 +101,9 @@ func (p *preview) readNames(ctx context.Context, it *item) error {
 func (p *preview) showResult(ctx context.Context, it *item) {
 	s, at, created := it.site, it.connection.Location(), it.Action == Create
 	p.overlay.put(it.result.Resource)
+	if a := it.routes(); a != nil {
+		s.routes[routing.IDOf(a.After)] = a.After
+	}
 	// An artifact that exists has annotations of the gateway, which its plan lacks.
 	if d := it.result.Document; d != nil && (created || it.result.Artifact == nil) {
 		path := d.Kind.Path() + "/" + url.PathEscape(d.Metadata.Name)
@@ -133,7 +142,7 @@ func (p *preview) showPlans() {
 	for _, s := range p.sites {
 		if s.plansAt != nil {
 			p.snapshot.show(s.plansAt.Location(), gateway.KindSubscriptionPlan.Path(), fields{"subscriptionPlans": s.plans})
-			s.plansAt = nil
+			s.plansAt, p.options.Gateways = nil, p.newPool() // A pool keeps the lists that it has decoded.
 		}
 	}
 }

@@ -19,7 +19,6 @@ package diff
 import (
 	"cmp"
 	"encoding/json"
-	"maps"
 	"net/http"
 	"net/url"
 	"slices"
@@ -42,7 +41,9 @@ func (h hidden) add(collection, id string) {
 
 // hide makes the gateway answer as if it had deleted some objects. A later show brings one back.
 func (s *snapshot) hide(gone hidden) {
-	maps.Copy(s.hidden, gone)
+	for collection, ids := range gone {
+		s.hidden[collection] = ids.Union(s.hidden[collection])
+	}
 	for address, a := range s.answers {
 		s.answers[address] = gone.filter(address, a)
 	}

@@ -175,7 +175,7 @@ func (p *preview) supplyValues(ctx context.Context, it *item) {
 			it.unknowns.notes = append(it.unknowns.notes, fmt.Sprintf("key %q of %s %s %s, so its value is unknown", ref.dataKey, ref.kind, ref.key.Name, pending.why))
 		}
 	}
-	slices.Sort(it.unknowns.notes)
+	it.unknowns.notes = slices.Compact(slices.Sorted(slices.Values(it.unknowns.notes)))
 }
 
 // lacksValue is false of a Secret that is hidden from the user, if the value is known to stay.
@@ -226,9 +226,11 @@ var errOpaque = errors.New("to compare it, replace the values first and pipe the
 func (p *preview) admitUnknowns(it *item) {
 	u := it.unknowns
 	refused := it.Action == Refused || it.Action == Conflict
-	if refused && p.refersToOpaque(it) {
+	if (refused || it.partlyRefused) && p.refersToOpaque(it) {
 		it.note("it may refer to a resource that cannot be compared")
-		it.Action, it.Reason = Unknown, ""
+		if it.Reason, it.partlyRefused = "", false; refused {
+			it.Action = Unknown
+		}
 	}
 	if len(u.notes) == 0 {
 		return

@@ -42,6 +42,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -118,7 +120,7 @@ type item struct {
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
 	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName]()}
-	p.claims = claims{taken: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}}
+	p.claims = claims{taken: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]convert.APIKeyRecord{}}
 	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
 	p.pending, p.standIns, p.opaque = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string]bool{}
@@ -153,7 +155,8 @@ func (p *preview) add(name objectName, mg, stored managedResource) *item {
 	return it
 }
 
-// run compares the items, each after those that it can refer to.
+// run compares the items, each after those that it can refer to. Like the provider, it tries a refused
+// item again after a later write or deletion, which may have freed a name or a route.
 func (p *preview) run(ctx context.Context) ([]Result, error) {
 	p.snapshot = &snapshot{answers: map[string]answer{}, hidden: hidden{}}
 	p.addSite(p.endpoint, p.gateway)
@@ -162,23 +165,12 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	slices.SortFunc(p.items, func(a, b *item) int {
 		return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
-	progress := p.env.Log.Progress("Comparing", len(p.items))
-	defer progress.End()
-	settled := 0
-	for i, it := range p.items {
-		if err := p.observe(ctx, it); err != nil {
-			p.explain(it, err)
-		}
-		p.admitUnknowns(it)
-		progress.Step()
-		if i+1 < len(p.items) && p.items[i+1].stage == it.stage {
-			continue
-		}
-		p.settle(ctx, settled, i+1)
-		settled = i + 1
+	for again := true; again; {
+		again = p.compareStages(ctx)
+		again = deletions.proceed(ctx) || again
 	}
 	p.reportSharedRoutes(ctx)
-	deletions.finish(ctx)
+	deletions.finish()
 	p.warnOfGuesses()
 
 	results := make([]Result, 0, len(p.items))
@@ -196,10 +188,63 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	return p.withComposites(append(results, p.others...)), ctx.Err()
 }
 
+// compareStages compares the items that have no write yet. It reports whether an item has got its write
+// only after a later stage, so that the items which refer to it have to be compared again.
+func (p *preview) compareStages(ctx context.Context) (again bool) {
+	progress := p.env.Log.Progress("Comparing", len(p.items))
+	defer progress.End()
+	for stage := range len(p.controllers) + 1 {
+		items := p.itemsWhere(func(it *item) bool { return it.stage == stage && !it.isDecided() })
+		if p.compare(ctx, items, progress.Step); !slices.ContainsFunc(items, (*item).hasNameOrRoute) {
+			continue
+		}
+		// These items are compared together, whatever their kinds, because two artifacts can swap routes.
+		waiting := p.itemsWhere(func(it *item) bool { return it.Action == Conflict && it.hasNameOrRoute() })
+		p.compare(ctx, waiting, func() {})
+		again = again || slices.ContainsFunc(waiting, func(it *item) bool { return it.stage < stage && it.isDecided() })
+	}
+	return again
+}
+
+func (p *preview) compare(ctx context.Context, items []*item, step func()) {
+	for _, it := range items {
+		if err := p.observe(ctx, it); err != nil {
+			p.explain(it, err)
+		}
+		p.admitUnknowns(it)
+		step()
+	}
+	p.settle(ctx, items)
+}
+
+func (p *preview) itemsWhere(matches func(*item) bool) []*item {
+	return slices.DeleteFunc(slices.Clone(p.items), func(it *item) bool { return !matches(it) })
+}
+
+// isDecided reports whether an item's outcome stays, whatever is written or deleted later.
+func (it *item) isDecided() bool {
+	switch it.Action {
+	case "", Conflict:
+		return false
+	case Unchanged, Refused:
+		// An adoption without a result needs no write, so Observe has already carried it out.
+		return it.result != nil || it.plan.Has(plan.Adopt) && it.plan.Result == nil
+	default:
+		return true
+	}
+}
+
+// hasNameOrRoute reports whether an item is a plan or an artifact, whose write can free a name or a route.
+func (it *item) hasNameOrRoute() bool {
+	return it.Kind == v1alpha1.SubscriptionPlanKind || gateway.Kind(it.Kind).IsRouted()
+}
+
 var errBeingDeleted = errors.New("the resource is being deleted; compare again when it is gone")
 
-// observe records in an item what its controller would do.
+// observe records in an item what its controller would do, in place of any earlier prediction.
 func (p *preview) observe(ctx context.Context, it *item) error {
+	it.Result = Result{Kind: it.Kind, Namespace: it.Namespace, Name: it.Name, ComposedBy: it.ComposedBy}
+	it.plan, it.handle, it.unique, it.frees, it.result = plan.Plan{}, "", nil, nil, nil
 	if it.unknowns.opaque {
 		return errOpaque
 	}

@@ -19,14 +19,15 @@ package diff
 import (
 	"cmp"
 	"fmt"
-	"maps"
 	"math/rand/v2"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
@@ -63,90 +64,92 @@ func TestPredictions(t *testing.T) {
 func (w *world) checkPrediction(all drafts) {
 	// A resource whose deletion waits stays in the base.
 	files, base := all.manifests(func(d *draft) bool { return d.inFiles }), all.manifests(w.has)
-	t := trial{unapplied: w.unapplied(all), predicted: w.predictPruning(base, files)}
-	plans := slices.DeleteFunc(slices.Clone(all), func(d *draft) bool {
-		return d.kind != v1alpha1.SubscriptionPlanKind || !w.has(d) || w.get(d.kind, d.name).CommonStatus().ID == ""
-	})
+	t := trial{all: all, hiddenTokens: w.hiddenTokens(all), predicted: w.predictPruning(base, files), outcomes: map[string]string{}}
 	t.writes = w.sync(base, files)
-	t.planPassedOn = slices.ContainsFunc(plans, func(d *draft) bool { return !w.has(d) && t.writes[d.String()] != Delete })
+	for _, d := range all {
+		t.outcomes[d.String()] = outcomeOf(w.get(d.kind, d.name), t.writes[d.String()])
+	}
+	if winner, loser := t.race(); winner != nil {
+		w.t.Logf("%s was written before %s, which wants the same name, route or credential", winner, loser)
+		return
+	}
 	for _, d := range all {
 		r, ok := t.predicted[d.String()]
-		if d.kind == kindSecret || !ok && !d.inFiles && t.writes[d.String()] == "" {
-			continue
-		}
-		got, want := claimOf(r), outcomeOf(w.get(d.kind, d.name), t.writes[d.String()])
-		if got == want {
-			continue
-		}
-		limit, spreads := t.knownLimit(d, xpv2.ConditionReason(want))
-		if limit == "" {
-			w.t.Errorf("%s: diff predicted %q, but the outcome is %q: %v %q", d, got, want, r.Changes, r.Notes)
-			continue
-		}
-		if w.t.Logf("%s is %q and not %q, by a known limit: %s", d, want, got, limit); spreads {
-			return
+		write, outcome := t.writes[d.String()], t.outcomes[d.String()]
+		switch {
+		case d.kind == kindSecret, !ok && !d.inFiles && write == "":
+		case claimOf(r) == outcome && (r.Action != Create && r.Action != Update || r.Action == write):
+		case t.dependsOnHiddenToken(d):
+			w.t.Logf("%s is %q and not %q, because the gateway has a token that no Secret shows", d, outcome, claimOf(r))
+		default:
+			w.t.Errorf("%s: diff predicted %s %s, but the outcome is %q after the write %q: %v %q", d, r.Action, r.Reason, outcome, write, r.Changes, r.Notes)
 		}
 	}
 }
 
 func (w *world) has(d *draft) bool { return w.get(d.kind, d.name) != nil }
 
-// unapplied returns the resources that own an object but are refused, and their kinds.
-func (w *world) unapplied(all drafts) map[string]bool {
-	found := map[string]bool{}
-	for _, d := range all {
-		if mg := w.get(d.kind, d.name); mg != nil && mg.CommonStatus().ID != "" && mg.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionTrue {
-			found[d.kind], found[d.String()] = true, true
+// hiddenTokens returns the Subscriptions whose Secret has changed since the gateway got their token. Only the
+// running provider remembers which token that was.
+func (w *world) hiddenTokens(all drafts) (names []string) {
+	for _, d := range all.ofKind(v1alpha1.SubscriptionKind) {
+		s, _ := w.get(d.kind, d.name).(*v1alpha1.Subscription)
+		if s == nil || s.Spec.ForProvider.SubscriptionTokenSecretRef == nil ||
+			!slices.ContainsFunc(w.Gateway.Subscriptions(), func(at emulator.Subscription) bool { return at.ID == s.Status.AtProvider.ID }) {
+			continue
+		}
+		ref, secret := s.Spec.ForProvider.SubscriptionTokenSecretRef, &corev1.Secret{}
+		w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: s.Namespace, Name: ref.Name}, secret))
+		if sent := s.Status.AtProvider.Token; sent == nil || sent.Key != ref.Key || sent.ResourceVersion != secret.ResourceVersion {
+			names = append(names, d.String())
 		}
 	}
-	return found
+	return names
 }
 
-// A trial is one change: the state before it, diff's prediction and the provider's writes.
+// A trial is one change: the state before it, diff's prediction, and what the provider then did. Its methods
+// recognise the outcomes that diff cannot know. docs/plugin.md names each under "Special cases of diff".
 type trial struct {
-	unapplied map[string]bool
-	predicted map[string]Result
-	writes    map[string]Action
-	// planPassedOn is true if a deleted SubscriptionPlan has left its plan to another resource.
-	planPassedOn bool
+	all          drafts
+	hiddenTokens []string
+	predicted    map[string]Result
+	writes       map[string]Action
+	outcomes     map[string]string
 }
 
-// knownLimit returns why diff cannot predict an outcome, or "". Spreads is true if the outcomes of
-// other resources can then differ too.
-func (t trial) knownLimit(d *draft, outcome xpv2.ConditionReason) (limit string, spreads bool) {
-	r, write := t.predicted[d.String()], t.writes[d.String()]
-	reason := xpv2.ConditionReason(r.Reason)
-	either := func(is xpv2.ConditionReason) bool { return reason == is || outcome == is }
-	another := func(is func(Result) bool) bool {
-		return slices.ContainsFunc(slices.Collect(maps.Values(t.predicted)), func(o Result) bool { return o.String() != r.String() && is(o) })
+// dependsOnHiddenToken reports whether a Subscription's outcome depends on which token the gateway has: its
+// own token may or may not be new, and another Subscription's may be the same.
+func (t trial) dependsOnHiddenToken(d *draft) bool {
+	r, outcome := t.predicted[d.String()], t.outcomes[d.String()]
+	either := func(reason xpv2.ConditionReason) bool { return r.Reason == string(reason) || outcome == string(reason) }
+	return d.kind == v1alpha1.SubscriptionKind && len(t.hiddenTokens) > 0 &&
+		(r.Action == Unknown || outcome == string(v1alpha1.ReasonConflict) || slices.Contains(t.hiddenTokens, d.String()) && either(v1alpha1.ReasonLegacyGateway))
+}
+
+// race returns two resources that want one free name, route or credential, if the provider has written the
+// resource that diff has refused. Every other outcome can then differ too.
+func (t trial) race() (winner, loser *draft) {
+	for _, winner := range t.all {
+		for _, loser := range t.all {
+			won, lost := t.predicted[winner.String()], t.predicted[loser.String()]
+			if won.Action == Conflict && t.writes[winner.String()] != "" && (lost.Action == Create || lost.Action == Update) &&
+				t.writes[loser.String()] == "" && t.outcomes[loser.String()] == won.Reason && winner.competesWith(loser) {
+				return winner, loser
+			}
+		}
 	}
-	losesRoute := func(o Result) bool { return o.Reason == string(v1alpha1.ReasonRouteConflict) }
-	hasCredential := d.kind == v1alpha1.SubscriptionKind || d.kind == v1alpha1.ApiKeyKind
-	lacksPlan := d.kind == v1alpha1.RestApiKind && (outcome == v1alpha1.ReasonPlanMissing || outcome == v1alpha1.ReasonPlanPending)
-	switch {
-	case r.Action == write && (lacksPlan || d.kind == v1alpha1.SubscriptionPlanKind && outcome == v1alpha1.ReasonLegacyGateway),
-		r.Action == Create && write == Create && outcome == v1alpha1.ReasonImmutableField:
-		return "the write happens as predicted, and the provider reports afterwards what it could not apply", false
-	case reason != "" && write == "" && (outcome == v1alpha1.ReasonAPIMissing || outcome == v1alpha1.ReasonRouteConflict):
-		return "of two reasons for a refusal, the provider meets the other first", false
-	case hasCredential && t.unapplied[d.kind] && (r.Action == Unknown || outcome == v1alpha1.ReasonConflict),
-		hasCredential && t.unapplied[d.String()] && either(v1alpha1.ReasonLegacyGateway):
-		return "nobody can read the token or key that a refused resource has kept at the gateway", false
-	case lacksPlan && another(func(o Result) bool { return o.Kind == v1alpha1.SubscriptionPlanKind && o.Action == Delete }):
-		return "an API is compared before the last subscription has left a pruned plan", false
-	case t.planPassedOn && (outcome == v1alpha1.ReasonPlanMissing || d.kind == v1alpha1.SubscriptionPlanKind && outcome == v1alpha1.ReasonLegacyGateway):
-		return "diff does not see that a renamed plan keeps its limits, and that references to its former resource break", false
-	case either(v1alpha1.ReasonRouteConflict) && another(losesRoute) && t.unapplied[d.kind]:
-		return "the timing decides which of several waiting writes gets a route", true
-	case another(func(o Result) bool {
-		return losesRoute(o) && !strings.HasPrefix(o.Notes[len(o.Notes)-1], o.Kind+" ") && strings.Contains(d.manifest(), ": "+o.Name)
-	}):
-		return "it refers to an artifact that loses its route only when a later kind is compared", false
-	case d.kind == v1alpha1.SubscriptionPlanKind && reason == v1alpha1.ReasonConflict && write == Create &&
-		another(func(o Result) bool { return o.Kind == d.kind && o.Action == Update }):
-		return "a new plan is compared before another plan has given up the name", true
-	}
-	return "", false
+	return nil, nil
+}
+
+var uniqueFields = regexp.MustCompile(`((?:planName|displayName): \w+|subscriptionTokenSecretRef|apiKeySecretRef)|context"?: ?"?(/\w+)`)
+
+// competesWith reports whether two manifests have the same plan name, display name or start of a context,
+// or both read a credential from the estate's Secret.
+func (d *draft) competesWith(other *draft) bool {
+	theirs := uniqueFields.FindAllStringSubmatch(other.manifest(), -1)
+	return slices.ContainsFunc(uniqueFields.FindAllStringSubmatch(d.manifest(), -1), func(ours []string) bool {
+		return slices.ContainsFunc(theirs, func(m []string) bool { return slices.Equal(m[1:], ours[1:]) })
+	})
 }
 
 func claimOf(r Result) string {

@@ -61,7 +61,8 @@ type Result struct {
 	Namespace string `json:"namespace"`
 	Name      string `json:"name"`
 	Action    Action `json:"action"`
-	// Reason is that of the condition Applied, after a conflict or a refusal.
+	// Reason is that of the condition Applied, after a conflict or a refusal, or after a write that applies
+	// only a part of the spec.
 	Reason  string   `json:"reason,omitempty"`
 	Changes []Change `json:"changes,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
@@ -78,6 +79,8 @@ type Result struct {
 
 	// failed is true if an error kept the resource from being compared.
 	failed bool
+	// partlyRefused is true for a write after which the resource is not Ready.
+	partlyRefused bool
 }
 
 // A Dependent is a subscription or a key at the gateway.
@@ -112,6 +115,12 @@ func (r *Result) String() string {
 func (r *Result) isNews() bool { return r.Action != Unchanged || len(r.Notes) > 0 }
 
 func (r *Result) note(text string) { r.Notes = append(r.Notes, text) }
+
+// refusePart records the problem that the resource reports after its write.
+func (r *Result) refusePart(reason, message string) {
+	r.Reason, r.partlyRefused = reason, true
+	r.note("the resource is not Ready afterwards: " + message)
+}
 
 // A Report is the output of -o json.
 type Report struct {
@@ -175,7 +184,9 @@ func (r Report) has(outcomes []Action) bool {
 		return r.Summary[Unchanged] < len(r.Resources)
 	}
 	return slices.ContainsFunc(outcomes, func(a Action) bool { return r.Summary[a] > 0 }) ||
-		slices.Contains(outcomes, open) && slices.ContainsFunc(r.Resources, func(r Result) bool { return r.Opens })
+		slices.ContainsFunc(r.Resources, func(r Result) bool {
+			return r.Opens && slices.Contains(outcomes, open) || r.partlyRefused && slices.Contains(outcomes, Refused)
+		})
 }
 
 // The text shows only the beginning of long values and lists. JSON has them in full.

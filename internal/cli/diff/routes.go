@@ -36,40 +36,24 @@ func (it *item) routes() *plan.Artifact {
 	return it.result.Artifact
 }
 
-// A routeJudge judges the routes of each gateway as they would be after all writes, because one
+// A routeJudge judges the routes of each gateway as they would be after several writes, because one
 // write may free a route for another.
 type routeJudge struct {
 	*preview
 
-	// artifacts are the items so far that have routes.
+	// artifacts are the items to judge that have routes.
 	artifacts map[*site][]*item
-	// later has the artifacts of the stages to come, which may yet give up their routes.
-	later map[*site][]routing.ID
 }
 
-// newRouteJudge is for the stage p.items[from:to].
-func (p *preview) newRouteJudge(ctx context.Context, from, to int) routeJudge {
-	j := routeJudge{preview: p, artifacts: map[*site][]*item{}, later: map[*site][]routing.ID{}}
-	if !gateway.Kind(p.items[from].Kind).IsRouted() {
-		return j
-	}
-	for i, it := range p.items {
-		switch kind := gateway.Kind(it.Kind); {
-		case !kind.IsRouted():
-		case i < to && it.connection != nil:
+func (p *preview) newRouteJudge(ctx context.Context, items []*item) routeJudge {
+	j := routeJudge{preview: p, artifacts: map[*site][]*item{}}
+	for _, it := range items {
+		if gateway.Kind(it.Kind).IsRouted() && it.connection != nil {
 			p.readRoutes(ctx, it)
 			j.artifacts[it.site] = append(j.artifacts[it.site], it)
-		case i >= to && it.stored != nil && mayMove(it):
-			at := it.stored.CommonStatus()
-			j.later[p.sites[at.Endpoint]] = append(j.later[p.sites[at.Endpoint]], routing.ID{Kind: kind, Handle: at.ID})
 		}
 	}
 	return j
-}
-
-// mayMove reports whether a stored artifact is edited or pruned.
-func mayMove(it *item) bool {
-	return it.mg == it.stored || specOf(it.mg) != specOf(it.stored)
 }
 
 func (p *preview) readRoutes(ctx context.Context, it *item) {
@@ -108,14 +92,6 @@ func (t routeTable) conflicts(id routing.ID, routes []gateway.Route) []routing.C
 // after returns the artifacts of a gateway after the writes that are not refused yet.
 func (j routeJudge) after(s *site) routeTable {
 	t := routeTable{artifacts: maps.Clone(s.routes), byRoute: map[gateway.Route][]routing.ID{}}
-	for _, id := range j.later[s] {
-		delete(t.artifacts, id)
-	}
-	for _, it := range j.artifacts[s] {
-		if it.Action == Delete {
-			delete(t.artifacts, routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle})
-		}
-	}
 	for _, it := range j.artifacts[s] {
 		if it.routes() != nil {
 			t.artifacts[routing.IDOf(it.routes().After)] = it.routes().After
@@ -153,8 +129,8 @@ func (j routeJudge) refuse(counts func(*site, routing.Conflict) bool) (refused b
 			}
 			id := routing.IDOf(it.routes().After)
 			found := after.conflicts(id, routing.Added(it.routes().After, it.routes().Before))
-			if i := slices.IndexFunc(found, func(c routing.Conflict) bool { return counts(s, c) }); i >= 0 {
-				j.explain(it, routeProblem(it.routes().After, found[i]))
+			if found = slices.DeleteFunc(found, func(c routing.Conflict) bool { return !counts(s, c) }); len(found) > 0 {
+				j.explain(it, routeProblem(it.routes().After, found))
 				after.artifacts[id], refused = s.routes[id], true
 			}
 		}
@@ -162,24 +138,31 @@ func (j routeJudge) refuse(counts func(*site, routing.Conflict) bool) (refused b
 	return refused
 }
 
-func routeProblem(desired gateway.Routed, c routing.Conflict) *rules.Problem {
-	if c.With.Kind == desired.Kind && c.With.Name == desired.Name {
-		// That usually is the same artifact under another handle, as the provider says too.
-		return rules.Problemf(v1alpha1.ReasonConflict, "the object %s at the gateway has the displayName and version %q too; change one of the two", c.With.Metadata.Name, desired.Name)
+func routeProblem(desired gateway.Routed, found []routing.Conflict) *rules.Problem {
+	for _, c := range found {
+		if c.With.Kind == desired.Kind && c.With.Name == desired.Name {
+			// That usually is the same artifact under another handle, as the provider says too.
+			return rules.Problemf(v1alpha1.ReasonConflict, "the object %s at the gateway has the displayName and version %q too; change one of the two", c.With.Metadata.Name, desired.Name)
+		}
 	}
+	c := found[0]
 	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s; %s", routing.IDOf(c.With), c.Route, c.Remedy())
 }
 
-// reportSharedRoutes reports the routes that artifacts share already, and still would after all writes.
+// reportSharedRoutes reports the routes that artifacts share already, and still would after all writes. It
+// also reports a taken route that a refused write wants, since the provider checks routes before it writes.
 func (p *preview) reportSharedRoutes(ctx context.Context) {
-	first := slices.IndexFunc(p.items, func(it *item) bool { return gateway.Kind(it.Kind).IsRouted() })
-	if first < 0 {
-		return
-	}
-	j := p.newRouteJudge(ctx, first, len(p.items))
+	j := p.newRouteJudge(ctx, p.items)
 	for s, items := range j.artifacts {
 		after := j.after(s)
 		for _, it := range items {
+			if r := it.plan.Result; r != nil && r.Artifact != nil && (it.Action == Refused || it.Action == Conflict) {
+				if found := after.conflicts(routing.IDOf(r.Artifact.After), routing.Added(r.Artifact.After, r.Artifact.Before)); len(found) > 0 {
+					if problem := routeProblem(r.Artifact.After, found); string(problem.Reason) != it.Reason {
+						p.explain(it, problem)
+					}
+				}
+			}
 			id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
 			if found := after.conflicts(id, after.artifacts[id].Routes); len(found) > 0 && (it.Action == Unchanged || it.Action == Update) {
 				problem := rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls can get the backend and the policies of either; %s",

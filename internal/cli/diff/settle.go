@@ -22,6 +22,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -46,13 +47,15 @@ type claims struct {
 	listed map[claim]bool
 	// mayHave says whose Secret has a credential that is not known to be at the gateway.
 	mayHave map[claim][]string
+	// unread has the gateway's records of the keys whose values no Secret shows, by the claim that stands
+	// for such a value.
+	unread map[claim]convert.APIKeyRecord
 }
 
-// settle decides which writes of a stage succeed, and shows those to the later stages. It runs when
-// all resources of the stage are observed, because one may free a name or a route for another.
-func (p *preview) settle(ctx context.Context, from, to int) {
-	stage := p.items[from:to]
-	routes := p.newRouteJudge(ctx, from, to)
+// settle decides which writes of some items succeed, and shows those to the items that are compared later.
+// It runs when all of them are observed, because one may free a name or a route for another.
+func (p *preview) settle(ctx context.Context, stage []*item) {
+	routes := p.newRouteJudge(ctx, stage)
 	var after map[claim]string
 	for again := true; again; {
 		// A write that can never succeed must not take anything from another, so those go first.

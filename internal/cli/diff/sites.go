@@ -47,7 +47,7 @@ type site struct {
 	secrets, newSecrets map[string]bool
 	// policies has the policies that objects at the gateway use.
 	policies map[policy]bool
-	// routes are those before the apply.
+	// routes are the artifacts after the writes and deletions that are predicted so far.
 	routes map[routing.ID]gateway.Routed
 }
 

@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 )
@@ -90,7 +91,11 @@ func (adapter) Describe(mg *v1alpha1.SubscriptionPlan, d desired, observed *gate
 	}
 	diff, after := d.diff(observed), *observed
 	after.PlanName, after.Status = diff.Update.PlanName, cmp.Or(diff.Update.Status, observed.Status)
-	return lifecycle.Description[gateway.SubscriptionPlan]{Write: diff.Describe(d.spec, observed), After: &after}
+	write := diff.Describe(d.spec, observed)
+	if p := limitsKept(mg, observed); p != nil && len(d.clear) == 0 {
+		write.Problem = &plan.Problem{Reason: p.Reason, Message: p.Message}
+	}
+	return lifecycle.Description[gateway.SubscriptionPlan]{Write: write, After: &after}
 }
 
 func (a adapter) SetAtProvider(mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan, p lifecycle.Provenance) {
@@ -178,11 +183,11 @@ func (a adapter) InUse(ctx context.Context, observed *gateway.SubscriptionPlan) 
 	return n > 0, err
 }
 
-func (a adapter) countSubscriptions(ctx context.Context, plan *gateway.SubscriptionPlan) (int, error) {
+func (a adapter) countSubscriptions(ctx context.Context, observed *gateway.SubscriptionPlan) (int, error) {
 	listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
 	n := 0
 	for _, s := range listed {
-		if s.SubscriptionPlanID == plan.ID {
+		if s.SubscriptionPlanID == observed.ID {
 			n++
 		}
 	}

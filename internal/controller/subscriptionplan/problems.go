@@ -35,13 +35,7 @@ import (
 
 // Assess reports a removed limit that the gateway cannot clear, and notes limits that the spec
 // does not set or the gateway does not enforce.
-func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (note string, p *rules.Problem) {
-	if fields := convert.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, observed); len(fields) > 0 {
-		p = rules.Problemf(v1alpha1.ReasonLegacyGateway,
-			"spec.forProvider has no %s any more, but this gateway cannot clear a plan's limit or expiry time and still has %s; set a value again, or create another plan",
-			strings.Join(fields, " and "), convert.DescribeLimits(fields, observed))
-	}
-
+func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (string, *rules.Problem) {
 	var notes []string
 	if fields := convert.UnspecifiedLimits(d.spec, observed); len(fields) > 0 {
 		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", convert.DescribeLimits(fields, observed)))
@@ -56,7 +50,18 @@ func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d de
 	if note := d.diff(observed).Note; note != "" {
 		notes = append(notes, note)
 	}
-	return strings.Join(notes, "; "), p
+	return strings.Join(notes, "; "), limitsKept(mg, observed)
+}
+
+// limitsKept returns a problem if a plan still has a limit or an expiry time that was removed from the spec.
+func limitsKept(mg *v1alpha1.SubscriptionPlan, at *gateway.SubscriptionPlan) *rules.Problem {
+	fields := convert.RemovedLimits(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, at)
+	if len(fields) == 0 {
+		return nil
+	}
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway,
+		"spec.forProvider has no %s any more, but this gateway cannot clear a plan's limit or expiry time and still has %s; set a value again, or create another plan",
+		strings.Join(fields, " and "), convert.DescribeLimits(fields, at))
 }
 
 // Diagnose recognises two errors that the gateway reports like any database failure: a rename to a name

@@ -101,7 +101,10 @@ func (e *external[M, O, D]) Plan(mg M) plan.Plan {
 	after, _ := mg.DeepCopyObject().(M)
 	e.adapter.SetAtProvider(after, d.After, e.provenance(s.observation, s.origin))
 	*e.def.Status(after).Deployed = true
-	p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact}
+	p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact, Problem: d.Problem}
+	if unresolved := s.desired.Unresolved; unresolved != nil {
+		p.Result.Problem = &plan.Problem{Reason: unresolved.Reason, Message: unresolved.Message}
+	}
 	if field := strings.TrimPrefix(e.def.NameField, plan.ForProvider); field != "" {
 		if p.Result.Takes[0].Field = field; s.object != nil {
 			p.Result.Frees = []plan.Unique{{Field: field, Value: s.identity.Name}}
@@ -111,9 +114,6 @@ func (e *external[M, O, D]) Plan(mg M) plan.Plan {
 }
 
 func (e *external[M, O, D]) notes(mg M, s step[M, O, D], d Description[O]) (notes []string) {
-	if problem := s.desired.Unresolved; problem != nil {
-		notes = append(notes, problem.Message)
-	}
 	if unknown := e.unknownFields(mg, s.object); len(unknown) > 0 && s.plan.Has(plan.Update) {
 		notes = append(notes, "the update erases fields that the spec does not set: "+strings.Join(unknown, ", "))
 	}
