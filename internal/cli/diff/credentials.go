@@ -112,6 +112,14 @@ func (p *preview) checkKey(ctx context.Context, it *item) {
 	} else if it.Action == Delete {
 		p.freeCredential(ctx, it, "")
 	}
+	if key, ok := it.mg.(*v1alpha1.ApiKey); ok && key.Spec.Rotation == nil {
+		// The provider deletes the old key first, so its value is free even if the gateway refuses the new value.
+		for _, u := range it.frees {
+			if c := (claim{it.site, u}); p.taken[c] == it.String() {
+				delete(p.taken, c)
+			}
+		}
+	}
 }
 
 // claimCredential is for a write that sends a token or a key. The gateway shows neither, so a value is
@@ -179,7 +187,7 @@ func (p *preview) readCredential(ctx context.Context, it *item, r *inventory.Res
 		return
 	}
 	if k, ok := r.Managed.(*v1alpha1.ApiKey); ok {
-		if record, err := recordOfKey(ctx, it.connection.Client, k.Status.AtProvider); err == nil || gateway.IsAbsent(err) {
+		if record, err := recordOfKey(ctx, it.connection.Client, k.Status.AtProvider); err == nil || gateway.ReasonOf(err) == gateway.ReasonMissingDependency {
 			c := claim{it.site, unreadKey(r.String())}
 			p.taken[c], p.unread[c] = r.String(), record
 			return

@@ -208,10 +208,15 @@ func (p *preview) compareStages(ctx context.Context) (again bool) {
 
 func (p *preview) compare(ctx context.Context, items []*item, step func()) {
 	for _, it := range items {
+		before := *it
 		if err := p.observe(ctx, it); err != nil {
 			p.explain(it, err)
 		}
 		p.admitUnknowns(it)
+		if it.Action == Conflict && before.Action == Conflict && it.plan.Result == nil {
+			// The controller has found the winner's object. Only the earlier message names the winner's resource.
+			it.Notes = before.Notes
+		}
 		step()
 	}
 	p.settle(ctx, items)

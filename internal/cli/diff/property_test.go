@@ -30,9 +30,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // TestPredictions has the provider apply random edits and deletions.
@@ -62,6 +64,9 @@ func TestPredictions(t *testing.T) {
 
 // checkPrediction runs diff, and then has the provider make the change.
 func (w *world) checkPrediction(all drafts) {
+	if len(w.Gateway.Subscriptions()) == 0 {
+		w.recordGeneration()
+	}
 	// A resource whose deletion waits stays in the base.
 	files, base := all.manifests(func(d *draft) bool { return d.inFiles }), all.manifests(w.has)
 	t := trial{all: all, hiddenTokens: w.hiddenTokens(all), predicted: w.predictPruning(base, files), outcomes: map[string]string{}}
@@ -88,6 +93,19 @@ func (w *world) checkPrediction(all drafts) {
 }
 
 func (w *world) has(d *draft) bool { return w.get(d.kind, d.name) != nil }
+
+// recordGeneration stands in for the controller of provider configs. Without a subscription at the gateway,
+// only the config's status shows the generation that the provider has detected.
+func (w *world) recordGeneration() {
+	c := &configs.ClusterProviderConfig{}
+	w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Name: scenario.ConfigName}, c))
+	c.Status.Gateway = &configs.GatewayStatus{ID: w.Gateway.GatewayID(), Generation: configs.GatewayGenerationInPlace}
+	if w.generation == emulator.Legacy {
+		c.Status.Gateway.Generation = configs.GatewayGenerationLegacy
+	}
+	c.Status.SetConditions(xpv2.Condition{Type: configs.TypeReachable, Status: corev1.ConditionTrue, ObservedGeneration: c.Generation})
+	w.must(w.Kube.Update(w.t.Context(), c))
+}
 
 // hiddenTokens returns the Subscriptions whose Secret has changed since the gateway got their token. Only the
 // running provider remembers which token that was.
@@ -121,9 +139,9 @@ type trial struct {
 // own token may or may not be new, and another Subscription's may be the same.
 func (t trial) dependsOnHiddenToken(d *draft) bool {
 	r, outcome := t.predicted[d.String()], t.outcomes[d.String()]
-	either := func(reason xpv2.ConditionReason) bool { return r.Reason == string(reason) || outcome == string(reason) }
+	aboutToken := outcome == string(v1alpha1.ReasonLegacyGateway) || slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == "subscriptionToken" })
 	return d.kind == v1alpha1.SubscriptionKind && len(t.hiddenTokens) > 0 &&
-		(r.Action == Unknown || outcome == string(v1alpha1.ReasonConflict) || slices.Contains(t.hiddenTokens, d.String()) && either(v1alpha1.ReasonLegacyGateway))
+		(r.Action == Unknown || outcome == string(v1alpha1.ReasonConflict) || slices.Contains(t.hiddenTokens, d.String()) && aboutToken)
 }
 
 // race returns two resources that want one free name, route or credential, if the provider has written the

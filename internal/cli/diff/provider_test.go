@@ -65,7 +65,8 @@ import (
 type world struct {
 	*scenario.Provider
 
-	t *testing.T
+	t          *testing.T
+	generation emulator.Generation
 	// resources has the names of the applied resources by kind.
 	resources map[string][]string
 	// added has the resources for which the gateway accepted a write, each with the number of objects of
@@ -85,7 +86,7 @@ func newWorld(t *testing.T, generation emulator.Generation) *world {
 		// A Subscription waits for the router in real time.
 		c.Spec.Gateway = &configs.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: 100 * time.Millisecond}}
 	})
-	return &world{Provider: p, t: t, resources: map[string][]string{}, added: map[string]int{}}
+	return &world{Provider: p, t: t, generation: generation, resources: map[string][]string{}, added: map[string]int{}}
 }
 
 // subscriptionKind does not wait for a poll before it looks for a missing API again. It goes by the real

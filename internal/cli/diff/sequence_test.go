@@ -57,7 +57,7 @@ func TestOneWriteAfterAnother(t *testing.T) {
 		want  = map[string]string
 	)
 	const (
-		values  = "{kind: Secret, apiVersion: v1, metadata: {name: values}, stringData: {shop: SECRET-1, kiosk: SECRET-2, key: SECRET-4567890123456789012345678901234567890}}"
+		values  = "{kind: Secret, apiVersion: v1, metadata: {name: values}, stringData: {shop: SECRET-1, kiosk: SECRET-2, key: SECRET-4567890123456789012345678901234567890, spare: SECRET-4567890123456789012345678901234567891}}"
 		limit   = ", throttleLimitCount: 9, throttleLimitUnit: Hour"
 		offers  = ", subscriptionPlanRefs: [{name: gold}, {name: silver}]"
 		noValue = ", auth: {header: A, valueSecretRef: {name: values, key: none}}"
@@ -155,6 +155,11 @@ func TestOneWriteAfterAnother(t *testing.T) {
 			history: []files{{gold, books, shop}, {gold, books, subscriptionLine("shop", "books", on("none"))}},
 			change:  files{gold, books, subscriptionLine("shop", "books", on("none")), strings.Replace(subscriptionLine("kiosk", "books", ""), "key: kiosk", "key: shop", 1)},
 			want:    want{"Subscription/shop": "refused PlanMissing", "Subscription/kiosk": "conflict Conflict"},
+		},
+		"KeysSwapValues": {
+			history: []files{{books, keyLine("partner", "key"), keyLine("guest", "spare")}},
+			change:  files{books, keyLine("partner", "spare"), keyLine("guest", "key")},
+			want:    want{"ApiKey/partner": "update", "ApiKey/guest": "update"},
 		},
 		"ValueOfARefusedKey": {
 			history: []files{{books, keyLine("partner", "key")}, {books, keyLine("partner", "none")}},
