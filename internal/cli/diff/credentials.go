@@ -100,9 +100,10 @@ func credentialValue(api, value string) uniqueValue {
 	return uniqueValue{string(gateway.KindSubscription), plan.Unique{Field: fieldToken, Value: api + "\n" + value}}
 }
 
-// sendsCredential reports whether a Subscription or an ApiKey gives the gateway a new token or key.
+// sendsCredential reports whether a Subscription or an ApiKey sends a token or key that may be new to the gateway.
 func (it *item) sendsCredential() bool {
-	return it.plan.Has(plan.Create) || slices.ContainsFunc(it.Changes, func(c Change) bool { return c.secret })
+	return it.plan.Has(plan.Create) || slices.ContainsFunc(it.Changes, func(c Change) bool { return c.secret }) ||
+		slices.ContainsFunc(it.plan.Steps, func(s plan.Step) bool { return s.Reason == plan.Unverified })
 }
 
 // checkKey notes the value that an ApiKey takes, or gives up.
@@ -147,7 +148,7 @@ func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 
 // freeCredential is for a write that ends the stored resource's token or key.
 func (p *preview) freeCredential(ctx context.Context, it *item, api string) {
-	if it.stored == nil {
+	if it.stored == nil || it.plan.Has(plan.Create) {
 		return
 	}
 	if value := p.appliedCredential(ctx, it.stored); value != "" {

@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"fmt"
 	"math/rand/v2"
-	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -69,22 +68,16 @@ func (w *world) checkPrediction(all drafts) {
 	}
 	// A resource whose deletion waits stays in the base.
 	files, base := all.manifests(func(d *draft) bool { return d.inFiles }), all.manifests(w.has)
-	t := trial{all: all, hiddenTokens: w.hiddenTokens(all), predicted: w.predictPruning(base, files), outcomes: map[string]string{}}
-	t.writes = w.sync(base, files)
+	hiddenTokens, predicted := w.hiddenTokens(all), w.predictPruning(base, files)
+	writes := w.sync(base, files)
 	for _, d := range all {
-		t.outcomes[d.String()] = outcomeOf(w.get(d.kind, d.name), t.writes[d.String()])
-	}
-	if winner, loser := t.race(); winner != nil {
-		w.t.Logf("%s was written before %s, which wants the same name, route or credential", winner, loser)
-		return
-	}
-	for _, d := range all {
-		r, ok := t.predicted[d.String()]
-		write, outcome := t.writes[d.String()], t.outcomes[d.String()]
+		r, ok := predicted[d.String()]
+		write := writes[d.String()]
+		outcome := outcomeOf(w.get(d.kind, d.name), write)
 		switch {
 		case d.kind == kindSecret, !ok && !d.inFiles && write == "":
 		case claimOf(r) == outcome && (r.Action != Create && r.Action != Update || r.Action == write):
-		case t.dependsOnHiddenToken(d):
+		case dependsOnHiddenToken(hiddenTokens, r, outcome):
 			w.t.Logf("%s is %q and not %q, because the gateway has a token that no Secret shows", d, outcome, claimOf(r))
 		default:
 			w.t.Errorf("%s: diff predicted %s %s, but the outcome is %q after the write %q: %v %q", d, r.Action, r.Reason, outcome, write, r.Changes, r.Notes)
@@ -125,49 +118,14 @@ func (w *world) hiddenTokens(all drafts) (names []string) {
 	return names
 }
 
-// A trial is one change: the state before it, diff's prediction, and what the provider then did. Its methods
-// recognise the outcomes that diff cannot know. docs/plugin.md names each under "Special cases of diff".
-type trial struct {
-	all          drafts
-	hiddenTokens []string
-	predicted    map[string]Result
-	writes       map[string]Action
-	outcomes     map[string]string
-}
-
-// dependsOnHiddenToken reports whether a Subscription's outcome depends on which token the gateway has: its
-// own token may or may not be new, and another Subscription's may be the same.
-func (t trial) dependsOnHiddenToken(d *draft) bool {
-	r, outcome := t.predicted[d.String()], t.outcomes[d.String()]
-	aboutToken := outcome == string(v1alpha1.ReasonLegacyGateway) || slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == "subscriptionToken" })
-	return d.kind == v1alpha1.SubscriptionKind && len(t.hiddenTokens) > 0 &&
-		(r.Action == Unknown || outcome == string(v1alpha1.ReasonConflict) || slices.Contains(t.hiddenTokens, d.String()) && aboutToken)
-}
-
-// race returns two resources that want one free name, route or credential, if the provider has written the
-// resource that diff has refused. Every other outcome can then differ too.
-func (t trial) race() (winner, loser *draft) {
-	for _, winner := range t.all {
-		for _, loser := range t.all {
-			won, lost := t.predicted[winner.String()], t.predicted[loser.String()]
-			if won.Action == Conflict && t.writes[winner.String()] != "" && (lost.Action == Create || lost.Action == Update) &&
-				t.writes[loser.String()] == "" && t.outcomes[loser.String()] == won.Reason && winner.competesWith(loser) {
-				return winner, loser
-			}
-		}
-	}
-	return nil, nil
-}
-
-var uniqueFields = regexp.MustCompile(`((?:planName|displayName): \w+|subscriptionTokenSecretRef|apiKeySecretRef)|context"?: ?"?(/\w+)`)
-
-// competesWith reports whether two manifests have the same plan name, display name or start of a context,
-// or both read a credential from the estate's Secret.
-func (d *draft) competesWith(other *draft) bool {
-	theirs := uniqueFields.FindAllStringSubmatch(other.manifest(), -1)
-	return slices.ContainsFunc(uniqueFields.FindAllStringSubmatch(d.manifest(), -1), func(ours []string) bool {
-		return slices.ContainsFunc(theirs, func(m []string) bool { return slices.Equal(m[1:], ours[1:]) })
-	})
+// dependsOnHiddenToken recognises the only outcomes that diff cannot know in this test. A Subscription's token
+// may or may not be new, if its former token is hidden. It may or may not be taken, if another's is.
+func dependsOnHiddenToken(hiddenTokens []string, r Result, outcome string) bool {
+	own, changes := r.Kind+"/"+r.Name, slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == "subscriptionToken" })
+	mayBeNew := slices.Contains(hiddenTokens, own) && (changes || r.Action == Unknown || r.Action == Conflict || outcome == string(v1alpha1.ReasonLegacyGateway))
+	mayBeTaken := slices.ContainsFunc(hiddenTokens, func(name string) bool { return name != own }) && r.Kind == v1alpha1.SubscriptionKind &&
+		(r.Action == Unknown || outcome == string(v1alpha1.ReasonConflict) && (changes || r.Action == Create))
+	return mayBeNew || mayBeTaken
 }
 
 func claimOf(r Result) string {

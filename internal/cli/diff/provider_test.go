@@ -78,7 +78,7 @@ func newWorld(t *testing.T, generation emulator.Generation) *world {
 	t.Helper()
 	p := scenario.NewProvider(t, scenario.Options{Gateway: emulator.Options{Generation: generation}},
 		scenario.ControllerOf(certificate.Kind), scenario.ControllerOf(managedsecret.Kind), scenario.ControllerOf(subscriptionplan.Kind),
-		scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(subscriptionKind), scenario.ControllerOf(mcp.Kind),
+		scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(watchingSubscriptionKind), scenario.ControllerOf(mcp.Kind),
 		scenario.ControllerOf(llmprovidertemplate.Kind), scenario.ControllerOf(llmprovider.Kind), scenario.ControllerOf(apikey.Kind),
 		scenario.ControllerOf(llmproxy.Kind), scenario.ControllerOf(agent.Kind), scenario.ControllerOf(graphqlapi.Kind))
 	p.EditConfig(func(c *configs.ClusterProviderConfig) {
@@ -190,6 +190,18 @@ func (w *world) reconcile(kind, name string) (accepted bool) {
 		w.added[kind+"/"+name] += added
 	}
 	return accepted
+}
+
+// watchingSubscriptionKind makes each reconcile urgent, as the watch of a referenced plan does in a real
+// provider. A Subscription whose API is missing would otherwise not notice that its plan is missing too.
+func watchingSubscriptionKind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscription] {
+	k := subscriptionKind(kube)
+	connect := k.Client
+	k.Client = func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
+		env.Read.Urgent = true
+		return connect(ctx, cr, env)
+	}
+	return k
 }
 
 func (w *world) reconcileUntil(kind, name string, done func() bool) {

@@ -89,6 +89,34 @@ func (t routeTable) conflicts(id routing.ID, routes []gateway.Route) []routing.C
 	return routing.Conflicts(id, routes, maps.Values(others))
 }
 
+// blocking returns the routes that a refused write wants, and that other artifacts have.
+func (t routeTable) blocking(it *item) []routing.Conflict {
+	r := it.plan.Result
+	if r == nil || r.Artifact == nil || it.Action != Refused && it.Action != Conflict {
+		return nil
+	}
+	return t.conflicts(routing.IDOf(r.Artifact.After), routing.Added(r.Artifact.After, r.Artifact.Before))
+}
+
+// isSwap reports whether the artifacts that block a refused write wait for its routes in turn. The provider
+// then sends the write, and learns of the gateway's refusal.
+func (t routeTable) isSwap(it *item, items []*item) bool {
+	for queue := []*item{it}; len(queue) > 0; queue = queue[1:] {
+		for _, c := range t.blocking(queue[0]) {
+			i := slices.IndexFunc(items, func(holder *item) bool {
+				return routing.ID{Kind: gateway.Kind(holder.Kind), Handle: holder.handle} == routing.IDOf(c.With)
+			})
+			if i < 0 {
+				continue
+			} else if items[i] == it {
+				return true
+			}
+			queue, items = append(queue, items[i]), slices.Delete(slices.Clone(items), i, i+1)
+		}
+	}
+	return false
+}
+
 // after returns the artifacts of a gateway after the writes that are not refused yet.
 func (j routeJudge) after(s *site) routeTable {
 	t := routeTable{artifacts: maps.Clone(s.routes), byRoute: map[gateway.Route][]routing.ID{}}
@@ -156,11 +184,9 @@ func (p *preview) reportSharedRoutes(ctx context.Context) {
 	for s, items := range j.artifacts {
 		after := j.after(s)
 		for _, it := range items {
-			if r := it.plan.Result; r != nil && r.Artifact != nil && (it.Action == Refused || it.Action == Conflict) {
-				if found := after.conflicts(routing.IDOf(r.Artifact.After), routing.Added(r.Artifact.After, r.Artifact.Before)); len(found) > 0 {
-					if problem := routeProblem(r.Artifact.After, found); string(problem.Reason) != it.Reason {
-						p.explain(it, problem)
-					}
+			if found := after.blocking(it); len(found) > 0 && !after.isSwap(it, items) {
+				if problem := routeProblem(it.plan.Result.Artifact.After, found); string(problem.Reason) != it.Reason {
+					p.explain(it, problem)
 				}
 			}
 			id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}

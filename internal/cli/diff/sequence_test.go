@@ -65,6 +65,7 @@ func TestOneWriteAfterAnother(t *testing.T) {
 	on := func(plan string) string { return ", subscriptionPlanIdRef: {name: " + plan + "}" }
 	gold, silver, books := planLine("gold", "Gold"), planLine("silver", "Silver"), apiLine("books", "/books", "")
 	shop := subscriptionLine("shop", "books", on("gold"))
+	twin := strings.Replace(subscriptionLine("kiosk", "books", ""), "key: kiosk", "key: shop", 1) // It has the token of shop.
 	for name, tc := range map[string]struct {
 		// history is applied in turn, and its last files are the base of the change.
 		history []files
@@ -146,6 +147,16 @@ func TestOneWriteAfterAnother(t *testing.T) {
 			change:  files{apiLine("books", "/tools", ""), mcpLine("tools", "/books", "")},
 			want:    want{"RestApi/books": "update", "Mcp/tools": "update"},
 		},
+		"SwapWithATakenName": {
+			history: []files{{books, apiLine("news", "/news", ""), mcpLine("tools", "/tools", "")}},
+			change:  files{books, strings.Replace(apiLine("news", "/tools", ""), "displayName: news", "displayName: books", 1), mcpLine("tools", "/news", "")},
+			want:    want{"RestApi/news": "conflict Conflict", "Mcp/tools": "conflict RouteConflict"},
+		},
+		"RecreatedAfterItsTokenWasTaken": {
+			history: []files{{gold, books, shop}, {gold, shop}, {gold, books, shop, twin}},
+			change:  files{gold, books, shop, twin},
+			want:    want{"Subscription/shop": "conflict Conflict"},
+		},
 		"RouteIsCheckedBeforeASecret": {
 			history: []files{{books}},
 			change:  files{books, apiLine("news", "/books", `, policies: [{name: cors, version: v1, params: {a: '{{ secret "none" }}'}}]`)},
@@ -153,8 +164,13 @@ func TestOneWriteAfterAnother(t *testing.T) {
 		},
 		"TokenOfARefusedSubscription": {
 			history: []files{{gold, books, shop}, {gold, books, subscriptionLine("shop", "books", on("none"))}},
-			change:  files{gold, books, subscriptionLine("shop", "books", on("none")), strings.Replace(subscriptionLine("kiosk", "books", ""), "key: kiosk", "key: shop", 1)},
+			change:  files{gold, books, subscriptionLine("shop", "books", on("none")), twin},
 			want:    want{"Subscription/shop": "refused PlanMissing", "Subscription/kiosk": "conflict Conflict"},
+		},
+		"TokenIsStillTaken": {
+			history: []files{{gold, books, shop, subscriptionLine("kiosk", "books", "")}, {gold, books, shop, twin}},
+			change:  files{gold, books, shop, twin},
+			want:    want{"Subscription/kiosk": "conflict Conflict"},
 		},
 		"KeysSwapValues": {
 			history: []files{{books, keyLine("partner", "key"), keyLine("guest", "spare")}},
