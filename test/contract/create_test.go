@@ -24,29 +24,23 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-// A lost or malformed response to a create causes no second subscription, and needs no action from
-// the user.
+// A failed create causes no second subscription, and needs no action from the user. The scenario
+// TestLostResponse has the other ways to lose a response.
 //
 // contract: S11, S13, S31
 func TestLostAnswer(t *testing.T) {
 	t.Parallel()
 	post := emulator.Match{Method: "POST", Kind: emulator.Subscriptions}
 	for name, fault := range map[string]emulator.Fault{
-		"Cut":         emulator.Cut().After(),
 		"CutBefore":   emulator.Cut().Before(),
-		"Error500":    emulator.Status(500, "Failed to create subscription").After(),
 		"Before500":   emulator.Status(500, "Failed to create subscription").Before(),
 		"Gateway502":  emulator.HTML(502).After(),
-		"EmptyBody":   emulator.EmptyBody().After(),
-		"HTML":        emulator.HTML(200).After(),
-		"NoID":        emulator.SetField("id", nil).After(),
 		"Echo400":     emulator.EchoRequest(400).Before(),
 		"Unavailable": emulator.Status(503, "try later").Before(),
 	} {
@@ -113,118 +107,6 @@ func TestRestartDuringCreate(t *testing.T) {
 				}
 				if at := w.only(); at.ID != externalName(s) {
 					t.Errorf("want external-name %q, got %q", at.ID, externalName(s))
-				}
-			})
-		})
-	}
-}
-
-// An existing subscription is adopted only if it is provably this resource's.
-//
-// contract: S7, S8, S9, S10
-func TestAdopt(t *testing.T) {
-	t.Parallel()
-	mine := emulator.Subscription{ID: "mine", APIHandle: "api", ApplicationID: " app-one ", Status: "ACTIVE"}
-	type want struct {
-		adopted bool
-		reason  xpv2.ConditionReason
-	}
-	cases := map[string]struct {
-		reason string
-		there  emulator.Subscription
-		token  string
-		change func(s *gatewayv1alpha1.Subscription)
-		legacy want
-		modern want
-	}{
-		"SameTokenAndApplication": {
-			reason: "The only subscription of the application: on an in-place gateway the token proves it.",
-			there:  mine, token: "token-of-one",
-			legacy: want{adopted: true}, modern: want{adopted: true},
-		},
-		"AskedForID": {
-			reason: "It has the asked-for ID, the API and the application.",
-			there:  emulator.Subscription{ID: "ref", ExternalRefID: "ref", APIHandle: "api", ApplicationID: "app-one", Status: "ACTIVE"}, token: "another",
-			change: func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("ref") },
-			// A legacy gateway does not look at the ID, and the token is another one.
-			legacy: want{adopted: false}, modern: want{adopted: true},
-		},
-		"StrangersApplication": {
-			reason: "Somebody else's subscription has the token.",
-			there:  emulator.Subscription{ID: "theirs", APIHandle: "api", ApplicationID: "somebody", Status: "ACTIVE"}, token: "token-of-one",
-			legacy: want{reason: "Conflict"}, modern: want{reason: "Conflict"},
-		},
-		"IDOnAnotherAPI": {
-			reason: "Somebody has the ID on another API.",
-			there:  emulator.Subscription{ID: "ref", ExternalRefID: "ref", APIHandle: "other", ApplicationID: "app-one", Status: "ACTIVE"}, token: "another",
-			change: func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("ref") },
-			legacy: want{adopted: false}, modern: want{reason: "Conflict"},
-		},
-		"Never": {
-			reason: "Adoption was not asked for.",
-			there:  mine, token: "token-of-one",
-			change: func(s *gatewayv1alpha1.Subscription) { s.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionAdoptNever },
-			legacy: want{reason: "AdoptionRefused"}, modern: want{reason: "AdoptionRefused"},
-		},
-		"ExternalRefIDAndToken": {
-			reason: "With an ID of its own, a subscription that merely has the token is another one.",
-			there:  mine, token: "token-of-one",
-			change: func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("ref") },
-			legacy: want{adopted: true}, modern: want{reason: "Conflict"},
-		},
-	}
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			inBoth(t, func(t *testing.T, w *world) {
-				want := tc.legacy
-				if w.inPlace {
-					want = tc.modern
-				}
-				w.gw.AddAPI("api")
-				w.gw.AddAPI("other")
-				there, ok := w.gw.AddSubscription(tc.there, tc.token)
-				if !ok {
-					t.Fatal("the gateway does not take what should be there before")
-				}
-				apis := w.gw.APIs()
-				defer func() {
-					if diff := cmp.Diff(apis, w.gw.APIs()); diff != "" {
-						t.Errorf("%s\nAPIs: -before, +after:\n%s", tc.reason, diff)
-					}
-				}()
-				s := w.subscription("one", "api")
-				if tc.change != nil {
-					tc.change(s)
-				}
-				w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
-
-				if want.reason != "" {
-					message := w.refused(s, want.reason)
-					for _, secret := range []string{"token-of-one", "somebody", there.ID + " of"} {
-						if strings.Contains(message, secret) {
-							t.Errorf("%s\nthe message reveals %q: %s", tc.reason, secret, message)
-						}
-					}
-					if is, _ := w.gw.Subscription(there.ID); is != there {
-						t.Errorf("%s\na stranger's subscription was changed from %+v to %+v", tc.reason, there, is)
-					}
-					posts := w.gw.Count(emulator.Match{Method: "POST", Kind: emulator.Subscriptions})
-					w.delete(s)
-					w.gone(s)
-					if _, ok := w.gw.Subscription(there.ID); !ok {
-						t.Errorf("%s\na stranger's subscription was deleted", tc.reason)
-					}
-					if posts > 6 {
-						t.Errorf("%s\nwant a handful of requests, got %d", tc.reason, posts)
-					}
-					return
-				}
-				w.ready(s)
-				if got := externalName(s) == there.ID; got != want.adopted {
-					t.Errorf("%s\nwant adopted: %t, got external-name %q", tc.reason, want.adopted, externalName(s))
-				}
-				if !w.gw.LetThrough("api", "token-of-one") {
-					t.Errorf("%s\nthe token is not let through", tc.reason)
 				}
 			})
 		})

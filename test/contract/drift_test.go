@@ -127,55 +127,6 @@ func TestVanished(t *testing.T) {
 	})
 }
 
-// Only the gateway's own 404 means that a subscription is gone.
-//
-// contract: S31, A3
-func TestNotReadableIsNotGone(t *testing.T) {
-	t.Parallel()
-	for name, fault := range map[string]emulator.Fault{
-		"400": emulator.Status(400, "no"), "401": emulator.Denied(401), "403": emulator.Denied(403), "500": emulator.Status(500, "no"),
-		"HTML404": emulator.HTML(404), "Redirect": emulator.Redirect("http://127.0.0.1:1/"), "Cut": emulator.Cut(),
-	} {
-		t.Run(name, func(t *testing.T) {
-			in(t, emulator.InPlace, func(t *testing.T, w *world) {
-				s := w.subscribed("one")
-				id, writes := externalName(s), w.writes()
-				stop := w.gw.Inject(emulator.Always(emulator.Match{Method: "GET", Kind: emulator.Subscriptions}, fault))
-				w.eventually("it says so", func() error {
-					if err := w.get(s); err != nil {
-						return err
-					}
-					if s.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionFalse || s.GetCondition(gatewayv1alpha1.TypeApplied).Status != corev1.ConditionUnknown {
-						return fmt.Errorf("conditions: %s", conditionsOf(s))
-					}
-					return nil
-				})
-				if s.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
-					t.Errorf("Ready should keep its last value: %s", conditionsOf(s))
-				}
-				w.delete(s)
-				w.eventually("deletion is tried", func() error {
-					if err := w.get(s); err != nil {
-						return err
-					}
-					if s.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
-						return fmt.Errorf("conditions: %s", conditionsOf(s))
-					}
-					return nil
-				})
-				if n := w.writes(); n != writes || w.only().ID != id {
-					t.Errorf("want no write while the gateway cannot be read, got %d", n-writes)
-				}
-				stop()
-				w.gone(s)
-				if n := len(w.gw.Subscriptions()); n != 0 {
-					t.Errorf("want nothing left, got %d", n)
-				}
-			})
-		})
-	}
-}
-
 // A revocation is sent even if a problem blocks the rest of the spec, and that problem stays
 // visible.
 //

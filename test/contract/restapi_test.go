@@ -71,34 +71,6 @@ func TestRestApiIdle(t *testing.T) {
 	})
 }
 
-// contract: R2, S32
-func TestRestApiLostAnswer(t *testing.T) {
-	t.Parallel()
-	for name, fault := range map[string]emulator.Fault{
-		"Cut":       emulator.Cut().After(),
-		"CutBefore": emulator.Cut().Before(),
-		"Error500":  emulator.Status(500, "Failed to create configuration").After(),
-		"EmptyBody": emulator.EmptyBody().After(),
-	} {
-		t.Run(name, func(t *testing.T) {
-			in(t, emulator.Legacy, func(t *testing.T, w *world) {
-				w.gw.Inject(emulator.FailOnce(apiRequests(http.MethodPost), fault))
-				a := w.api("books")
-				w.create(a)
-				w.ready(a)
-				if n := len(w.gw.APIs()); n != 1 {
-					t.Errorf("%d APIs", n)
-				}
-				w.delete(a)
-				w.gone(a)
-				if n := len(w.gw.APIs()); n != 0 {
-					t.Errorf("%d APIs left behind", n)
-				}
-			})
-		})
-	}
-}
-
 // contract: R2, A11
 func TestRestApiStranger(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {

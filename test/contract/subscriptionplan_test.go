@@ -70,14 +70,13 @@ func TestPlanIdle(t *testing.T) {
 	}
 }
 
+// The scenario TestLifecycle/LostAnswer has the other ways to lose an answer.
+//
 // contract: P1
 func TestPlanLostAnswer(t *testing.T) {
 	t.Parallel()
 	for name, fault := range map[string]emulator.Fault{
-		"Cut":       emulator.Cut().After(),
 		"CutBefore": emulator.Cut().Before(),
-		"Error500":  emulator.Status(500, "Failed to create subscription plan").After(),
-		"EmptyBody": emulator.EmptyBody().After(),
 		"NoID":      emulator.SetField("id", nil).After(),
 	} {
 		t.Run(name, func(t *testing.T) {
