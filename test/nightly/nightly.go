@@ -56,3 +56,16 @@ func OneOf[T any](t *testing.T, variants map[string]T) map[string]T {
 	name := names[int(sha256.Sum256([]byte(t.Name()))[0])%len(names)]
 	return map[string]T{name: variants[name]}
 }
+
+// AllOr returns all variants of a test in a nightly run, and the named variants in any other.
+func AllOr[T any](variants map[string]T, names ...string) map[string]T {
+	named := map[string]T{}
+	for _, name := range names {
+		v, ok := variants[name]
+		if !ok {
+			panic("nightly: the test has no variant " + name)
+		}
+		named[name] = v
+	}
+	return Else(variants, named)
+}

@@ -43,3 +43,13 @@ func TestOneOf(t *testing.T) {
 		t.Errorf("a nightly run gets only %v", got)
 	}
 }
+
+func TestAllOr(t *testing.T) {
+	variants := map[string]int{"Legacy": 1, "InPlace": 2}
+	for setting, want := range map[string]map[string]int{"": {"Legacy": 1}, "1": variants} {
+		t.Setenv("NIGHTLY", setting)
+		if got := AllOr(variants, "Legacy"); !maps.Equal(got, want) {
+			t.Errorf("NIGHTLY=%s: want %v, got %v", setting, want, got)
+		}
+	}
+}
