@@ -28,11 +28,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/runtime/serializer"
 	"k8s.io/apimachinery/pkg/types"
-	clienttesting "k8s.io/client-go/testing"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
@@ -43,17 +40,10 @@ func (e *Env) startAPIServer(index func(client.FieldIndexer) error) {
 	e.t.Helper()
 	s := runtime.NewScheme()
 	e.must(apis.AddToScheme(s))
-	b := fake.NewClientBuilder().WithScheme(s)
-	for _, typ := range s.AllKnownTypes() {
-		if mg, ok := reflect.New(typ).Interface().(resource.Managed); ok {
-			b.WithStatusSubresource(mg)
-		}
-	}
 	e.must(corev1.AddToScheme(s))
-	e.must(index(indexer{b}))
-	// The default tracker keeps managed fields, which doubles the time of a test.
-	b.WithObjectTracker(clienttesting.NewObjectTracker(s, serializer.NewCodecFactory(s).UniversalDecoder()))
-	e.Kube = b.WithInterceptorFuncs(interceptor.Funcs{Create: e.create}).Build()
+	objects := newStore(s)
+	e.must(index(objects))
+	e.Kube = interceptor.NewClient(objects.client(), interceptor.Funcs{Create: e.create})
 
 	p := e.provider
 	p.clock = e.Clock
@@ -62,13 +52,6 @@ func (e *Env) startAPIServer(index func(client.FieldIndexer) error) {
 		SubResourceUpdate: p.updateStatus, SubResourcePatch: p.patchStatus,
 	})
 	p.Client = p.base
-}
-
-type indexer struct{ *fake.ClientBuilder }
-
-func (i indexer) IndexField(_ context.Context, of client.Object, field string, extract client.IndexerFunc) error {
-	i.WithIndex(of, field, extract)
-	return nil
 }
 
 // create fills in the fields that a real API server would, unless the test has set them.
@@ -160,7 +143,7 @@ func (p *providerClient) admit(o client.Object) error {
 func (p *providerClient) get(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 	stored, _ := p.stale.Load(staleKey{reflect.TypeOf(o), key})
 	if stale, ok := stored.(runtime.Object); ok {
-		reflect.ValueOf(o).Elem().Set(reflect.ValueOf(stale.DeepCopyObject()).Elem())
+		assign(o, stale.DeepCopyObject())
 		return nil
 	}
 	return c.Get(ctx, key, o, opts...)
