@@ -185,7 +185,7 @@ func failedTest(out []byte) (string, error) {
 }
 
 func goTest(ctx context.Context, pkg, pattern string, flags ...string) ([]byte, error) {
-	args := append([]string{"test", "-vet=off", "-short", "-failfast", "-count=1", "-timeout=5m", "-run=" + pattern}, flags...)
+	args := append([]string{"test", "-vet=off", "-failfast", "-count=1", "-timeout=5m", "-run=" + pattern}, flags...)
 	cmd := exec.CommandContext(ctx, "go", append(args, "./"+pkg)...) //nolint:gosec // The arguments come from mutants.go.
 	// A property test must try the same cases in each run, and need not shrink or save a failure.
 	cmd.Env = append(os.Environ(), "RAPID_SEED=1", "RAPID_SHRINKTIME=1s", "RAPID_NOFAILFILE=true")
