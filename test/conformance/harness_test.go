@@ -106,6 +106,9 @@ func TestEmulator(t *testing.T) {
 		"InPlace":                  {Generation: emulator.InPlace},
 		"InPlaceIgnoringPlanNulls": {Generation: emulator.InPlace, IgnorePlanNulls: true},
 	} {
+		if testing.Short() && name != "Legacy" && name != "2026.10.0" {
+			continue
+		}
 		t.Run(name, func(t *testing.T) { runOnEmulator(t, o, emulator.Listen{}) })
 	}
 }

@@ -29,5 +29,6 @@ limitations under the License.
 //
 //	go test ./internal/controller/<kind> -update
 //
-// and review the diff. Property and fuzz tests are not recorded.
+// and review the diff. Property and fuzz tests are not recorded. Kinds that run the same scenarios
+// share one recording: see SharedRecording, and the package lifecycletest.
 package scenario

@@ -72,6 +72,9 @@ type Options struct {
 
 	// Unrecorded turns the recording off.
 	Unrecorded bool
+
+	// Shared is set for a scenario that several kinds run.
+	Shared *SharedRecording
 }
 
 // An Env is the part of a scenario that does not depend on the kind: gateways, an API server

@@ -47,8 +47,21 @@ var golden = struct {
 	harnesses map[string]int
 }{files: map[string]map[string]string{}, harnesses: map[string]int{}}
 
+// A SharedRecording is one recording for several kinds that run the same scenarios. A kind's own
+// testdata has only the scenarios in which that kind differs.
+type SharedRecording struct {
+	// Dir is the folder of the shared files.
+	Dir string
+
+	// Mask replaces the parts of a recording that name the kind.
+	Mask func(recording string) string
+
+	// Model is true for the one kind whose tests rewrite the shared files with -update.
+	Model bool
+}
+
 // checkAtCleanup turns the recording on, unless the test is a property or a fuzz test.
-func (r *recording) checkAtCleanup(tb TB) {
+func (r *recording) checkAtCleanup(tb TB, shared *SharedRecording) {
 	t, ok := tb.(*testing.T)
 	if !ok || !strings.HasPrefix(t.Name(), "Test") {
 		return
@@ -70,14 +83,46 @@ func (r *recording) checkAtCleanup(tb TB) {
 		if t.Failed() || t.Skipped() {
 			return
 		}
-		if err := check(path, section, r.text.String()); err != nil {
+		if err := shared.check(path, section, r.text.String()); err != nil {
 			t.Error(err)
 		}
 	})
 }
 
+// check compares a recording with the kind's own section at path, or else with the shared section.
+// A nil SharedRecording shares nothing.
+func (s *SharedRecording) check(path, section, got string) error {
+	if s == nil {
+		return check(path, section, got)
+	}
+	got = s.Mask(got)
+	sharedPath := filepath.Join(s.Dir, filepath.Base(path))
+	if s.Model {
+		return check(sharedPath, section, got)
+	}
+	own, err := load(path, *update)
+	if err != nil {
+		return err
+	}
+	shared, err := load(sharedPath, false)
+	if err != nil {
+		return err
+	}
+	want, isShared := shared[section]
+	_, isOwn := own[section]
+	switch {
+	case *update && isShared && got == want:
+		delete(own, section)
+		return save(path, own)
+	case *update || isOwn:
+		return check(path, section, got)
+	default:
+		return check(sharedPath, section, got)
+	}
+}
+
 func check(path, section, got string) error {
-	sections, err := load(path)
+	sections, err := load(path, *update)
 	if err != nil {
 		return err
 	}
@@ -95,13 +140,13 @@ func check(path, section, got string) error {
 	return nil
 }
 
-func load(path string) (map[string]string, error) {
+func load(path string, rewrite bool) (map[string]string, error) {
 	if sections, ok := golden.files[path]; ok {
 		return sections, nil
 	}
 	sections := map[string]string{}
 	// A full update starts empty, which drops the sections of subtests that no longer exist.
-	if !*update || !allSubtestsRun() {
+	if !rewrite || !allSubtestsRun() {
 		text, err := os.ReadFile(path) //nolint:gosec // The path is made of the test's name.
 		if err != nil && !errors.Is(err, fs.ErrNotExist) {
 			return nil, err
@@ -113,10 +158,15 @@ func load(path string) (map[string]string, error) {
 }
 
 func allSubtestsRun() bool {
-	return !testing.Short() && !strings.Contains(flag.Lookup("test.run").Value.String(), "/") && flag.Lookup("test.skip").Value.String() == ""
+	return !testing.Short() && !namesSubtests() && flag.Lookup("test.skip").Value.String() == ""
 }
 
+func namesSubtests() bool { return strings.Contains(flag.Lookup("test.run").Value.String(), "/") }
+
 func save(path string, sections map[string]string) error {
+	if len(sections) == 0 {
+		return os.RemoveAll(path)
+	}
 	if err := os.MkdirAll(filepath.Dir(path), 0o750); err != nil {
 		return err
 	}

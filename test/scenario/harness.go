@@ -17,7 +17,10 @@ limitations under the License.
 package scenario
 
 import (
+	"hash/crc32"
 	"net/http"
+	"strings"
+	"testing"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
@@ -60,14 +63,27 @@ type Harness[T resource.ModernManaged] struct {
 // New returns a harness that lasts as long as the test. It calls newKind again at each restart.
 func New[T resource.ModernManaged](t TB, newKind func(client.Client) *scheduling.Kind[T], o Options, objects ...client.Object) *Harness[T] {
 	t.Helper()
+	sampleIfShort(t)
 	h := &Harness[T]{Env: newEnv(t, o), Metrics: metrics.New("test"), PollInterval: time.Minute, newKind: newKind}
 	h.Kind = newKind(h.provider)
 	h.start(o, func(i client.FieldIndexer) error { return h.Kind.AddIndexes(t.Context(), i) })
 	if !o.Unrecorded {
-		h.recording.checkAtCleanup(t)
+		h.recording.checkAtCleanup(t, o.Shared)
 	}
 	h.Add(objects...)
 	return h
+}
+
+// sampleIfShort skips, with -short, two in three cases of a table within a table. The name of a case
+// decides. A case that -run names is never skipped.
+func sampleIfShort(tb TB) {
+	t, ok := tb.(*testing.T)
+	if !ok || !testing.Short() || strings.Count(t.Name(), "/") < 2 || namesSubtests() {
+		return
+	}
+	if crc32.ChecksumIEEE([]byte(t.Name()))%3 != 0 {
+		t.Skip("-short runs a sample of the cases")
+	}
 }
 
 // Restart the provider, which loses its memory and its connections. No time passes.

@@ -22,6 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/graphqlapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
 )
 
@@ -50,7 +51,16 @@ var fixture = &lifecycletest.Fixture[api]{
 }
 
 // contract: Q1
-func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
+func TestLifecycle(t *testing.T) {
+	nightly.Only(t, "RestApi, ManagedSecret and LlmProvider run the same scenarios")
+	fixture.RunCommon(t)
+}
 
 // contract: Q1
-func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
+func TestLifecycleByHandle(t *testing.T) {
+	nightly.Only(t, "RestApi, ManagedSecret and LlmProvider run the same scenarios")
+	fixture.RunByHandle(t)
+}
+
+// contract: Q1
+func TestBodies(t *testing.T) { fixture.RunBodies(t) }

@@ -54,6 +54,9 @@ func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 // contract: L1
 func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
 
+// contract: L1
+func TestBodies(t *testing.T) { fixture.RunBodies(t) }
+
 // contract: U1, U2, U3
 func TestUnknownFields(t *testing.T) { fixture.RunUnknownFields(t) }
 

@@ -23,6 +23,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
 )
 
@@ -50,10 +51,19 @@ var fixture = &lifecycletest.Fixture[template]{
 }
 
 // contract: R1, S30, S31, S32, S33, S34, S36, A8, A10, A11
-func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
+func TestLifecycle(t *testing.T) {
+	nightly.Only(t, "RestApi, ManagedSecret and LlmProvider run the same scenarios")
+	fixture.RunCommon(t)
+}
 
 // contract: R1, R2, S30, S32, S33, S34, S36, A1, A5, A8, A11
-func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
+func TestLifecycleByHandle(t *testing.T) {
+	nightly.Only(t, "RestApi, ManagedSecret and LlmProvider run the same scenarios")
+	fixture.RunByHandle(t)
+}
+
+// contract: R1
+func TestBodies(t *testing.T) { fixture.RunBodies(t) }
 
 // contract: U9, U10, U11
 func TestOptInField(t *testing.T) {

@@ -79,6 +79,9 @@ func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 // contract: K7, R1, R2, S30, S32, S33, S34, S36, A1, A5, A8, A11
 func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
 
+// contract: K7
+func TestBodies(t *testing.T) { fixture.RunBodies(t) }
+
 // start is unrecorded, because a retired secret has a random value.
 func start(t *testing.T, changes ...func(secret)) (harness, secret) {
 	t.Helper()

@@ -36,6 +36,7 @@ var fixture = &lifecycletest.Fixture[restAPI]{
 	Kind:       restapi.Kind,
 	Collection: emulator.RestAPIs,
 	Name:       "books",
+	Model:      true,
 	New: func(name string) restAPI {
 		return &v1alpha1.RestApi{Spec: v1alpha1.RestApiSpec{
 			AdoptionPolicy: v1alpha1.RestApiAdoptionNever,
@@ -74,6 +75,9 @@ func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 
 // contract: R1, R2, S12, S30, S32, S33, S34, S36, A1, A5, A8, A11
 func TestLifecycleByHandle(t *testing.T) { fixture.RunByHandle(t) }
+
+// contract: R1
+func TestBodies(t *testing.T) { fixture.RunBodies(t) }
 
 // contract: U1, U2, U3
 func TestUnknownFields(t *testing.T) { fixture.RunUnknownFields(t) }

@@ -35,6 +35,7 @@ import (
 
 // RunCommon runs the scenarios that apply to both identity schemes.
 func (f *Fixture[T]) RunCommon(t *testing.T) {
+	f = f.sharingRecording()
 	t.Run("CreateThenIdle", f.createThenIdle)
 	t.Run("LostAnswer", f.lostAnswer)
 	t.Run("ProviderDiesDuringCreate", f.providerDiesDuringCreate)

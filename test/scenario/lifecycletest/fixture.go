@@ -15,9 +15,16 @@ limitations under the License.
 */
 
 // Package lifecycletest has the scenarios that a kind on the shared life cycle must pass. A kind
-// describes itself in a Fixture, and calls RunCommon and either RunByHandle or RunByName, each
-// from a test of its own. Those tests repeat the contract tags of the scenarios, because
-// test/promises reads only test files.
+// describes itself in a Fixture, and calls RunCommon and either RunByName, or RunByHandle and
+// RunBodies, each from a test of its own. Those tests repeat the contract tags of the scenarios,
+// because test/promises reads only test files.
+//
+// The kinds with a handle share the recordings in this package's testdata, which have no names and
+// no bodies. A kind's own TestLifecycle*.txt has only the scenarios in which the kind differs. After
+// an intended change, update RestApi first, because it writes the shared files:
+//
+//	go test ./internal/controller/restapi -run TestLifecycle -update
+//	NIGHTLY=1 go test ./internal/controller/... -p 1 -run TestLifecycle -update
 package lifecycletest
 
 import (
@@ -84,6 +91,12 @@ type Fixture[T resource.ModernManaged] struct {
 	// that is identified by handle leaves both out.
 	NameField string
 	Rename    func(mg T, name string)
+
+	// Model is true for the one kind that writes the shared recording.
+	Model bool
+
+	// shared is set while the scenarios with a shared recording run.
+	shared *scenario.SharedRecording
 }
 
 const (

@@ -33,6 +33,7 @@ import (
 
 // RunByHandle runs the scenarios of kinds that are identified by a handle and an owner annotation.
 func (f *Fixture[T]) RunByHandle(t *testing.T) {
+	f = f.sharingRecording()
 	t.Run("HandleChangedDuringPendingCreate", f.handleChangedDuringPendingCreate)
 	t.Run("ConflictWithOwnObject", f.conflictWithOwnObject)
 	t.Run("UnusableHandleInBaseline", f.unusableHandleInBaseline)

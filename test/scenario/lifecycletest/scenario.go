@@ -61,7 +61,7 @@ func (f *Fixture[T]) StartWith(t scenario.TB, o scenario.Options, resources ...c
 	if f.Needs != nil {
 		resources = slices.Concat(f.Needs(team), f.Needs(otherTeam), resources)
 	}
-	o.Populate = f.Populate
+	o.Populate, o.Shared = f.Populate, f.shared
 	return &Scenario[T]{Harness: scenario.New(t, f.Kind, o, resources...), t: t, f: f}
 }
 
