@@ -130,9 +130,11 @@ TIMEOUT := 30m
 CONTROLPLANE := internal/sandbox/controlplane
 FAST = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Deps}} {{.TestImports}} {{.XTestImports}}{{end}}' ./... | grep -vF $(CONTROLPLANE) | cut -d' ' -f1
 
+# Go's test cache skips the packages that an edit does not reach, and with them the linking, which takes
+# longer than their tests. The cache does not see RAPID_SEED, so another seed turns it off.
 .PHONY: test-fast
-test-fast: ## Run the unit and scenario tests: no API server, race detector or tool builds, and fewer random cases
-	@packages=$$($(FAST)); $(TESTENV) go $(GOTEST) -short -count=1 -timeout 5m $(TESTFLAGS) $$packages
+test-fast: ## Run the unit and scenario tests: no API server, race detector or tool builds, a sample of the cases, and only the packages that changed (TESTFLAGS=-count=1 runs all)
+	@packages=$$($(FAST)); $(TESTENV) go $(GOTEST) -short $(if $(filter-out 1,$(RAPID_SEED)),-count=1) -timeout 5m $(TESTFLAGS) $$packages
 
 # -count=1, because Go's test cache does not see the programs that tests build and run.
 .PHONY: test
