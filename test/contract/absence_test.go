@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // Only the gateway's own 404 means that an external resource is absent. No other response, from the
@@ -38,13 +39,13 @@ import (
 // contract: S31, A1, A11
 func TestNothingOfAnyKindIsGone(t *testing.T) {
 	t.Parallel()
-	for name, fault := range map[string]emulator.Fault{
+	for name, fault := range nightly.AllOr(map[string]emulator.Fault{
 		"401": emulator.Denied(http.StatusUnauthorized), "403": emulator.Denied(http.StatusForbidden), "405": emulator.Status(http.StatusMethodNotAllowed, "immutable"),
 		"429": emulator.Status(http.StatusTooManyRequests, "slowly"), "500": emulator.Status(http.StatusInternalServerError, "no"), "HTML404": emulator.HTML(http.StatusNotFound),
 		"HTML200": emulator.HTML(http.StatusOK), "Empty200": emulator.Raw(http.StatusOK, "application/json", ""), "Empty404": emulator.Raw(http.StatusNotFound, "", ""),
 		"OtherID": emulator.WrongID("another").After(), "Redirect": emulator.Redirect("http://127.0.0.1:1/"), "Cut": emulator.Cut(),
 		"TimeOut": emulator.Delay(make(chan struct{})).Before(),
-	} {
+	}, "403", "HTML404", "OtherID", "Cut") {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				clock := &steppedClock{}

@@ -33,6 +33,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // Drift at the gateway is corrected.
@@ -156,7 +157,7 @@ func TestStatusFirst(t *testing.T) {
 			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = nil })
 		}, gatewayv1alpha1.ReasonImmutableField},
 	}
-	for name, tc := range cases {
+	for name, tc := range nightly.AllOr(cases, "TokenSecretMissing", "IllegalEdit") {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				s := w.subscribed("one")

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // elsewhere is a Subscription on another gateway, whose polls tell the time.
@@ -90,7 +91,7 @@ func TestRetryAfter(t *testing.T) {
 		"Absurd":      {429, func(time.Time) string { return "1e9" }, 10 * time.Minute},
 		"Unavailable": {503, func(time.Time) string { return "30" }, 30 * time.Second},
 	}
-	for name, tc := range cases {
+	for name, tc := range nightly.AllOr(cases, "Seconds", "Absurd") {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				clock := &steppedClock{}
@@ -429,8 +430,9 @@ func TestManyIdle(t *testing.T) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
 		w.create(p, a)
 		w.ready(p, a)
+		many := nightly.Else(100, 25)
 		var all []resource.Managed
-		for i := range 100 {
+		for i := range many {
 			name := fmt.Sprintf("s%d", i)
 			s := w.subscription(name, "books", func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
@@ -477,7 +479,7 @@ func TestManyIdle(t *testing.T) {
 		if n := w.writes(); n != writes {
 			t.Errorf("%d writes at the gateway", n-writes)
 		}
-		if n := len(w.gw.Subscriptions()); n != 100 {
+		if n := len(w.gw.Subscriptions()); n != many {
 			t.Errorf("%d subscriptions", n)
 		}
 	})

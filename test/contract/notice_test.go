@@ -29,6 +29,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // Changes in the cluster are noticed at once, without a poll: tokens, plans, APIs, credentials and
@@ -205,7 +206,7 @@ func TestUnexpectedAnswers(t *testing.T) {
 	reads := func(change func(o map[string]any)) emulator.Faults {
 		return emulator.Always(emulator.Match{Method: http.MethodGet}, emulator.Rewrite(change))
 	}
-	for name, change := range map[string]func(o map[string]any){
+	for name, change := range nightly.AllOr(map[string]func(o map[string]any){
 		"MoreFields": func(o map[string]any) { o["new"], o["more"] = map[string]any{"deep": []any{1, nil}}, nil },
 		"LetterCase": func(o map[string]any) {
 			if o["status"] == "ACTIVE" {
@@ -227,7 +228,7 @@ func TestUnexpectedAnswers(t *testing.T) {
 				o[f] = nil
 			}
 		},
-	} {
+	}, "MoreFields", "NewStatus") {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				p := w.plan("gold", "Gold")

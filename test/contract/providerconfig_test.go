@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // A conditioned object has conditions.
@@ -1024,7 +1025,7 @@ func TestDeleteWithoutConfig(t *testing.T) {
 // contract: C4, S32
 func TestDeleteTogether(t *testing.T) {
 	t.Parallel()
-	for name, order := range map[string][]int{"ConfigLast": {0, 1, 2, 3, 4}, "ConfigFirst": {4, 1, 0, 2, 3}, "Reverse": {4, 3, 2, 1, 0}, "SecretsFirst": {3, 2, 4, 0, 1}, "UsagesToo": {0, 1, 2, 3, 4}} {
+	for name, order := range nightly.AllOr(map[string][]int{"ConfigLast": {0, 1, 2, 3, 4}, "ConfigFirst": {4, 1, 0, 2, 3}, "Reverse": {4, 3, 2, 1, 0}, "SecretsFirst": {3, 2, 4, 0, 1}, "UsagesToo": {0, 1, 2, 3, 4}}, "ConfigFirst", "SecretsFirst", "UsagesToo") {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				p := w.plan("gold", "Gold")

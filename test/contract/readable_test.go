@@ -27,6 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // The provider can decode every object that the API server stores. A single undecodable object
@@ -40,6 +41,7 @@ func TestStoredIsReadable(t *testing.T) {
 			t.Run(kind, func(t *testing.T) {
 				t.Parallel()
 				for _, p := range paths {
+					p.steps = nightly.Else(p.steps, everyNth(7, p.steps))
 					walker := prepared(s.in(t), p.specimen, p.object(0))
 					for _, st := range p.steps {
 						u := walker.unstructured()

@@ -32,6 +32,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // blocked waits until an object is refused and has reached a blocked back-off that is longer
@@ -96,7 +97,7 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 		return old, renamed
 	}
 	sameToken := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "one" }
-	for name, u := range map[string]uniqueValue{
+	for name, u := range nightly.AllOr(map[string]uniqueValue{
 		"DisplayNameByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
 			old, renamed := renamedAPI(w)
 			w.create(renamed)
@@ -176,7 +177,7 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 			w.create(renamed)
 			return renamed, func() { w.delete(old) }
 		}},
-	} {
+	}, "DisplayNameByDeletion", "PlanNameByEdit", "TokenByRotation", "ExternalName") {
 		t.Run(name, func(t *testing.T) { u.run(t, time.Hour) })
 	}
 }
@@ -193,7 +194,7 @@ func TestFollowsFreeingAtTheGateway(t *testing.T) {
 		return s.ID
 	}
 	takenToken := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "taken" }
-	for name, u := range map[string]uniqueValue{
+	for name, u := range nightly.AllOr(map[string]uniqueValue{
 		"DisplayNameToCreate": {arrange: func(w *world) (resource.Managed, func()) {
 			w.gw.AddAPI("shop")
 			a := w.api("shop")
@@ -233,7 +234,7 @@ func TestFollowsFreeingAtTheGateway(t *testing.T) {
 			w.create(s)
 			return s, func() { w.gw.DeleteSubscription(id) }
 		}},
-	} {
+	}, "DisplayNameToCreate", "TokenToUpdate") {
 		t.Run(name, func(t *testing.T) { u.run(t, poll) })
 	}
 }
@@ -349,7 +350,7 @@ func TestPlanInUseStaysInItsNamespace(t *testing.T) {
 // contract: A14
 func TestRenameEveryKind(t *testing.T) {
 	t.Parallel()
-	for name, tc := range map[string]struct{ pruneFirst, pinned bool }{"ApplyThenPrune": {}, "PruneThenApply": {pruneFirst: true}, "WithExternalName": {pinned: true}} {
+	for name, tc := range nightly.AllOr(map[string]struct{ pruneFirst, pinned bool }{"ApplyThenPrune": {}, "PruneThenApply": {pruneFirst: true}, "WithExternalName": {pinned: true}}, "ApplyThenPrune") {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.Legacy, func(t *testing.T, w *world) {
 				all, ca := w.newEstate()

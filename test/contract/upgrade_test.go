@@ -94,6 +94,8 @@ func corrections() map[string][]correction {
 // contract: A9, S11, S12, S17, S26, S27, A11
 func TestUpgrade(t *testing.T) {
 	t.Parallel()
+	// Only a nightly run restores the other recordings without status too.
+	alwaysWithoutStatus := []string{"072bba6/legacy", "42fa501/inplace-by-hand"}
 	generations := recordedGenerations()
 	if dir := release.Freezing(t); dir != "" {
 		for name, g := range generations {
@@ -112,8 +114,8 @@ func TestUpgrade(t *testing.T) {
 		t.Run(version+"/"+name, func(t *testing.T) {
 			t.Parallel()
 			for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
-				if !keep && name == "inplace" && !nightly.On() {
-					continue // The same release's legacy recording is restored without status.
+				if !keep && !nightly.On() && !slices.Contains(alwaysWithoutStatus, version+"/"+name) {
+					continue
 				}
 				t.Run(variant, func(t *testing.T) { upgrade(t, g, dir, keep) })
 			}

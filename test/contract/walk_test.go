@@ -46,6 +46,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // stepsAtOnce are how many steps there are for each of the objects of a specimen
@@ -391,13 +392,18 @@ func TestConfigsAlike(t *testing.T) {
 	}
 }
 
-// sample keeps every eighth step, and each value that the gateway refuses. WALK_ALL keeps all.
-func sample(steps []step) (kept []step) {
+// sample keeps every 24th step, and every eighth in a nightly run. WALK_ALL keeps all.
+func sample(steps []step) []step {
 	if os.Getenv("WALK_ALL") != "" {
 		return steps
 	}
+	return everyNth(nightly.Else(8, 24), steps)
+}
+
+// everyNth keeps every n-th step, and each value that the gateway refuses.
+func everyNth(n int, steps []step) (kept []step) {
 	for i, s := range steps {
-		if i%8 == 0 || s.value.what == "refused" {
+		if i%n == 0 || s.value.what == "refused" {
 			kept = append(kept, s)
 		}
 	}

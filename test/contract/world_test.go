@@ -435,9 +435,7 @@ func (w *world) eventually(description string, check func() error) {
 	w.t.Helper()
 	deadline := time.NewTimer(patience)
 	defer deadline.Stop()
-	// Most checks ask the API server, and a dozen tests wait at a time.
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
+	began := time.Now()
 	for {
 		err := check()
 		if err == nil {
@@ -448,7 +446,8 @@ func (w *world) eventually(description string, check func() error) {
 			w.t.Fatalf("timed out after %s waiting until %s: %v", patience, description, err)
 		case <-w.t.Context().Done():
 			w.t.Fatalf("the test ended while waiting until %s: %v", description, err)
-		case <-tick.C:
+		// Most checks ask the API server, and a dozen tests wait at a time, so a long wait checks less often.
+		case <-time.After(min(max(time.Since(began)/10, 50*time.Millisecond), 250*time.Millisecond)):
 		}
 	}
 }
