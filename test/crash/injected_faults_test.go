@@ -311,7 +311,11 @@ func TestInjectedFaults(t *testing.T) {
 	if shared.all {
 		all = append(all, replacementJourneys()...)
 	}
-	for _, j := range all {
+	for i, j := range all {
+		// make test takes every third journey, and the seed chooses the first.
+		if !thorough() && (uint64(i)+shared.seed)%3 != 1 { //nolint:gosec // An index is not negative.
+			continue
+		}
 		// These journeys are many, and TestKill runs them too.
 		few := j.meanwhile != nil && !shared.all
 		j.anyGeneration = j.anyGeneration || few

@@ -130,11 +130,14 @@ func journeys() []journey {
 	}
 }
 
+// thorough is true in make test-nightly and make test-long, which leave out no journey or generation.
+func thorough() bool { return shared.all || nightly.On() }
+
 // generationsOf returns the gateway generations that a journey runs on. make test runs it on one.
 func generationsOf(j journey) map[string]emulator.Generation {
 	all := generations()
 	maps.DeleteFunc(all, func(_ string, g emulator.Generation) bool { return j.only != "" && g != j.only })
-	repeats := !j.anyGeneration && (shared.all || nightly.On())
+	repeats := !j.anyGeneration && thorough()
 	if !repeats && len(all) > 1 {
 		// The seed chooses the generation.
 		delete(all, slices.Sorted(maps.Keys(all))[seededRand(j.name).IntN(len(all))])

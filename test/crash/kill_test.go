@@ -74,6 +74,11 @@ func TestKill(t *testing.T) {
 					// These journeys are long, so the sample has no double kills.
 					sequences = sequences[:sampled]
 				}
+				if !thorough() && len(sequences) > 1 {
+					// The seed chooses between the single and the double kill.
+					i := seededRand("kills of " + j.name).IntN(len(sequences))
+					sequences = sequences[i : i+1]
+				}
 				t.Logf("%d writes, killed at %v", len(writes), sequences)
 				for _, f := range sequences {
 					t.Run(f.String(), func(t *testing.T) {

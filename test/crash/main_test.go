@@ -51,7 +51,7 @@ const (
 	sideBySide = 16
 
 	// leastKills are how many kill points even a sample has.
-	leastKills = 80
+	leastKills = 45
 )
 
 // shared is what all tests share.
