@@ -48,6 +48,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 const (
@@ -569,6 +570,7 @@ func judge(t *testing.T, p *pod, made []request) {
 // Where the API server has OwnerReferencesPermissionEnforcement, the rights to finalizers
 // are what lets the provider create what its objects own.
 func TestOwnerReferences(t *testing.T) {
+	nightly.Only(t, "TestInstall shows that the rights suffice where owner references are enforced")
 	gw := gateway(t, false)
 	namespaceOf(t, namespace, nil)
 	install(t, shared.chart)
@@ -667,6 +669,7 @@ func TestWatchedNamespaces(t *testing.T) {
 // CRDs that somebody applied before, of an earlier version, are taken over if that is
 // asked for.
 func TestAppliedCRDs(t *testing.T) {
+	nightly.Only(t, "TestInstall installs and upgrades the CRDs")
 	none(t)
 	earlier, changed := former(t)
 	if err := shared.plane.InstallCRDs(t.Context(), filepath.Join(earlier, "files", "crds")); err != nil {

@@ -49,7 +49,7 @@ func TestReleasedValues(t *testing.T) {
 		t.Run(file, func(t *testing.T) {
 			releases.Each(t, file, withoutComments, func(t *testing.T, frozen []byte) {
 				t.Helper()
-				if render(t, string(frozen))["Deployment "+release] == nil {
+				if render(t, string(frozen), withoutCRDs)["Deployment "+release] == nil {
 					t.Error("the chart renders no Deployment")
 				}
 			})

@@ -93,11 +93,15 @@ networkPolicy:
 // Objects that were rendered, by kind and name, and by namespace too for RoleBindings.
 type objects map[string]*unstructured.Unstructured
 
-// render the chart with values.
-func render(t *testing.T, values string) objects {
+// withoutCRDs spares a test the reading of the CRDs, which are most of the chart.
+const withoutCRDs = "--set=crds.install=false"
+
+// render the chart with values, and more flags of Helm.
+func render(t *testing.T, values string, flags ...string) objects {
 	t.Helper()
 	found := objects{}
-	for document := range strings.SplitSeq(mustHelm(t, "template", release, shared.chart, "--namespace", namespace, "--values", valuesFile(t, values)), "\n---") {
+	flags = append([]string{"template", release, shared.chart, "--namespace", namespace, "--values", valuesFile(t, values)}, flags...)
+	for document := range strings.SplitSeq(mustHelm(t, flags...), "\n---") {
 		o := &unstructured.Unstructured{}
 		if err := kyaml.Unmarshal([]byte(document), &o.Object); err != nil {
 			t.Fatalf("%v:\n%s", err, document)
@@ -513,7 +517,7 @@ func camel(flag string) string {
 func args(t *testing.T, values string) map[string]string {
 	t.Helper()
 	found := map[string]string{}
-	for _, a := range the[appsv1.Deployment](t, render(t, values), "Deployment provider-apiplatform").Spec.Template.Spec.Containers[0].Args {
+	for _, a := range the[appsv1.Deployment](t, render(t, values, withoutCRDs), "Deployment provider-apiplatform").Spec.Template.Spec.Containers[0].Args {
 		name, value, _ := strings.Cut(strings.TrimPrefix(a, "--"), "=")
 		found[name] = value
 	}

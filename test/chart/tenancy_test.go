@@ -93,7 +93,8 @@ func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, n
 	case "list":
 		_, err = kind.List(ctx, metav1.ListOptions{})
 	case "watch":
-		w, e := kind.Watch(ctx, metav1.ListOptions{})
+		// Without a resource version, the API server waits 3 seconds for its cache to be current.
+		w, e := kind.Watch(ctx, metav1.ListOptions{ResourceVersion: "0"})
 		if err = e; e == nil {
 			w.Stop()
 		}
@@ -117,10 +118,11 @@ func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, n
 // kindOf a resource.
 func kindOf(t *testing.T, gvr schema.GroupVersionResource) string {
 	t.Helper()
-	gvk, err := shared.kube.RESTMapper().KindFor(gvr)
-	if err != nil {
-		t.Fatal(err)
-	}
+	var gvk schema.GroupVersionKind
+	eventually(t, "the API server serves "+gvr.Resource, func() (err error) {
+		gvk, err = shared.kube.RESTMapper().KindFor(gvr)
+		return err
+	})
 	return gvk.Kind
 }
 
