@@ -28,12 +28,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
-// Every scenario runs to its end. The sizes are too small for the times to mean anything.
+// Every scenario runs to its end, but make test runs only one, because each starts a control plane.
+// The sizes are too small for the times to mean anything.
 func TestSmoke(t *testing.T) {
 	c := defaults()
 	c.shrink()
+	c.only = nightly.Else("", "burst/in-place/plain")
 	c.n, c.nBcrypt, c.nLone, c.nAPIs, c.nWarmUp = 10, 2, 2, 10, 1
 	c.edits, c.gateways, c.hangEdits, c.apiLists = 6, 2, 3, 1
 	c.poll, c.idle, c.quiet = time.Second, time.Second, 100*time.Millisecond
@@ -52,7 +55,11 @@ func TestSmoke(t *testing.T) {
 		t.Fatal(err)
 	}
 	want, got := sets.New[string](), sets.New[string]()
-	for _, s := range allScenarios(c) {
+	scenarios, err := selectScenarios(c)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, s := range scenarios {
 		want.Insert(s.name)
 	}
 	for _, r := range records {

@@ -109,8 +109,7 @@ func (w *world) eventually(what string, holds func() error) {
 	w.t.Helper()
 	deadline := time.NewTimer(patience)
 	defer deadline.Stop()
-	tick := time.NewTicker(50 * time.Millisecond)
-	defer tick.Stop()
+	began := time.Now()
 	for {
 		err := holds()
 		if err == nil {
@@ -124,7 +123,8 @@ func (w *world) eventually(what string, holds func() error) {
 			w.t.Fatalf("waited %s in vain until %s: %v", patience, what, err)
 		case <-w.t.Context().Done():
 			w.t.Fatalf("the test ended while it waited until %s: %v", what, err)
-		case <-tick.C:
+		// A check costs the API server time that Crossplane needs, so a long wait checks less often.
+		case <-time.After(min(max(time.Since(began)/10, 50*time.Millisecond), 500*time.Millisecond)):
 		}
 	}
 }

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
@@ -47,6 +48,9 @@ func TestPages(t *testing.T) {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
+			if slices.Contains(p.With, "legacy gateway") || slices.Contains(p.With, "second cluster") {
+				nightly.Only(t, "the page needs another cluster; the other pages share one")
+			}
 			w := theWorld(t)
 			if slices.Contains(p.With, "legacy gateway") {
 				var err error

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
@@ -115,6 +116,7 @@ spec:
 // provider was down, and leaves at the gateway what the page says. TestPages cannot run these
 // commands, since a page cannot restart the provider.
 func TestStuckNamespace(t *testing.T) {
+	nightly.Only(t, "it needs another cluster; TestDeleteNamespaceWithoutProvider of test/contract has the stuck namespace")
 	ctx := t.Context()
 	must := func(err error) {
 		t.Helper()

@@ -44,12 +44,28 @@ const (
 	version = "v0.99.0"
 )
 
+// The programs work away from the clone. Unlike TestInstalled, this test does not link a program
+// again that has not changed.
+func TestBuilt(t *testing.T) {
+	alone := func(t *testing.T, name string) string {
+		t.Helper()
+		built, err := controlplane.BuildProgram(t.Context(), name)
+		must(t, err)
+		dir := t.TempDir()
+		run(t, dir, os.Environ(), "cp", built, name)
+		return filepath.Join(dir, name)
+	}
+	t.Run("ProviderGetsItsCRDs", func(t *testing.T) {
+		provider := alone(t, "provider")
+		providerGetsItsCRDs(t, provider, run(t, t.TempDir(), nil, provider, "--version"))
+	})
+	t.Run("DemoRunsAlone", func(t *testing.T) { demoRunsAlone(t, alone(t, "sandbox"), "legacy") })
+}
+
 func TestInstalled(t *testing.T) {
 	for name, install := range map[string]func(t *testing.T, root, bin string){"GoInstall": goInstall, "Archive": unpackArchive} {
 		t.Run(name, func(t *testing.T) {
-			if name == "GoInstall" {
-				nightly.Only(t, "Archive runs the same programs, and does not unpack every dependency again")
-			}
+			nightly.Only(t, "TestBuilt runs the same programs, and test/xpkg checks the archives")
 			t.Parallel()
 			root, err := controlplane.FindRoot()
 			must(t, err)
@@ -62,7 +78,7 @@ func TestInstalled(t *testing.T) {
 					t.Errorf("%s --version: want %s, got %s", binary, version, got)
 				}
 			}
-			t.Run("ProviderGetsItsCRDs", func(t *testing.T) { providerGetsItsCRDs(t, provider) })
+			t.Run("ProviderGetsItsCRDs", func(t *testing.T) { providerGetsItsCRDs(t, provider, version) })
 			must(t, os.Remove(provider))
 			// Each installation runs the demo on another generation of gateways.
 			generation := map[string]string{"GoInstall": "in-place", "Archive": "legacy"}[name]
@@ -145,7 +161,7 @@ func sandboxRunsAlone(t *testing.T, sandbox string) {
 	logs(t, p, "cannot get kube-controller-manager", "The quickstart is applied", "export PATH=")
 }
 
-func providerGetsItsCRDs(t *testing.T, provider string) {
+func providerGetsItsCRDs(t *testing.T, provider, version string) {
 	t.Helper()
 	const crd, remedy = "subscriptions.gateway.apiplatform.crossplane.io", "provider --print-crds | kubectl apply --server-side -f -"
 

@@ -29,6 +29,8 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
 	"github.com/google/go-cmp/cmp"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 const (
@@ -108,6 +110,7 @@ func checkProvenance(t *testing.T, raw []byte, builder string) map[string]string
 
 // TestSignWithKey signs a release, and verifies it as docs/install.md says.
 func TestSignWithKey(t *testing.T) {
+	nightly.Only(t, "TestSignKeyless signs a release too")
 	const builder = "urn:provider-apiplatform:local-build"
 	cosign, registry, checkout := offlineCosign(t), startRegistry(t), newStubs(t)
 	for _, name := range []string{"right", "wrong"} {
