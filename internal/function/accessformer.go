@@ -32,8 +32,8 @@ import (
 // it use a deprecated API until the sunset.
 func (c accessFacts) takeOverFormer(v *decision, refusal condition) {
 	byOwner := slices.Contains([]string{grant.ReasonApprovalPending, grant.ReasonApprovalExpired, grant.ReasonDenied, reasonAPIDeprecated}, refusal.Reason)
-	// Keep the takeover ApiKey while an approved access waits for its proxy. The real ApiKey will have the
-	// same name, so dropping it now would delete an object that is needed again at once.
+	// An approved model access is refused until its LlmProxy is ready. Keep its ApiKey composed meanwhile:
+	// Crossplane would delete an ApiKey that the function leaves out, and the access needs that ApiKey next.
 	if !byOwner && !(c.TakesOver && refusal.Reason == reasonProductNotReady && c.isModelAccess()) {
 		return
 	}

@@ -142,9 +142,11 @@ func (c productFacts) publishedCounts() accessCounts {
 	}
 }
 
-// countsDue returns when the status may show new counts. The quiet period restarts when an access, a request or one
-// of the product's composed resources is created, and again when its Ready condition changes, which in a large
-// burst is much later. Composed resources count because new accesses often follow a new API or plan.
+// countsDue returns the earliest time at which the product's status may get new counts. The counts wait for
+// a quiet period, in which no access, request or composed resource was created or changed its Ready condition.
+//
+// Ready counts because, in a large burst, it changes long after the creation. Composed resources count because
+// new accesses often follow a new API or plan.
 func (c productFacts) countsDue() grant.Instant {
 	due, arrivals := grant.ParseInstant(c.Status.CountedAt).Time().Add(countsEvery), slices.Concat(c.granted(), c.Requests)
 	for _, r := range c.Observed {

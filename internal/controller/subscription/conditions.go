@@ -43,6 +43,11 @@ import (
 // This file alone sets a Subscription's conditions: Ready, Applied, TokenInForce, Drifted and Contested.
 // A condition keeps its value unless a finding or an error changes it.
 
+const (
+	reasonForeignWrites xpv2.ConditionReason = "ForeignWrites"
+	reasonNotApplied    xpv2.ConditionReason = "NotApplied"
+)
+
 // finish ends Observe, Create and Update, and a Delete that cannot confirm a 404. It turns the findings and the
 // error into conditions; a later step overrules an earlier step. It returns the error for the runtime.
 func (e *external) finish(ctx context.Context, err error, creating bool) error {
@@ -95,7 +100,7 @@ func (e *external) setContested(f spec.Findings) {
 	c := conditions.Contested(f.Undone)
 	switch {
 	case f.ForeignWrites:
-		c.Reason, c.Message = "ForeignWrites", "another client keeps updating this subscription on the gateway, so the spec is sent again at most every ten minutes; stop that client, or set spec.managementPolicies to Observe"
+		c.Reason, c.Message = reasonForeignWrites, "another client keeps updating this subscription on the gateway, so the spec is sent again at most every ten minutes; stop that client, or set spec.managementPolicies to Observe"
 	case !f.Contested:
 		return
 	}
@@ -133,7 +138,7 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 	case t.State == token.Changed && updatesOnlyStatus && !t.Replaces:
 		return notInForce(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
 	case t.State == token.Changed:
-		return notInForce("NotApplied", "the token was changed, and the new token is not in force yet")
+		return notInForce(reasonNotApplied, "the token was changed, and the new token is not in force yet")
 	case t.State == token.Missing:
 		return notInForce(t.Problem.Reason, t.Problem.Message)
 	case t.State == token.Unknown:
@@ -169,20 +174,22 @@ func (e *external) setOutcome(f spec.Findings) {
 // expiry or a product's veto first suspends the subscription.
 func (e *external) applied() xpv2.Condition {
 	cr, c := e.CR, conditions.Applied("")
-	suspend := func(reason xpv2.ConditionReason, cause, message string) {
+	suspend := func(reason xpv2.ConditionReason, message string, first event.Event) {
 		if c.Reason, c.Message = reason, message; cr.GetCondition(c.Type).Reason != reason {
-			e.Recorder.Event(cr, event.Normal(event.Reason(reason), "Suspended the subscription, because "+cause))
+			e.Recorder.Event(cr, first)
 		}
 	}
 	switch active := cr.Status.AtProvider.Status == gateway.SubscriptionActive; {
 	case !active && spec.Expired(cr, e.Now()):
-		suspend(v1alpha1.ReasonExpired, "spec.expiresAt has passed",
-			fmt.Sprintf("access expired at %s; to restore access, set a later spec.expiresAt or remove the field", cr.Spec.ExpiresAt.UTC().Format(time.RFC3339)))
+		suspend(v1alpha1.ReasonExpired,
+			fmt.Sprintf("access expired at %s; to restore access, set a later spec.expiresAt or remove the field", cr.Spec.ExpiresAt.UTC().Format(time.RFC3339)),
+			event.Normal("Expired", "Suspended the subscription, because spec.expiresAt has passed"))
 		if cr.Spec.ForProvider.Status == nil && cr.Status.AtProvider.Origin == v1alpha1.OriginImported {
 			c.Message += ", and set spec.forProvider.status to ACTIVE"
 		}
 	case !active && e.Veto.Cause != "":
-		suspend(v1alpha1.ReasonWithdrawn, e.Veto.Cause, "the access is suspended, because "+e.Veto.Cause)
+		suspend(v1alpha1.ReasonWithdrawn, "the access is suspended, because "+e.Veto.Cause,
+			event.Normal("Withdrawn", "Suspended the subscription, because "+e.Veto.Cause))
 	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !spec.Replaceable(cr):
 		c.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"
 	}

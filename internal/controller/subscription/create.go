@@ -171,8 +171,8 @@ func (e *external) beforePost(ctx context.Context, c creation) (t token.Token, f
 	if err := e.owners.ReserveAndLock(c.Attempt, c.lockFreeAt); err != nil {
 		return t, "", err
 	}
-	// Confirm the create last. Other resources do not adopt a subscription that a confirmed create may have
-	// made, so confirming a create that is then not sent would block them for nothing.
+	// Write the pending create into status only now that no check can stop the POST. While status shows a
+	// pending create, other resources may not adopt a subscription that could be its result.
 	if err := e.records.ConfirmCreate(ctx); err != nil {
 		return t, "", err
 	}

@@ -109,7 +109,7 @@ func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gate
 		if err := remote.CheckGateway(b, e.Target); err != nil {
 			return nil, err
 		}
-		e.Recorder.Event(e.CR, event.Warning("NotHeld", fmt.Errorf("subscription %q belongs to a different API or application than this Subscription recorded, so it is not deleted", live.ID)))
+		e.Recorder.Event(e.CR, event.Warning("NotHeld", fmt.Errorf("subscription %q is not deleted, because it now belongs to another API or application than the one that this Subscription recorded; if nobody uses it, delete it at the gateway", live.ID)))
 		return nil, nil
 	}
 	if b.Endpoint != e.Target.Endpoint || b.GatewayID != live.GatewayID {

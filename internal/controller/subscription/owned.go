@@ -99,9 +99,11 @@ func (e *external) noteRead() {
 	}
 }
 
-// verifyOwned checks that the subscription with the recorded ID is this resource's, and returns the baseline with
-// its current location. If the subscription cannot be verified but must be revoked, it returns an observation
-// that only revokes.
+// verifyOwned checks that live, the subscription with the recorded ID, belongs to this resource. It returns the
+// baseline, updated with the gateway that has live now.
+//
+// A revocation must not wait for that check. So if the check cannot finish and the spec revokes, verifyOwned
+// returns an observation that sends only the revocation.
 func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*record.Baseline, *observation, error) {
 	b := in.Baseline
 	if e.owners.IsCopy(b, live) {

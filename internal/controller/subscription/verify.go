@@ -40,8 +40,9 @@ import (
 // The gateway never returns a token, and a restore makes the cluster's records older than the gateway. The
 // phases in this file ask the gateway before a leak counts as ended, and before an old token is sent again.
 
-// observeToken is the phase that closes leaked tokens, and finds out which token an owned subscription has.
-// It returns no observation if the later phases can go ahead. A revocation in the spec never waits for an answer.
+// observeToken is the phase that suspends a subscription whose token has leaked, and that asks the gateway
+// which token the subscription has when the records cannot say. It returns a nil observation if neither is
+// needed. If the spec revokes the subscription, the revocation is sent without waiting for the gateway's answer.
 func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, _ *observation, err error) {
 	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(), PhaseOver: e.replacer.PhaseIsOver()}
 	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() {

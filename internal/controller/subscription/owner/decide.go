@@ -192,8 +192,9 @@ func (p predecessor) weigh(d spec.Desired, _, candidates []gateway.Subscription)
 	return v
 }
 
-// match picks the subscription that the Secret, the external-name or externalRefId names. Failing that, under
-// Exclusive, it picks the only candidate, unless another Subscription fits that candidate too.
+// match picks the candidate that this resource takes over. First it looks for the ID in the connection Secret,
+// the external-name and externalRefId. If none of these names a candidate and the provider config's ownership is
+// Exclusive, it picks a sole candidate that no other Subscription could claim.
 func (p predecessor) match(d spec.Desired, candidates []gateway.Subscription) Verdict {
 	// A revoked token must not come back to life under a resource that never had it.
 	usable := func(s gateway.Subscription) bool { return !spec.Revives(s.Status, d.Status) }

@@ -114,8 +114,11 @@ func IssuedAtOf(s *corev1.Secret) time.Time {
 	return t
 }
 
-// Commits reports whether the connection Secret already has a replacement's new token, although state, which may be
-// nil, does not show that yet. Earlier releases stored no issue time for a user's token, so the ID is compared too.
+// Commits reports whether the connection Secret holds a replacement's new token while status still calls that
+// token unpublished, as after a crash between the two writes. state may be nil.
+//
+// The token's issue time identifies the replacement. Earlier releases stored no issue time for a user's token,
+// so the Secret's subscription ID counts too.
 func Commits(s *corev1.Secret, state *v1alpha1.Replacement) bool {
 	return state != nil && token.Unpublished(state.Phase) && len(s.Data[KeyToken]) > 0 &&
 		(IssuedAtOf(s).Equal(state.Since.Time) || string(s.Data[KeySubscriptionID]) == state.SecondID)

@@ -57,7 +57,8 @@ func (e *Env) Exists(ctx context.Context, id string) (bool, error) {
 	return err == nil, err
 }
 
-// ExistsShared is like Exists, but uses the shared list during a burst.
+// ExistsShared reports whether the gateway has a subscription with an ID. While many resources change at
+// once, the answer comes from one list that they all share, which saves a request for each.
 func (e *Env) ExistsShared(ctx context.Context, read connection.ReadOptions, id string) (bool, error) {
 	if exists, ok := e.Gateway.SharedSubscriptionExists(ctx, read, id); ok {
 		return exists, nil

@@ -117,9 +117,9 @@ type assumeFacts struct {
 	RecreateSent bool
 }
 
-// decideAssume reports whether a write needs no read before it, because the ID can name only
-// the owned subscription. An ID that a user chose can be reused by anybody. After a
-// failure the subscription is read, so that a wrong assumption costs one request.
+// decideAssume reports whether the provider may write to the recorded ID without reading the subscription first.
+// That is safe if the gateway chose the ID, or the ID is the resource's UID: no other subscription can get such
+// an ID, whereas anybody can reuse an ID that a user chose. If the write fails, the next reconcile reads first.
 func decideAssume(f assumeFacts) bool {
 	return f.Current && f.Healthy && !f.Busy && (f.GatewayChoseID || f.IDIsUID && !f.RecreateSent)
 }

@@ -96,7 +96,8 @@ func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 	return ptr.Deref(cr.Status.AtProvider.UpdatedAt, metav1.MicroTime{}).Time
 }
 
-// MayHaveOtherToken reports whether a write since the accepted updatedAt may have replaced the token.
+// MayHaveOtherToken reports whether another client may have replaced the token: the gateway can update
+// tokens, and the subscription's updatedAt is no longer the one that the provider has accepted.
 func (u *Updater) MayHaveOtherToken(live *gateway.Subscription) bool {
 	return !u.Gateway.UpdatesOnlyStatus() && writtenSince(u.AcceptedUpdatedAt(), *live)
 }
