@@ -48,13 +48,14 @@ func generationOf(g v1alpha1.GatewayGeneration) Generation {
 }
 
 // endpointState is shared by all provider configs with the same endpoint: the order of writes,
-// their events, a pending Retry-After, and the gateway's ID and generation.
+// their events, a pending Retry-After, and the gateway's ID, generation and clock.
 type endpointState struct {
 	now    func() time.Time
 	routes *routing.Table[routeWatcher]
 
 	requests dispatcher
 	events   eventLog
+	clock    gatewayClock
 
 	mu         sync.Mutex
 	until      time.Time

@@ -33,11 +33,13 @@ func sameSubscription(a, b *gateway.Subscription) bool {
 	return x == y && gateway.SameTime(a.CreatedAt, b.CreatedAt) && gateway.SameTime(a.UpdatedAt, b.UpdatedAt)
 }
 
-// CreateSubscription creates a subscription, and learns its API's internal ID from the response.
+// CreateSubscription creates a subscription, and learns its API's internal ID and the gateway's time from
+// the response.
 func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.SubscriptionCreate) (*gateway.Subscription, error) {
 	created, err := g.Client.CreateSubscription(ctx, s)
 	if err == nil {
 		g.gate.apiIDs.set(s.APIID, created.APIID)
+		g.gate.endpoint.clock.record(created.CreatedAt, g.gate.pool.o.Now())
 	}
 	return created, err
 }

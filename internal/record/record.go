@@ -67,6 +67,7 @@ type Attempt struct {
 	BillingSubscriptionID string `json:"billingSubscriptionId,omitempty"`
 	// Known has the IDs of the matching objects that existed before the create, so that none of them is mistaken
 	// for its result. It is nil if the gateway was known not to choose IDs, and empty if nothing matched.
+	// A single RFC 3339 time stands for all objects that the gateway had created by then.
 	Known []string `json:"known,omitzero"`
 
 	Outcome Outcome `json:"outcome,omitempty"`

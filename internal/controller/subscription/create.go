@@ -124,7 +124,8 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 		}
 	}
 	read := e.Read
-	if c.earlierPending || e.owners.LockExpiredSince(&a, read.Since) {
+	afterUnanswered := c.earlierPending || e.owners.LockExpiredSince(&a, read.Since)
+	if afterUnanswered {
 		// A shared list may lack the late result of an unanswered create.
 		read = read.Live()
 	}
@@ -138,7 +139,12 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 		a.AbsentBefore = !exists
 	}
 	var err error
-	if !e.Gateway.AcceptsIDs() {
+	switch now, inBurst := e.Gateway.TimeInBurst(); {
+	case e.Gateway.AcceptsIDs():
+	case inBurst && !afterUnanswered:
+		// Each list would be longer than the last. The gateway's time also tells older subscriptions from the result.
+		a.Known = owner.CreatedBy(now)
+	default:
 		a.Known, err = e.owners.ExistingIDs(ctx, read, d)
 	}
 	return &a, err

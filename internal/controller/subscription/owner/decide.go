@@ -143,7 +143,7 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 }
 
 // existedBefore reports whether a subscription existed before a create. The create's record lists the existing
-// IDs or, if there were more than MaxKnown, the newest creation time.
+// IDs, or has a time in their place: see CreatedBy.
 func existedBefore(a *record.Attempt, s gateway.Subscription) bool {
 	if len(a.Known) == 1 {
 		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !s.CreatedAt.After(newest) {

@@ -173,10 +173,14 @@ func (j *Judge) ExistingIDs(ctx context.Context, read connection.ReadOptions, d 
 		}
 	}
 	if len(ids) > MaxKnown {
-		ids = []string{newest.UTC().Format(time.RFC3339Nano)}
+		ids = CreatedBy(newest)
 	}
 	return ids, err
 }
+
+// CreatedBy stands, in the record of a create, for the IDs of all subscriptions that were created by a time of
+// the gateway's clock.
+func CreatedBy(t time.Time) []string { return []string{t.UTC().Format(time.RFC3339Nano)} }
 
 // createdForOther reports whether another resource's create, at any endpoint, may have made a subscription: the ID
 // is that resource's UID, or that resource's status confirms a matching create. If this resource's create matches
