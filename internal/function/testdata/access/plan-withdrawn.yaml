@@ -21,8 +21,8 @@ args:
 want:
   conditions:
   - message: the APIProduct "books" no longer has plan "bronze" (it offers gold);
-      the removal does not suspend this access, which keeps it until its owner chooses
-      another one
+      this access is not suspended and keeps working; to follow the product, set spec.plan
+      to an offered plan, or create a new APIAccess for an offered API
     reason: Withdrawn
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
