@@ -67,7 +67,7 @@ func runnableKinds(ctx context.Context, mgr ctrl.Manager, o scheduling.Options) 
 		}
 		o.Logger.Info("Not reconciling a kind until the provider has "+lacks, "resource", k.Resource.String())
 		release := o.InactiveKinds.Withhold(o, k.GroupVersionKind)
-		if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return k.await(ctx, mgr, o, release) })); err != nil {
+		if err := mgr.Add(scheduling.EveryReplica(func(ctx context.Context) error { return k.await(ctx, mgr, o, release) })); err != nil {
 			return nil, err
 		}
 	}

@@ -307,7 +307,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 	}
 	if !namespaces {
 		o.Logger.Info("No permission to watch namespaces, so a ClusterProviderConfig with spec.allowedNamespaces admits no namespace; to grant it, apply examples/cluster/namespaces.yaml")
-		if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return awaitNamespaces(ctx, mgr.GetClient(), o.Logger) })); err != nil {
+		if err := mgr.Add(scheduling.EveryReplica(func(ctx context.Context) error { return awaitNamespaces(ctx, mgr.GetClient(), o.Logger) })); err != nil {
 			return scheduling.Options{}, nil, errors.Wrap(err, "cannot wait for permission to watch namespaces")
 		}
 	}
@@ -402,18 +402,9 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 	if !gated {
 		return ko, changes, requireCRDs(mgr.GetRESTMapper(), o.Packaged)
 	}
-	if err := mgr.Add(everyReplicaRunnable(func(ctx context.Context) error { return reportMissingCRDs(ctx, mgr.GetCache(), o.Logger, o.Packaged) })); err != nil {
+	if err := mgr.Add(scheduling.EveryReplica(func(ctx context.Context) error { return reportMissingCRDs(ctx, mgr.GetCache(), o.Logger, o.Packaged) })); err != nil {
 		return ko, changes, errors.Wrap(err, "cannot report missing CRDs")
 	}
 	ko.Gate = new(gate.Gate[schema.GroupVersionKind])
 	return ko, changes, errors.Wrap(shims.OpenGate(mgr, ko.Gate), "cannot wait for CRDs")
 }
-
-// An everyReplicaRunnable runs without leader election.
-type everyReplicaRunnable func(context.Context) error
-
-// Start calls the function.
-func (r everyReplicaRunnable) Start(ctx context.Context) error { return r(ctx) }
-
-// NeedLeaderElection returns false.
-func (everyReplicaRunnable) NeedLeaderElection() bool { return false }

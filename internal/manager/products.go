@@ -67,7 +67,7 @@ func watchProducts(mgr ctrl.Manager, o scheduling.Options, watchesCRDs bool, log
 		refused = !allowed
 		return allowed
 	}
-	if err := mgr.Add(everyReplicaRunnable(all.Watch(c, possible, log))); err != nil {
+	if err := mgr.Add(scheduling.EveryReplica(all.Watch(c, possible, log))); err != nil {
 		return nil, err
 	}
 	// Only the leader reports the requests, or they would be counted twice.

@@ -189,6 +189,9 @@ func providerGetsItsCRDs(t *testing.T, provider, version string) {
 	path := filepath.Dir(provider) + ":" + filepath.Dir(kubectl)
 	run(t, t.TempDir(), []string{"HOME=" + t.TempDir(), "PATH=" + path, "KUBECONFIG=" + plane.Kubeconfig()}, "sh", "-c", remedy)
 	logs(t, p, "All CRDs are installed", "Starting workers")
+	if log := p.Tail(1000); strings.Contains(log, `"managed/`) {
+		t.Errorf("a kind without resources has a controller:\n%s", log)
+	}
 }
 
 // mayNotWatchCRDs returns the kubeconfig of a user with rights on the provider's configurations only.

@@ -239,7 +239,7 @@ type Kind[T resource.ModernManaged] struct {
 	Watch func(w Watches)
 }
 
-// Setup adds the kind's controller once its CRD is served.
+// Setup watches the kind once its CRD is served, and adds its controller once the kind has a resource.
 func (k *Kind[T]) Setup(mgr ctrl.Manager, o Options) error {
 	o.Users.set(k.GroupVersionKind.GroupKind(), k.usersLive(mgr.GetAPIReader()))
 	return o.WhenServed(func() error {
@@ -308,7 +308,10 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 	}
 
 	o.Users.set(k.GroupVersionKind.GroupKind(), all.users)
+	return k.whenUsed(ctx, mgr, o.Startup, func() error { return k.addController(mgr, o, name, r) })
+}
 
+func (k *Kind[T]) addController(mgr ctrl.Manager, o Options, name string, r *reconciler[T]) error {
 	b := ctrl.NewControllerManagedBy(mgr).
 		Named(name).
 		WithOptions(o.ForControllerRuntime()).
