@@ -26,10 +26,12 @@ import (
 const (
 	guardRequests        = 1.1 // gateway requests per change, in a burst of guardRequestsFrom or more
 	guardRequestsFrom    = 100
-	guardSharePlain      = 45   // percent of the floor's rate
-	guardShareBcrypt     = 70   // percent of the floor's rate
-	guardCreateWrites    = 6    // API-server writes per object
-	guardDeleteWrites    = 3    // API-server writes per object
+	guardSharePlain      = 45 // percent of the floor's rate
+	guardShareBcrypt     = 70 // percent of the floor's rate
+	guardCreateWrites    = 6  // API-server writes per object
+	guardDeleteWrites    = 3  // API-server writes per object
+	guardStream          = 11 // times the time of the first tenth, for guardStreamFrom creates or more
+	guardStreamFrom      = 1000
 	guardRebuild         = 1    // times the time of the creates
 	guardLone            = 1.2  // times a bare edit and PUT
 	guardSuspension      = 2500 // ms

@@ -43,6 +43,9 @@ limitations under the License.
 //   - burst/GENERATION/PASSWORD: 16 users create, revoke and delete N subscriptions to ten APIs,
 //     at a legacy or in-place gateway that checks a plain password or a bcrypt hash of cost 10.
 //     A phase ends when the gateway has every change and a watch shows it.
+//   - stream: 16 users create N subscriptions at a legacy gateway, and each waits for Ready before
+//     the next create. With N=10000, the first tenth is the time for 1,000.
+//   - rebuild: N Subscriptions are lost with their cluster, and take their subscriptions over.
 //   - lone: single revocations with bcrypt, from sending the edit until the PUT is answered.
 //   - busy: 5% of N subscriptions are edited during their creation. Once all are applied, five
 //     older subscriptions are suspended.

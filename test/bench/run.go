@@ -59,6 +59,7 @@ func allScenarios(c config) []scenario {
 		{"burst/legacy/bcrypt", c.nBcrypt, legacyBcrypt, runBurst},
 		{"burst/in-place/plain", c.n, inPlace, runBurst},
 		{"burst/in-place/bcrypt", c.nBcrypt, gatewayOptions{generation: emulator.InPlace, bcrypt: true}, runBurst},
+		{"stream", c.n, gatewayOptions{generation: emulator.Legacy}, runStream},
 		{"rebuild", c.n, gatewayOptions{generation: emulator.Legacy}, runRebuild},
 		{"lone", c.nLone, legacyBcrypt, runLone},
 		{"busy", c.n, inPlace, runBusy},
