@@ -313,7 +313,7 @@ func TestInjectedFaults(t *testing.T) {
 	}
 	for i, j := range all {
 		// make test takes every third journey, and the seed chooses the first.
-		if !thorough() && (uint64(i)+shared.seed)%3 != 1 { //nolint:gosec // An index is not negative.
+		if !thorough() && (uint64(i)+shared.seed)%3 != 1 {
 			continue
 		}
 		// These journeys are many, and TestKill runs them too.

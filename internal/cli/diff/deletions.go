@@ -291,7 +291,8 @@ func (d *deletions) addAffected() {
 		return ok && plan.Status.Deployed && plan.Spec.ForProvider.PlanName != plan.Status.AtProvider.PlanName
 	}))
 	for _, r := range d.stored.Resources {
-		name, cause := managedName(string(r.Kind), r), ""
+		name := managedName(string(r.Kind), r)
+		var cause string
 		switch {
 		case compared.Has(name) || meta.WasDeleted(r):
 			continue
