@@ -24,11 +24,12 @@ import (
 	toolscache "k8s.io/client-go/tools/cache"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/cache"
+	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
 
 // whenUsed calls addController once the cache has a resource of the kind. The workers and watches of a controller
 // take about a megabyte, and most installations use few kinds.
-func (k *Kind[T]) whenUsed(ctx context.Context, mgr ctrl.Manager, startup *Startup, addController func() error) error {
+func (k *Kind[T]) whenUsed(ctx context.Context, mgr ctrl.Manager, startup *Startup, addController func(ctrl.Manager) error) error {
 	informer, err := mgr.GetCache().GetInformer(ctx, k.New(), cache.BlockUntilSynced(false))
 	if err != nil {
 		return errors.Wrap(err, "cannot get the informer")
@@ -45,9 +46,29 @@ func (k *Kind[T]) whenUsed(ctx context.Context, mgr ctrl.Manager, startup *Start
 			return nil
 		case <-used:
 		}
-		err := errors.Join(informer.RemoveEventHandler(watch), startup.Do(addController))
+		err := startup.Do(func() error {
+			held := &holdingManager{Manager: mgr}
+			if err := errors.Join(informer.RemoveEventHandler(watch), addController(held)); err != nil {
+				return err
+			}
+			return mgr.Add(held.controller)
+		})
 		return errors.Wrapf(err, "cannot start the controller of %s", k.GroupVersionKind.Kind)
 	}))
+}
+
+// A holdingManager holds a new controller back. The builder adds a controller before its watches, so a running
+// manager would start the workers first, and the watches would miss an edit that follows the first reconcile.
+type holdingManager struct {
+	ctrl.Manager
+
+	controller manager.Runnable
+}
+
+// Add keeps the controller, and does not start it.
+func (m *holdingManager) Add(controller manager.Runnable) error {
+	m.controller = controller
+	return nil
 }
 
 // EveryReplica is a runnable that runs without leader election.

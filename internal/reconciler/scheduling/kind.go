@@ -308,7 +308,7 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 	}
 
 	o.Users.set(k.GroupVersionKind.GroupKind(), all.users)
-	return k.whenUsed(ctx, mgr, o.Startup, func() error { return k.addController(mgr, o, name, r) })
+	return k.whenUsed(ctx, mgr, o.Startup, func(mgr ctrl.Manager) error { return k.addController(mgr, o, name, r) })
 }
 
 func (k *Kind[T]) addController(mgr ctrl.Manager, o Options, name string, r *reconciler[T]) error {
