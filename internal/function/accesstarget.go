@@ -95,7 +95,7 @@ func (c accessFacts) requestedTarget(sub *resource) (*target, condition) {
 	}
 	if len(withdrawn) > 0 {
 		accepted.Reason = reasonWithdrawn
-		notes = append(notes, fmt.Sprintf("the APIProduct %s no longer has %s; this access is not suspended and keeps working; to follow the product, set spec.plan to an offered plan, or create a new APIAccess for an offered API", ref, list(withdrawn)))
+		notes = append(notes, fmt.Sprintf("the APIProduct %s no longer has %s; the removal does not suspend this access; to follow the product, set spec.plan to an offered plan, or create a new APIAccess for an offered API", ref, list(withdrawn)))
 	}
 	accepted.Message = strings.Join(notes, "; ")
 	return t, accepted

@@ -21,7 +21,7 @@ args:
 want:
   conditions:
   - message: the APIProduct "books" no longer has plan "bronze" (it offers gold);
-      this access is not suspended and keeps working; to follow the product, set spec.plan
+      the removal does not suspend this access; to follow the product, set spec.plan
       to an offered plan, or create a new APIAccess for an offered API
     reason: Withdrawn
     status: STATUS_CONDITION_TRUE
