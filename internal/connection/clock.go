@@ -22,14 +22,14 @@ import (
 )
 
 const (
-	// A burst of creates begins after burstCreates creates with less than burstGap between them. The gap also
-	// keeps a reading of the gateway's clock from growing old.
+	// A burst of creates begins after burstCreates creates with less than burstGap between them. A create
+	// that takes burstGap or longer says too little about the gateway's clock, and does not count.
 	burstCreates = 5
 	burstGap     = 2 * time.Second
 )
 
 // TimeInBurst returns a time that the gateway's clock has reached, during a burst of creates. The result is behind
-// that clock by as long as the last response took to arrive. ok is false outside a burst.
+// that clock by as long as the last response took to arrive, which is less than burstGap. ok is false outside a burst.
 func (g *Gateway) TimeInBurst() (t time.Time, ok bool) {
 	return g.gate.endpoint.clock.read(g.gate.pool.o.Now())
 }
@@ -43,7 +43,10 @@ type gatewayClock struct {
 	creates int
 }
 
-func (c *gatewayClock) record(createdAt, now time.Time) {
+func (c *gatewayClock) record(createdAt, sent, now time.Time) {
+	if now.Sub(sent) >= burstGap {
+		return
+	}
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if now.Sub(c.answeredAt) >= burstGap {

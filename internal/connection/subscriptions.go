@@ -36,10 +36,11 @@ func sameSubscription(a, b *gateway.Subscription) bool {
 // CreateSubscription creates a subscription, and learns its API's internal ID and the gateway's time from
 // the response.
 func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.SubscriptionCreate) (*gateway.Subscription, error) {
+	sent := g.gate.pool.o.Now()
 	created, err := g.Client.CreateSubscription(ctx, s)
 	if err == nil {
 		g.gate.apiIDs.set(s.APIID, created.APIID)
-		g.gate.endpoint.clock.record(created.CreatedAt, g.gate.pool.o.Now())
+		g.gate.endpoint.clock.record(created.CreatedAt, sent, g.gate.pool.o.Now())
 	}
 	return created, err
 }

@@ -69,6 +69,8 @@ type Attempt struct {
 	// for its result. It is nil if the gateway was known not to choose IDs, and empty if nothing matched.
 	// A single RFC 3339 time stands for all objects that the gateway had created by then.
 	Known []string `json:"known,omitzero"`
+	// ByClock is true if the time in Known was read from the gateway's clock, and not from a list.
+	ByClock bool `json:"byClock,omitempty"`
 
 	Outcome Outcome `json:"outcome,omitempty"`
 	// Conflict is set after a conflict with an existing object. It is a fingerprint of the inputs

@@ -19,12 +19,14 @@ package subscription
 import (
 	"fmt"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"testing"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -54,38 +56,86 @@ func TestSteadyCreatesNeedNoList(t *testing.T) {
 	w.wantRequests("a create after the burst", "list "+string(emulator.Subscriptions), http.MethodPost)
 }
 
+// newBurst is a legacy gateway in a burst of creates, and a Subscription "s" that is next. The gateway's clock is
+// five minutes behind the provider's, and behind by a further time that the test can set.
+func newBurst(t *testing.T) (w *world, behind *atomic.Int64) {
+	t.Helper()
+	at, behind := scenario.NewClock(), &atomic.Int64{}
+	now := func() time.Time {
+		// No two writes may share a millisecond.
+		return at.Now().Add(-5*time.Minute - time.Duration(behind.Add(-int64(time.Millisecond))))
+	}
+	w = newWorldWith(t, scenario.Options{Clock: at, Gateway: emulator.Options{Generation: emulator.Legacy, Now: now}})
+	w.createSteadily(5)
+	w.add(tokenSecret("tok", secretToken), subscription("s", application("app")))
+	return w, behind
+}
+
+// loseCreate has the create of "s" fail without a read before it, and lets that create expire.
+func (w *world) loseCreate(f emulator.Fault) {
+	w.t.Helper()
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, f))
+	w.ResetJournal()
+	if _, err := w.reconcile("s"); err == nil || w.count(http.MethodGet) > 0 {
+		w.t.Fatalf("want an unanswered create and no read, got error %v and %d reads", err, w.count(http.MethodGet))
+	}
+	w.restart()
+	w.wait(2 * time.Minute)
+}
+
 // Without a list, the gateway's clock tells a stranger's subscription from the result of a lost create.
 //
 // contract: S11
 func TestLostCreateInBurst(t *testing.T) {
-	faults := map[string]emulator.Fault{"Request": emulator.Cut(), "Response": emulator.Cut().After()}
-	for lost, fault := range sorted(faults) {
-		for clock, skew := range sorted(map[string]time.Duration{"Behind": -5 * time.Minute, "Ahead": 5 * time.Minute}) {
-			t.Run(lost+"/"+clock, func(t *testing.T) {
-				at, ticks := scenario.NewClock(), atomic.Int64{}
-				now := func() time.Time { return at.Now().Add(skew + time.Duration(ticks.Add(1))*time.Millisecond) }
-				w := newWorldWith(t, scenario.Options{Clock: at, Gateway: emulator.Options{Generation: emulator.Legacy, Now: now}})
-				w.createSteadily(5)
-				stranger := w.byHand(map[string]any{"apiId": "books", "applicationId": "app", "subscriptionToken": otherToken})
-				w.wait(100 * time.Millisecond)
-				w.add(tokenSecret("tok", secretToken), subscription("s", application("app")))
-				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, fault))
-				w.ResetJournal()
-				if _, err := w.reconcile("s"); err == nil || w.count(http.MethodGet) > 0 {
-					t.Fatalf("want an unanswered create and no read, got error %v and %d reads", err, w.count(http.MethodGet))
-				}
+	cases := map[string]struct {
+		strangersAge time.Duration
+		fault        emulator.Fault
+		ambiguous    bool
+	}{
+		"RequestLost":                 {strangersAge: 1500 * time.Millisecond, fault: emulator.Cut()},
+		"ResponseLost":                {strangersAge: 100 * time.Millisecond, fault: emulator.Cut().After()},
+		"RequestLostJustAfterAnother": {strangersAge: 100 * time.Millisecond, fault: emulator.Cut(), ambiguous: true},
+	}
+	for name, tc := range sorted(cases) {
+		t.Run(name, func(t *testing.T) {
+			w, _ := newBurst(t)
+			w.byHand(map[string]any{"apiId": "books", "applicationId": "app", "subscriptionToken": otherToken})
+			w.wait(tc.strangersAge)
+			w.loseCreate(tc.fault)
+			if tc.ambiguous {
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonAmbiguousAttempt)
+				// This is the way out that the message gives.
+				w.remove("s")
+				w.awaitGone("s")
+				w.add(subscription("s", application("app")))
+			}
+			cr := w.settle("s")
+			wantApplied(t, cr)
+			if id, n := meta.GetExternalName(cr), len(w.Subscriptions()); !w.HoldsToken(id, secretToken) || n != 7 {
+				t.Errorf("%d subscriptions, want 7, of which %q has the token", n, id)
+			}
+		})
+	}
+}
 
-				w.restart()
-				w.wait(2 * time.Minute)
-				cr := w.settle("s")
-				wantApplied(t, cr)
-				if id := meta.GetExternalName(cr); id == stranger || !w.HoldsToken(id, secretToken) {
-					t.Errorf("the Subscription owns %q, which lacks its token", id)
-				}
-				if n := len(w.Subscriptions()); n != 7 {
-					t.Errorf("%d subscriptions, want 7", n)
-				}
-			})
-		}
+// A result that a replica has dated before the create is neither left behind nor created again.
+//
+// contract: S11
+func TestLostCreateAtReplicaThatIsBehind(t *testing.T) {
+	w, behind := newBurst(t)
+	behind.Add(int64(500 * time.Millisecond))
+	w.loseCreate(emulator.Cut().After())
+	w.setToken("tok", otherToken)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonAmbiguousAttempt)
+
+	w.setToken("tok", secretToken)
+	all := w.Subscriptions()
+	result := all[slices.IndexFunc(all, func(s emulator.Subscription) bool { return s.ApplicationID == "app" })]
+	w.edit("s", externalName(result.ID))
+	w.settle("s")
+	if n := len(w.Subscriptions()); n != 6 || baselineOf(t, w.stored("s")).ID != result.ID {
+		t.Errorf("%d subscriptions, want 6, with %q owned", n, result.ID)
 	}
 }

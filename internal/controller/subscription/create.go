@@ -142,8 +142,9 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 	switch now, inBurst := e.Gateway.TimeInBurst(); {
 	case e.Gateway.AcceptsIDs():
 	case inBurst && !afterUnanswered:
-		// Each list would be longer than the last. The gateway's time also tells older subscriptions from the result.
-		a.Known = owner.CreatedBy(now)
+		// Record the gateway's time in place of a list, which would grow with every create. A subscription that
+		// was created by then is not this create's result.
+		a.Known, a.ByClock = owner.CreatedUpTo(now), true
 	default:
 		a.Known, err = e.owners.ExistingIDs(ctx, read, d)
 	}

@@ -124,7 +124,7 @@ type lostCreate struct {
 }
 
 func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
-	var results []gateway.Subscription
+	var results, justBefore []gateway.Subscription
 	for _, s := range candidates {
 		switch a := c.Attempt; {
 		case !a.MayHavePlan(s.SubscriptionPlanID), s.BillingCustomerID != a.BillingCustomerID, s.BillingSubscriptionID != a.BillingSubscriptionID:
@@ -132,18 +132,28 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 			if a.AbsentBefore {
 				return Verdict{Ours: &s}
 			}
-		case !c.AcceptsIDs && a.Known != nil && !existedBefore(a, s) && !predates(s, c.Born):
+		case c.AcceptsIDs, a.Known == nil, predates(s, c.Born):
+		case !existedBefore(a, s):
 			results = append(results, s)
+		case a.ByClock && !existedBefore(a, gateway.Subscription{CreatedAt: s.CreatedAt.Add(replicaSkew)}):
+			justBefore = append(justBefore, s)
 		}
 	}
-	if len(results) == 1 {
+	switch len(results) {
+	case 0:
+		// A replica whose clock is behind may have created one of these. Only a user can tell.
+		return Verdict{Candidates: justBefore}
+	case 1:
 		return Verdict{Ours: &results[0]}
 	}
 	return Verdict{Candidates: results}
 }
 
+// replicaSkew is how far apart the clocks of a gateway's replicas may be.
+const replicaSkew = time.Second
+
 // existedBefore reports whether a subscription existed before a create. The create's record lists the existing
-// IDs, or has a time in their place: see CreatedBy.
+// IDs, or has a time in their place: see CreatedUpTo.
 func existedBefore(a *record.Attempt, s gateway.Subscription) bool {
 	if len(a.Known) == 1 {
 		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !s.CreatedAt.After(newest) {

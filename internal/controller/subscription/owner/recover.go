@@ -87,7 +87,7 @@ func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscrip
 	}
 	slices.Sort(ids)
 	return nil, rules.Problemf(v1alpha1.ReasonAmbiguousAttempt,
-		"the response to a create was lost, and any of the subscriptions %s may be its result; set the annotation crossplane.io/external-name to the right ID, or delete the unused subscriptions on the gateway", strings.Join(ids, ", "))
+		"the response to a create was lost, and any of the subscriptions %s may be its result; set the annotation crossplane.io/external-name to the right ID, or delete the unused subscriptions on the gateway; if all of them belong to others, delete this Subscription and create it again", strings.Join(ids, ", "))
 }
 
 // listCandidates lists the subscriptions on the pending create's API, without those created at
@@ -173,14 +173,14 @@ func (j *Judge) ExistingIDs(ctx context.Context, read connection.ReadOptions, d 
 		}
 	}
 	if len(ids) > MaxKnown {
-		ids = CreatedBy(newest)
+		ids = CreatedUpTo(newest)
 	}
 	return ids, err
 }
 
-// CreatedBy stands, in the record of a create, for the IDs of all subscriptions that were created by a time of
-// the gateway's clock.
-func CreatedBy(t time.Time) []string { return []string{t.UTC().Format(time.RFC3339Nano)} }
+// CreatedUpTo stands, in the record of a create, for the IDs of all subscriptions that were created up to a time
+// of the gateway's clock.
+func CreatedUpTo(t time.Time) []string { return []string{t.UTC().Format(time.RFC3339Nano)} }
 
 // createdForOther reports whether another resource's create, at any endpoint, may have made a subscription: the ID
 // is that resource's UID, or that resource's status confirms a matching create. If this resource's create matches
