@@ -172,10 +172,39 @@ func checkPlan(ctx context.Context, it *item, api, planID string) error {
 	switch plan, offered := s.plans[i], s.offered[api]; {
 	case plan.Status == string(v1alpha1.SubscriptionPlanInactive):
 		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the plan %q is INACTIVE, so it takes no new subscriptions; make it ACTIVE, or choose another plan", plan.PlanName)
-	case len(offered) > 0 && !slices.ContainsFunc(offered, func(name string) bool { return strings.EqualFold(name, plan.PlanName) }):
+	case len(offered) > 0 && !hasPlanName(offered, plan.PlanName):
 		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the API %q does not offer the plan %q, only %s; add the plan to the API, or choose one of those", api, plan.PlanName, strings.Join(offered, ", "))
 	}
 	return nil
+}
+
+// noteRenamedPlans names the APIs that stop offering a plan, because they list only its former name.
+func (p *preview) noteRenamedPlans(ctx context.Context) {
+	for _, it := range p.items {
+		stored, ok := it.stored.(*v1alpha1.SubscriptionPlan)
+		if !ok || it.Action != Update || it.result == nil {
+			continue
+		}
+		after, ok := it.result.Resource.(*v1alpha1.SubscriptionPlan)
+		if !ok || after.Status.AtProvider.PlanName == stored.Status.AtProvider.PlanName {
+			continue
+		}
+		it.site.readOffers(ctx, it.connection.Client)
+		var apis []string
+		for api, offered := range it.site.offered {
+			if hasPlanName(offered, stored.Status.AtProvider.PlanName) && !hasPlanName(offered, after.Status.AtProvider.PlanName) {
+				apis = append(apis, api)
+			}
+		}
+		if len(apis) > 0 {
+			it.note("these APIs will refuse new subscriptions with this plan, because their subscriptionPlans have only its former name: " +
+				firstOf(apis) + "; add the new name there")
+		}
+	}
+}
+
+func hasPlanName(offered []string, planName string) bool {
+	return slices.ContainsFunc(offered, func(name string) bool { return strings.EqualFold(name, planName) })
 }
 
 // checkSecrets refuses a spec whose expressions name a secret that the gateway will not have.

@@ -222,3 +222,29 @@ func TestFailOnAPartlyRefusedWrite(t *testing.T) {
 		}
 	}
 }
+
+// The gateway checks an API's plans by name, and only when a subscription is written.
+//
+// contract: G1
+func TestRenamedPlanIsNoLongerOffered(t *testing.T) {
+	for name, tc := range map[string]struct {
+		before, after string
+		noted         bool
+	}{
+		"ByFormerName": {before: ", subscriptionPlans: [gold]", after: ", subscriptionPlans: [gold]", noted: true},
+		"ByNewName":    {before: ", subscriptionPlans: [Gold]", after: ", subscriptionPlans: [Platinum]"},
+		"ByReference":  {before: ", subscriptionPlanRefs: [{name: gold}]", after: ", subscriptionPlanRefs: [{name: gold}]"},
+		"AnyPlan":      {},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t, emulator.InPlace)
+			base := documents([]string{planLine("gold", "Gold"), apiLine("books", "/books", tc.before)})
+			w.sync("", base)
+			got := w.predictPruning(base, documents([]string{planLine("gold", "Platinum"), apiLine("books", "/books", tc.after)}))
+			if notes := got["SubscriptionPlan/gold"].Notes; strings.Contains(fmt.Sprint(notes), "former name: books") != tc.noted {
+				t.Errorf("notes %q, want one about the API books: %t", notes, tc.noted)
+			}
+		})
+	}
+}
