@@ -133,9 +133,9 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 				return Verdict{Ours: &s}
 			}
 		case c.AcceptsIDs, a.Known == nil, predates(s, c.Born):
-		case !existedBefore(a, s):
+		case !existedBefore(a, s.ID, s.CreatedAt):
 			results = append(results, s)
-		case a.ByClock && !existedBefore(a, gateway.Subscription{CreatedAt: s.CreatedAt.Add(replicaSkew)}):
+		case a.ByClock && !existedBefore(a, s.ID, s.CreatedAt.Add(replicaSkew)):
 			justBefore = append(justBefore, s)
 		}
 	}
@@ -154,13 +154,13 @@ const replicaSkew = time.Second
 
 // existedBefore reports whether a subscription existed before a create. The create's record lists the existing
 // IDs, or has a time in their place: see CreatedUpTo.
-func existedBefore(a *record.Attempt, s gateway.Subscription) bool {
+func existedBefore(a *record.Attempt, id string, createdAt time.Time) bool {
 	if len(a.Known) == 1 {
-		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !s.CreatedAt.After(newest) {
+		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !createdAt.After(newest) {
 			return true
 		}
 	}
-	return slices.Contains(a.Known, s.ID)
+	return slices.Contains(a.Known, id)
 }
 
 // predates reports whether a subscription is older than the resource, allowing for clock skew. The resource cannot

@@ -135,7 +135,7 @@ func (j *Judge) listCandidates(ctx context.Context, in spec.Inputs) ([]gateway.S
 // subscriptions appeared after the pending create had timed out for good, so that create did not make them.
 func withoutResultsOf(later []*record.Attempt, a *record.Attempt, listed []gateway.Subscription) []gateway.Subscription {
 	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
-		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s) })
+		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s.ID, s.CreatedAt) })
 	})
 }
 

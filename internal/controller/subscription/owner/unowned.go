@@ -94,7 +94,7 @@ func withoutOwned(active []connection.ActiveSubscription, endpoint string, resou
 // mayResultIn reports whether the create in a resource's status may have made a subscription of its application.
 func mayResultIn(cr *v1alpha1.Subscription, s connection.ActiveSubscription) bool {
 	a := records.ConfirmedCreate(cr)
-	return record.CreatedNear(cr.Status.CreateAttempt, s.CreatedAt) && (a == nil || !existedBefore(a, gateway.Subscription{ID: s.ID, CreatedAt: s.CreatedAt}))
+	return record.CreatedNear(cr.Status.CreateAttempt, s.CreatedAt) && (a == nil || !existedBefore(a, s.ID, s.CreatedAt))
 }
 
 // Outdated returns the gateway's Subscriptions whose status.unownedIds is out of date.
