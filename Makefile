@@ -1,9 +1,11 @@
 # Everything a contributor runs. `make help` lists it.
 
-SHELL := /usr/bin/env bash
-.SHELLFLAGS := -euo pipefail -c
+# The options stand here, because the make of macOS (3.81) ignores .SHELLFLAGS.
+SHELL := /usr/bin/env bash -euo pipefail
 .DEFAULT_GOAL := help
 MAKEFLAGS += --no-print-directory
+# Each target uses all cores already, and some tests depend on timing.
+.NOTPARALLEL:
 
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 LDFLAGS := -s -w -X main.version=$(VERSION)
@@ -25,22 +27,8 @@ FUZZED   ?= internal apis cmd test
 # How many subscriptions the benchmark creates.
 N ?= 1000
 
-# The race detector needs a C compiler, which a machine with only Go lacks.
-CGO     := $(shell go env CGO_ENABLED)
-CC      := $(shell command -v $$(go env CC) 2>/dev/null)
-RACE    ?= $(if $(and $(filter 1,$(CGO)),$(CC)),-race)
-# All else is compiled as for a package, so that dependencies are compiled once and not three times.
-export CGO_ENABLED := $(if $(filter -race,$(TESTFLAGS)),1,0)
-export GOFLAGS     := $(shell go env GOFLAGS) -trimpath
-
-# The packages whose tests run goroutines side by side. A kind's scenarios reconcile one at a time.
-RACED   := $(patsubst %,./internal/%/...,gateway connection gatewaycache metrics ownership emulator sandbox/process sandbox/binaries) \
-           $(patsubst %,./internal/%,manager controller/providerconfig reconciler/scheduling reconciler/flapping)
-
-# These suites use both cores, or depend on timing, and so run alone.
-ALONE   := ./test/contract ./test/crash
-# These take long but mostly wait, so they start first and the other packages run beside them.
-WAITING := ./test/crossplane ./test/chart ./test/docs
+# Each line has a release's version and its commit, and the newest release is last.
+RELEASES := hack/releases.txt
 
 ##@ Try it
 
@@ -61,14 +49,22 @@ run: ## Run the provider on this machine, against the cluster of the current kub
 
 ##@ Build it
 
-.PHONY: tools
-tools: ## Fetch or build the tools that the tests need
-	@for tool in etcd kube-apiserver kube-controller-manager kubectl promql gitops openai crane xpkg helm cosign crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
+.PHONY: tools tools-integration tools-e2e tools-lint
+tools: tools-e2e ## Fetch or build the tools that the tests need
+
+tools-integration:
+	@for tool in etcd kube-apiserver kube-controller-manager kubectl; do $(TOOL) $$tool >/dev/null; done
+
+tools-e2e: tools-integration
+	@for tool in promql gitops openai crane xpkg helm cosign crossplane-core crossplane-cli function-patch-and-transform; do $(TOOL) $$tool >/dev/null; done
+
+tools-lint:
+	@for tool in actionlint golangci-lint; do $(TOOL) $$tool >/dev/null; done
 
 .PHONY: build
 build: ## Build the provider, the function, the kubectl plugin and the sandbox into bin/
 	@mkdir -p bin
-	$(GOBUILD) -o bin/ ./cmd/...
+	CGO_ENABLED=0 $(GOBUILD) -trimpath -o bin/ ./cmd/...
 
 .PHONY: bin/sandbox
 bin/sandbox:
@@ -116,60 +112,97 @@ generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the
 
 ##@ Check it
 
-# Collecting less garbage makes tests cheaper, those with an API server by a fifth.
 # Property tests try the same cases in each run; RAPID_SEED=0 tries random ones.
 RAPID_SEED ?= 1
-# The programs that tests build link faster without debug information.
-TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED) GOFLAGS='$(GOFLAGS) -ldflags=-w'
+# Collecting less garbage makes tests cheaper, and programs link faster without debug information.
+# Nothing here may change how packages are compiled, or go test and editors would compile them again.
+TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED) GOFLAGS='$(shell go env GOFLAGS) -ldflags=-w'
 # The linter vets; go test would analyse all dependencies to do it again.
 GOTEST  := test -vet=off
-# How long one package may take in make test.
+# How long one package may take.
 TIMEOUT := 30m
+RUN      = $(TESTENV) go $(GOTEST) -timeout $(TIMEOUT)
+# Go's test cache does not see RAPID_SEED, so another seed turns the cache off.
+UNCACHED = $(if $(filter-out 1,$(RAPID_SEED)),-count=1)
 
-# API servers and tools are reached through this package, so a package that does not import it is fast.
+# API servers and tools are reached through one package, so the tests of a package that does not
+# import it need only Go. $(call needing,go|more,PATTERNS) prints the packages of one sort.
 CONTROLPLANE := internal/sandbox/controlplane
-FAST = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Deps}} {{.TestImports}} {{.XTestImports}}{{end}}' ./... | grep -vF $(CONTROLPLANE) | cut -d' ' -f1
+needing = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Deps}} {{.TestImports}} {{.XTestImports}}{{end}}' $(2) | \
+  awk '(index($$0, "$(CONTROLPLANE)") ? "more" : "go") == "$(1)" {print $$1}'
 
-# Go's test cache skips the packages that an edit does not reach, and with them the linking, which takes
-# longer than their tests. The cache does not see RAPID_SEED, so another seed turns it off.
-.PHONY: test-fast
-test-fast: ## Run the unit and scenario tests: no API server, race detector or tool builds, a sample of the cases, and only the packages that changed (TESTFLAGS=-count=1 runs all)
-	@packages=$$($(FAST)); $(TESTENV) go $(GOTEST) -short $(if $(filter-out 1,$(RAPID_SEED)),-count=1) -timeout 5m $(TESTFLAGS) $$packages
+# The packages that need more than Kubernetes. The first three take long but mostly wait, so they start first.
+E2E   := ./test/crossplane ./test/chart ./test/docs ./test/xpkg ./test/composition ./test/monitoring ./test/openai
+# These suites use both cores, or depend on timing, and so run alone.
+ALONE := ./test/contract ./test/crash
+# The packages whose tests run goroutines side by side. A kind's scenarios reconcile one at a time.
+RACED := $(patsubst %,./internal/%/...,gateway connection gatewaycache metrics ownership emulator sandbox/process sandbox/binaries) \
+         $(patsubst %,./internal/%,manager controller/providerconfig reconciler/scheduling reconciler/flapping)
 
-# -count=1, because Go's test cache does not see the programs that tests build and run.
+# The race detector needs a C compiler, which a machine with only Go lacks.
+RACE ?= $(if $(and $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $$(go env CC) 2>/dev/null)),-race)
+
+# A test that is selected by name may be in any tier.
 .PHONY: test
-test: tools ## Run the tests of all packages, without the nightly repeats (TESTFLAGS='-run …' selects some)
-	@status=0; export $(TESTENV); \
-	if [[ -n "$(RACE)" ]]; then \
-	  echo "==> the concurrent code, with the race detector"; \
-	  CGO_ENABLED=1 go $(GOTEST) -race -timeout $(TIMEOUT) $(TESTFLAGS) $(RACED) || status=1; \
-	else echo "==> skipping the race detector, which needs cgo and a C compiler"; fi; \
-	echo "==> all other packages but $(ALONE)"; \
-	go $(GOTEST) -p 3 -count=1 -timeout $(TIMEOUT) $(TESTFLAGS) $(WAITING) $$(go list ./... | grep -vxF -f <(go list $(ALONE) $(WAITING) $(if $(RACE),$(RACED)))) || status=1; \
-	for suite in $(ALONE); do \
-	  echo "==> $$suite, on a real API server"; \
-	  go -C $$suite $(GOTEST) -count=1 -timeout $(TIMEOUT) $(TESTFLAGS) || status=1; \
-	done; \
+test: $(if $(PKG),test-packages,$(if $(filter -run% --run% -test.run%,$(TESTFLAGS)),test-all,test-unit)) ## Run the tests that need only Go. PKG=./… runs any packages instead, and TESTFLAGS='-run …' searches all tiers
+
+.PHONY: test-unit
+test-unit:
+	@packages=$$($(call needing,go,./...)); $(RUN) $(UNCACHED) $(TESTFLAGS) $$packages
+
+# Go's test cache does not see the programs that tests build and run, hence -count=1 here and below.
+.PHONY: test-packages
+test-packages:
+	@more=$$($(call needing,more,$(PKG))); $(RUN) $(UNCACHED) $${more:+-count=1} $(TESTFLAGS) $(PKG)
+
+.PHONY: test-fast
+test-fast: ## Run make test with a sample of the cases in large tables
+	@packages=$$($(call needing,go,./...)); $(RUN) -short $(UNCACHED) $(TESTFLAGS) $$packages
+
+.PHONY: test-race
+test-race: ## Run the tests of the concurrent code with the race detector (PKG=./test/contract races that package instead)
+	@if [[ -z "$(RACE)" ]]; then echo "skipping the race detector, which needs cgo and a C compiler"; exit; fi; \
+	more=$$($(call needing,more,$(or $(PKG),$(RACED)))); $(RUN) -race $(UNCACHED) $${more:+-count=1} $(TESTFLAGS) $(or $(PKG),$(RACED))
+
+.PHONY: test-integration
+test-integration: tools-integration ## Run the tests that need a real API server
+	@status=0; packages=$$($(call needing,more,./...) | grep -vxF "$$(go list $(E2E) $(ALONE))"); \
+	$(RUN) -count=1 $(TESTFLAGS) $$packages || status=1; \
+	for suite in $(ALONE); do (cd $$suite && $(RUN) -count=1 $(TESTFLAGS)) || status=1; done; \
 	exit $$status
 
+.PHONY: test-e2e
+test-e2e: tools-e2e ## Run the tests that need Crossplane, Helm and the other tools
+	@$(RUN) -p 3 -count=1 $(TESTFLAGS) $(E2E)
+
+.PHONY: test-all
+test-all: ## Run make test, test-race, test-integration and test-e2e, also after one of them has failed
+	@$(MAKE) --keep-going test-unit test-race test-integration test-e2e
+
 .PHONY: test-nightly
-test-nightly: export NIGHTLY := 1
-test-nightly: TIMEOUT := 2h
-test-nightly: test ## Run make test with the repeats on other gateway generations and installations, and more random cases
+test-nightly: ## Run make test-all with the repeats on other gateway generations and installations, and more random cases
+	@NIGHTLY=1 $(MAKE) test-all TIMEOUT=2h
 
 .PHONY: test-long
-test-long: tools ## Run every crash point and every field value, where make test runs a sample
+test-long: tools-integration ## Run every crash point and every field value, where make test-integration runs a sample
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
 	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk' $(TESTFLAGS) ./test/contract
 
-# The release from which test-cluster upgrades.
-OLD_RELEASE  := 072bba6
+# The release from which test-upgrade and test-cluster upgrade.
+FROM         ?= $(shell awk 'END {print $$1}' $(RELEASES))
+OLD_RELEASE  := $(shell awk '$$1 == "$(FROM)" {print $$2}' $(RELEASES))
 OLD_PACKAGES := _output/$(OLD_RELEASE)/packages
 
+# Both tests expect the old packages under the tag v0.1.0, whatever their release.
 $(OLD_PACKAGES):
+	@[[ -n "$(OLD_RELEASE)" ]] || { echo "FROM=$(FROM) is no release; $(RELEASES) lists them" >&2; exit 1; }
 	mkdir -p $(@D) && git archive $(OLD_RELEASE) | tar -x -C $(@D)
 	ARCHITECTURES=$$(go env GOARCH) VERSION=v0.1.0 REVISION=$(OLD_RELEASE) SOURCE_DATE_EPOCH=0 $(@D)/hack/xpkg.sh build built
 	mv $(@D)/built $@
+
+.PHONY: test-upgrade
+test-upgrade: $(OLD_PACKAGES) tools ## Upgrade self-service under Crossplane from the packages of the newest release, or of FROM=v…
+	@UPGRADE_FROM=$(abspath $(OLD_PACKAGES)) $(RUN) -count=1 -run '^TestUpgradeFromRelease$$' $(TESTFLAGS) ./test/crossplane
 
 .PHONY: test-cluster
 test-cluster: tools $(OLD_PACKAGES) ## Install the packages as Pods by the manual, on a new node or in CLUSTER_KUBECONFIG=… with REGISTRY=… (see test/cluster/doc.go)
@@ -180,7 +213,7 @@ test-cluster: tools $(OLD_PACKAGES) ## Install the packages as Pods by the manua
 	OLD_PACKAGES=$(abspath $(OLD_PACKAGES)) $(TESTENV) $$cluster go $(GOTEST) -count=1 -v -timeout 90m $(TESTFLAGS) ./test/cluster
 
 .PHONY: bench
-bench: tools ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick uses small numbers; BENCH_STRICT=1 fails on a regression; see docs/performance.md)
+bench: tools-integration ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick uses small numbers; BENCH_STRICT=1 fails on a regression; see docs/performance.md)
 	go run ./test/bench -n $(N) $(ARGS)
 
 .PHONY: mutants
@@ -219,7 +252,7 @@ check-diff: generate ## Generate, and fail if that changes anything
 	fi
 
 .PHONY: reviewable
-reviewable: generate lint test ## Generate, lint and test, before you ask for a review
+reviewable: generate lint test-all ## Generate, lint and run all tiers of tests, before you ask for a review
 
 ##@ Other
 
@@ -236,4 +269,4 @@ clean: ## Remove build output, but not the cached tools
 
 .PHONY: help
 help: ## List the targets
-	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} /^[a-z-]+:.*## / {printf "  %-15s %s\n", $$1, $$2}' Makefile
+	@awk 'BEGIN {FS = ":.*## "} /^##@/ {printf "\n%s\n", substr($$0, 5)} /^[a-z0-9-]+:.*## / {printf "  %-17s %s\n", $$1, $$2}' Makefile

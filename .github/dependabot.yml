@@ -21,7 +21,7 @@ updates:
     tools:
       patterns: ["*"]
 - package-ecosystem: github-actions
-  directory: /
+  directories: [/, /.github/actions/setup]
   schedule:
     interval: monthly
   groups:

@@ -16,23 +16,29 @@ concurrency:
 
 jobs:
   ci:
+    name: ${{ matrix.stage }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 60
+    # A run without caches builds the tools first.
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+        - {stage: check, tools: lint}
+        - {stage: test, tools: ""}
+        - {stage: race, tools: ""}
+        - {stage: integration, tools: integration}
+        - {stage: e2e, tools: e2e}
     steps:
     - uses: actions/checkout@v7
       with:
         # Versions are named after tags.
         fetch-depth: 0
         persist-credentials: false
-    - uses: actions/setup-go@v7
+    - uses: ./.github/actions/setup
       with:
-        # The newest patch; go.mod names the oldest.
-        go-version: "1.26"
-        check-latest: true
-        cache-dependency-path: "**/go.sum"
-    - uses: actions/cache@v5
-      with:
-        path: ~/.cache/provider-apiplatform/tools
-        key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**', 'internal/sandbox/binaries/**') }}
+        tools: ${{ matrix.tools }}
+        go-cache: ${{ matrix.stage }}
+        save-go-cache: true
     # Contributors run the same script locally.
-    - run: .ci/run
+    - run: .ci/run ${{ matrix.stage }}

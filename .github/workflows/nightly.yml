@@ -17,44 +17,23 @@ jobs:
       fail-fast: false
       matrix:
         include:
-        - name: test-nightly
-          run: make test-nightly
-        - name: fuzz
-          run: make fuzz
-        - name: test-long
-          run: make test-long
-        - name: test-cluster
-          run: make test-cluster
-        - name: vulncheck
-          run: make vulncheck
-        - name: mutants
-          run: make tools mutants
-        - name: upgrade-from-42fa501
-          run: |
-            make tools
-            git worktree add "$RUNNER_TEMP/old" 42fa501
-            ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
-            UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
-        - name: upgrade-from-072bba6
-          run: |
-            make tools
-            git worktree add "$RUNNER_TEMP/old" 072bba6
-            ARCHITECTURES=amd64 make -C "$RUNNER_TEMP/old" xpkg VERSION=v0.1.0
-            UPGRADE_FROM="$RUNNER_TEMP/old/_output/xpkg" go test ./test/crossplane -run TestUpgradeFromRelease -timeout 30m
+        - {name: test-nightly, run: make test-nightly, tools: e2e, go-cache: e2e}
+        - {name: race-contract, run: make test-race PKG=./test/contract TIMEOUT=3h, tools: integration, go-cache: race}
+        - {name: fuzz, run: make fuzz, tools: integration, go-cache: test}
+        - {name: test-long, run: make test-long, tools: integration, go-cache: integration}
+        - {name: test-cluster, run: make test-cluster, tools: e2e, go-cache: e2e}
+        - {name: vulncheck, run: make vulncheck, tools: "", go-cache: test}
+        - {name: mutants, run: make mutants, tools: e2e, go-cache: integration}
+        - {name: upgrade-from-oldest, run: "make test-upgrade FROM=$(awk 'NR == 1 {print $1}' hack/releases.txt)", tools: e2e, go-cache: e2e}
+        - {name: upgrade-from-newest, run: make test-upgrade, tools: e2e, go-cache: e2e}
     steps:
     - uses: actions/checkout@v7
       with:
         # The upgrade starts from an earlier commit.
         fetch-depth: 0
         persist-credentials: false
-    - uses: actions/setup-go@v7
+    - uses: ./.github/actions/setup
       with:
-        # The newest patch; go.mod names the oldest.
-        go-version: "1.26"
-        check-latest: true
-        cache-dependency-path: "**/go.sum"
-    - uses: actions/cache@v5
-      with:
-        path: ~/.cache/provider-apiplatform/tools
-        key: tools-${{ runner.os }}-${{ runner.arch }}-${{ hashFiles('hack/tools/**', 'internal/sandbox/binaries/**') }}
+        tools: ${{ matrix.tools }}
+        go-cache: ${{ matrix.go-cache }}
     - run: ${{ matrix.run }}

@@ -197,7 +197,7 @@ func (b *bench) providerBinary(ctx context.Context) (string, error) {
 	}
 	binary := filepath.Join(b.tempDir, "provider")
 	cmd := exec.CommandContext(ctx, "go", "build", "-ldflags", "-s -w", "-o", binary, "./cmd/provider") //nolint:gosec // The path is our own.
-	cmd.Dir, cmd.Env = b.root, append(os.Environ(), "CGO_ENABLED=0")
+	cmd.Dir = b.root
 	output, err := cmd.CombinedOutput()
 	return binary, errors.Wrapf(err, "cannot build the provider: %s", output)
 }

@@ -38,7 +38,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // A tenant has a product, an access and a claim in the namespace of its name.
@@ -61,7 +60,6 @@ func (n *tenant) api() string { return n.name + ".v1" }
 //
 // contract: A15, R11
 func TestRebuild(t *testing.T) {
-	nightly.Only(t, "test/contract rebuilds a cluster for the managed resources, and internal/function tests the accesses' part")
 	ownCluster.join(t)
 	gw, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
 	if err != nil {

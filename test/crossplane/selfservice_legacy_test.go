@@ -28,7 +28,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // shows waits until a field of an object's status has a value.
@@ -47,7 +46,6 @@ func (w *world) shows(o *unstructured.Unstructured, field, want string) {
 //
 // contract: R6
 func TestSelfServiceOnLegacyGateway(t *testing.T) {
-	nightly.Only(t, "TestSelfService runs on an in-place gateway, and test/contract replaces subscriptions on a legacy gateway")
 	ownCluster.join(t)
 	box, err := sandbox.Start(t.Context(), sandbox.Options{
 		Generation: emulator.Legacy, Packages: shared.packages, LogDir: t.TempDir(),

@@ -49,7 +49,7 @@ func BuildProgram(ctx context.Context, name string) (string, error) {
 	}
 
 	build := exec.CommandContext(ctx, "go", "build", "-o", binary, "./cmd/"+name) //nolint:gosec // Builds this very repository.
-	build.Dir, build.Env = root, append(os.Environ(), "CGO_ENABLED=0")
+	build.Dir = root
 	out, err := build.CombinedOutput()
 	return binary, errors.Wrapf(err, "cannot build %s: %s", name, out)
 }
