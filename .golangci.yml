@@ -217,6 +217,7 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/apis
             - github.com/crossplane-contrib/provider-apiplatform/internal/grant
             - github.com/crossplane-contrib/provider-apiplatform/internal/leak
+            - github.com/crossplane-contrib/provider-apiplatform/internal/progress
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
             - github.com/crossplane-contrib/provider-apiplatform/test/release

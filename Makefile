@@ -17,7 +17,7 @@ CHART   := cluster/charts/provider-apiplatform
 
 # What make generate writes, for git.
 GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md $(CHART)/files \
-  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml gitops/argocd.yaml gitops/flux.yaml)
+  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml gitops/argocd.yaml)
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
 FUZZTIME ?= 30s

@@ -145,7 +145,9 @@ type ClusterProviderConfigSpec struct {
 // +kubebuilder:printcolumn:name="ENDPOINT",type="string",JSONPath=".spec.endpoint"
 // +kubebuilder:printcolumn:name="GENERATION",type="string",JSONPath=".status.gateway.generation"
 // +kubebuilder:printcolumn:name="USERS",type="integer",JSONPath=".status.users",priority=1
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].message",priority=1
 type ClusterProviderConfig struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -153,6 +155,7 @@ type ClusterProviderConfig struct {
 	// Settings for the connection to the gateway, and the namespaces that may use it.
 	Spec ClusterProviderConfigSpec `json:"spec"`
 	// Observed state of the connection to the gateway.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
@@ -178,6 +181,11 @@ func (p *ClusterProviderConfig) GetGatewayStatus() *GatewayStatus { return p.Sta
 
 // SetGatewayStatus of this ClusterProviderConfig.
 func (p *ClusterProviderConfig) SetGatewayStatus(s *GatewayStatus) { p.Status.Gateway = s }
+
+// SetObservedGeneration of this ClusterProviderConfig.
+func (p *ClusterProviderConfig) SetObservedGeneration(generation int64) {
+	p.Status.ObservedGeneration = generation
+}
 
 // GetUnownedSubscriptions of this ClusterProviderConfig.
 func (p *ClusterProviderConfig) GetUnownedSubscriptions() *int64 {

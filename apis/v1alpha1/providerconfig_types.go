@@ -444,6 +444,11 @@ type GatewayStatus struct {
 type ProviderConfigStatus struct {
 	xpv2.ProviderConfigStatus `json:",inline"`
 
+	// Value of metadata.generation that the conditions describe. It is -1 until the provider
+	// has seen the provider config.
+	// +optional
+	ObservedGeneration int64 `json:"observedGeneration,omitempty"`
+
 	// Facts that the provider has observed about the gateway.
 	// +optional
 	Gateway *GatewayStatus `json:"gateway,omitempty"`
@@ -465,7 +470,9 @@ type ProviderConfigStatus struct {
 // +kubebuilder:printcolumn:name="ENDPOINT",type="string",JSONPath=".spec.endpoint"
 // +kubebuilder:printcolumn:name="GENERATION",type="string",JSONPath=".status.gateway.generation"
 // +kubebuilder:printcolumn:name="USERS",type="integer",JSONPath=".status.users",priority=1
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].message",priority=1
 type ProviderConfig struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -473,6 +480,7 @@ type ProviderConfig struct {
 	// Settings for the connection to the gateway.
 	Spec ProviderConfigSpec `json:"spec"`
 	// Observed state of the connection to the gateway.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status ProviderConfigStatus `json:"status,omitempty"`
 }
 
@@ -529,6 +537,11 @@ func (p *ProviderConfig) GetGatewayStatus() *GatewayStatus { return p.Status.Gat
 
 // SetGatewayStatus of this ProviderConfig.
 func (p *ProviderConfig) SetGatewayStatus(s *GatewayStatus) { p.Status.Gateway = s }
+
+// SetObservedGeneration of this ProviderConfig.
+func (p *ProviderConfig) SetObservedGeneration(generation int64) {
+	p.Status.ObservedGeneration = generation
+}
 
 // GetUnownedSubscriptions of this ProviderConfig.
 func (p *ProviderConfig) GetUnownedSubscriptions() *int64 { return p.Status.UnownedSubscriptions }

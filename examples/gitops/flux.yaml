@@ -1,7 +1,6 @@
-# Health checks for Flux 2.5 or later. Flux waits until every resource is applied on the
-# gateway, and fails at once on an error that needs your action. For temporary errors,
-# such as a missing API or an unreachable gateway, and for those that another object of the
-# same commit may mend, Flux waits until the timeout. See docs/gitops.md.
+# Two Kustomizations for Flux 2.5 or later. Flux waits until the gateway has every resource, and
+# fails at once on an error that needs your action. It needs no rule for that: see docs/gitops.md.
+# The rules below cover only the states that a resource's conditions cannot show.
 #
 # While Flux waits, it applies no further commit of that Kustomization. Subscriptions, keys and
 # accesses therefore have their own, so that a blocked API does not delay a revocation.
@@ -28,68 +27,14 @@ spec:
   prune: false
   wait: true
   healthCheckExprs:
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: SubscriptionPlan
-    failed: &failed >-
-      status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      !c.reason.endsWith('Missing') && !(c.reason in ['PlanPending', 'Replacing', 'RouteConflict',
-      'Expired', 'Suspended', 'CertificateNotYetValid', 'KeyExpired', 'AuthHeaderMismatch']))
-    current: &current >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type in ['Synced', 'Applied'] && c.status == 'False')
-  # The other kinds have the same checks.
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Agent
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Certificate
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: GraphQLApi
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: LlmProvider
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: LlmProviderTemplate
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: LlmProxy
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: ManagedSecret
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: Mcp
-    failed: *failed
-    current: *current
-  - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
-    kind: RestApi
-    failed: *failed
-    current: *current
+  # Without a rule, a new APIProduct counts as healthy until Crossplane has given it a status.
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIProduct
+    failed: status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')
     current: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type in ['Synced', 'Accepted', 'Applied', 'ApisReady', 'PlansReady', 'ModelReady'] && c.status != 'True')
-  - apiVersion: apiplatform.crossplane.io/v1alpha1
-    kind: ClusterProviderConfig
-    current: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
-  - apiVersion: apiplatform.crossplane.io/v1alpha1
-    kind: ProviderConfig
-    current: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True')
+      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True') &&
+      !status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' ||
+      c.type in ['Synced', 'Accepted', 'Applied', 'ApisReady', 'PlansReady', 'ModelReady'] && c.status != 'True')
 ---
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
@@ -112,51 +57,27 @@ spec:
   prune: false
   wait: true
   healthCheckExprs:
+  # The annotation rotate-token does not change metadata.generation, so these two rules wait until
+  # a requested token or key is published.
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: Subscription
-    # Both expressions end with two cases that the conditions do not show: the subscription is
-    # revoked in Git but still ACTIVE on the gateway, or a requested token is not published yet.
-    failed: >-
-      status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      !c.reason.endsWith('Missing') && !(c.reason in ['PlanPending', 'Replacing'])) ||
-      status.conditions.exists(c, c.type == 'Drifted' && c.status == 'True') &&
-      (spec.forProvider.?status.orValue('ACTIVE') != 'ACTIVE' && status.?atProvider.?status.orValue('') == 'ACTIVE' ||
-      has(spec.writeConnectionSecretToRef) && !has(spec.forProvider.subscriptionTokenSecretRef) &&
-      !(metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
-      ['', status.?atProvider.?handledRotation.orValue('')]))
+    failed: status.conditions.exists(c, c.type == 'Stalled')
     current: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type in ['Synced', 'Applied'] && c.status == 'False') &&
-      !(spec.forProvider.?status.orValue('ACTIVE') != 'ACTIVE' && status.?atProvider.?status.orValue('') == 'ACTIVE') &&
+      !status.conditions.exists(c, c.type == 'Reconciling') &&
       (!has(spec.writeConnectionSecretToRef) || has(spec.forProvider.subscriptionTokenSecretRef) ||
       metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
       ['', status.?atProvider.?handledRotation.orValue('')])
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: ApiKey
-    failed: >-
-      status.conditions.exists(c, c.type == 'Applied' && c.status == 'False' &&
-      c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      !c.reason.endsWith('Missing') && !(c.reason in ['PlanPending', 'Replacing', 'RouteConflict',
-      'Expired', 'Suspended', 'Withdrawn', 'CertificateNotYetValid', 'KeyExpired', 'AuthHeaderMismatch']))
-    # A generated key that may be updated waits until a requested value is published.
-    inProgress: >-
-      status.conditions.exists(c, c.type == 'Ready' && c.status == 'True') &&
-      !status.conditions.exists(c, c.type == 'Applied' && c.status == 'False') &&
-      !has(spec.forProvider.apiKeySecretRef) && spec.?managementPolicies.orValue(['*']).exists(p, p in ['*', 'Update']) &&
-      !(metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
-      ['', status.?atProvider.?handledRotation.orValue('')])
-    # An expired, suspended or withdrawn key is not Ready. Its access has ended once the gateway
-    # lacks the key, or has expired it, unless the router may still accept it.
+    failed: status.conditions.exists(c, c.type == 'Stalled')
+    # A key whose access has ended is not Ready, and is healthy all the same.
     current: >-
-      !status.conditions.exists(c, c.type == 'Synced' && c.status == 'False') &&
-      !status.conditions.exists(c, c.type == 'Applied' && c.reason == 'Replacing') &&
-      status.conditions.exists(c, c.?observedGeneration.orValue(metadata.generation) == metadata.generation &&
-      (c.type == 'Ready' && c.status == 'True' || c.type == 'Applied' && c.reason in ['Expired', 'Suspended', 'Withdrawn'] &&
-      !status.conditions.exists(s, s.type == 'StaleAtRouter' && s.status == 'True') &&
-      (!status.?atProvider.?creationStamp.hasValue() ||
-      has(status.atProvider.expiresAt) && status.atProvider.expiresAt <= c.lastTransitionTime)))
+      !status.conditions.exists(c, c.type == 'Reconciling') &&
+      (status.conditions.exists(c, c.type == 'Ready' && c.status == 'False') || has(spec.forProvider.apiKeySecretRef) ||
+      !spec.?managementPolicies.orValue(['*']).exists(p, p in ['*', 'Update']) ||
+      metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
+      ['', status.?atProvider.?handledRotation.orValue('')])
+  # Without a rule, a new APIAccess counts as healthy until Crossplane has given it a status.
   # For claims, repeat this with the group legacy.apiplatform.crossplane.io.
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIAccess
@@ -168,5 +89,6 @@ spec:
     current: >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
+      !status.conditions.exists(c, c.type in ['Reconciling', 'Stalled'] && c.status == 'True') &&
       !status.conditions.exists(c, c.type in ['Synced', 'Accepted', 'Applied'] && c.status != 'True') &&
       !(spec.?suspended.orValue(false) && status.?state.orValue('') == 'ACTIVE')

@@ -140,6 +140,11 @@ schema:
         description: Observed state of the access.
         type: object
         properties:
+          observedGeneration:
+            description: >-
+              Value of metadata.generation that the conditions describe. A claim and its
+              composite resource lack the field.
+            type: integer
           summary:
             description: >-
               One-line summary of the plan, the API and the state, with the reason for any

@@ -30,6 +30,9 @@ spec:
     - name: ACCESSES
       type: integer
       jsonPath: .status.accessCount
+    - name: REASON
+      type: string
+      jsonPath: .status.reason
     - name: SUMMARY
       type: string
       jsonPath: .status.summary
@@ -37,6 +40,14 @@ spec:
     - name: PROTECTED
       type: string
       jsonPath: .status.conditions[?(@.type=='Protected')].status
+      priority: 1
+    - name: CONFIG
+      type: string
+      jsonPath: .spec.providerConfigRef.name
+      priority: 1
+    - name: MESSAGE
+      type: string
+      jsonPath: .status.message
       priority: 1
     schema:
       openAPIV3Schema:
@@ -453,6 +464,15 @@ spec:
             description: Observed state of the product.
             type: object
             properties:
+              observedGeneration:
+                description: Value of metadata.generation that the conditions describe.
+                type: integer
+              reason:
+                description: Reason why the gateway lacks a part of the spec. Unset if it has all.
+                type: string
+              message:
+                description: Explanation of status.reason, with a remedy.
+                type: string
               summary:
                 description: >-
                   Number of APIs and plans that are ready, for example "2 of 2 APIs, 1 of 2

@@ -39,9 +39,8 @@ type list struct {
 
 func examples(n names) []example {
 	const (
-		rule        = "- apiGroups: [" + group + "]\n  resources:\n"
-		resource    = "- NAME." + group + "\n"
-		healthCheck = "  - apiVersion: " + group + "/v1alpha1\n    kind: NAME\n    failed: *failed\n    current: *current\n"
+		rule     = "- apiGroups: [" + group + "]\n  resources:\n"
+		resource = "- NAME." + group + "\n"
 	)
 	return []example{
 		{"examples/cluster/rbac.yaml", []list{
@@ -56,12 +55,8 @@ func examples(n names) []example {
 			{"- providerconfigs.apiplatform.crossplane.io\n", "    " + resource, n.plurals},
 			{"restoreStatus:\n    includedResources:\n", "    " + resource, n.plurals},
 		}},
-		{"examples/gitops/flux.yaml", []list{
-			// These three have their checks written out.
-			{"# The other kinds have the same checks.\n", healthCheck, without(n.kinds, "SubscriptionPlan", "Subscription", "ApiKey")},
-		}},
 		{"examples/gitops/argocd.yaml", []list{
-			// Argo CD gives a script no functions for strings, so it cannot test the suffix as Flux does.
+			// Argo CD gives a script no functions for strings, so it cannot test the suffix.
 			// AuthMissing needs an edit of the resource.
 			{"-- A missing object may still come.\n", "            NAME = true,\n", without(n.missingReasons, "AuthMissing")},
 		}},

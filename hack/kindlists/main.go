@@ -32,7 +32,7 @@ const group = "gateway.apiplatform.crossplane.io"
 
 // names are what the lists are made of. Each field is sorted.
 type names struct {
-	kinds, plurals []string
+	plurals []string
 	// missingReasons are the condition reasons that end in Missing.
 	missingReasons []string
 }
@@ -71,12 +71,12 @@ func readNames(root fs.FS) (n names, _ error) {
 	}
 	for _, text := range crds {
 		var crd struct {
-			Spec struct{ Names struct{ Kind, Plural string } }
+			Spec struct{ Names struct{ Plural string } }
 		}
 		if err := yaml.Unmarshal(text, &crd); err != nil {
 			return n, fmt.Errorf("cannot parse a CRD: %w", err)
 		}
-		n.kinds, n.plurals = append(n.kinds, crd.Spec.Names.Kind), append(n.plurals, crd.Spec.Names.Plural)
+		n.plurals = append(n.plurals, crd.Spec.Names.Plural)
 	}
 	sources, err := readAll(root, "apis/gateway/v1alpha1/*_types.go")
 	if err != nil {
@@ -87,7 +87,6 @@ func readNames(root fs.FS) (n names, _ error) {
 			n.missingReasons = append(n.missingReasons, string(match[1]))
 		}
 	}
-	slices.Sort(n.kinds)
 	slices.Sort(n.plurals)
 	slices.Sort(n.missingReasons)
 	return n, nil

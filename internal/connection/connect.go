@@ -180,6 +180,9 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 func (p *Pool) clientOptions(l *gate, s settings, m clientConfig) gateway.Options {
 	o := authorizedOptions(s, m, l.tokens)
 	o.Transport, o.Gate, o.UserAgent, o.Now = l.transport, l, p.o.UserAgent, p.o.Now
+	o.Log = func(method, path string, status int, took time.Duration) {
+		p.o.Logger.Debug("Gateway request", "endpoint", m.endpoint.String(), "method", method, "path", path, "status", status, "took", took.String())
+	}
 	if p.o.Adjust != nil {
 		p.o.Adjust(&o)
 	}

@@ -54,7 +54,7 @@ type Options struct {
 	Now func() time.Time
 	// Random returns numbers in [0, 1) for jitter.
 	Random func() float64
-	// Logger logs when a client is built. No secret is logged.
+	// Logger logs when a client is built, and each request. No secret is logged.
 	Logger    logging.Logger
 	UserAgent string
 	// DriftInterval is the maximum age of a cached read. Zero turns caching off.

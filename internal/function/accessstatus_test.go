@@ -17,6 +17,7 @@ limitations under the License.
 package function
 
 import (
+	"slices"
 	"strings"
 	"testing"
 
@@ -143,7 +144,7 @@ func TestProtectedOnceTheUsageIsReady(t *testing.T) {
 		fnv1.Status_STATUS_CONDITION_TRUE:    {nameProtection: {testObject: testObject{Is: "usage"}}},
 	} {
 		conditions := runArgs(t, testArgs{XR: "product", Change: patch(t, `spec: {protected: true}`), Observed: observed}).GetConditions()
-		if got := conditions[len(conditions)-1]; got.GetType() != TypeProtected || got.GetStatus() != want {
+		if got := conditions[slices.IndexFunc(conditions, func(c *fnv1.Condition) bool { return c.GetType() == TypeProtected })]; got.GetStatus() != want {
 			t.Errorf("want %s %s, got %v", TypeProtected, want, got)
 		}
 	}

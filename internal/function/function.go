@@ -114,6 +114,7 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 // respond adds a decision to the desired state of earlier pipeline steps.
 func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v decision) error {
 	composite := &unstructured.Unstructured{Object: req.GetObserved().GetComposite().GetResource().AsMap()}
+	showProgress(&v, composite, observed(req))
 	if rsp.GetDesired() == nil {
 		rsp.Desired = &fnv1.State{}
 	}

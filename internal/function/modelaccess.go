@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/validation"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
@@ -188,7 +189,12 @@ func (c accessFacts) apiKey(t target, p grant.Permission, key *resource) map[str
 	if len(c.Spec.SecretMetadata) > 0 {
 		spec["connectionSecretMetadata"] = c.Spec.SecretMetadata
 	}
-	return map[string]any{"apiVersion": gatewayAPIVersion, "kind": v1alpha1.ApiKeyKind, "metadata": with(c.metadata(t, p), "name", name), "spec": spec}
+	metadata := with(c.metadata(t, p), "name", name)
+	// kubectl get shows this label as the key's application.
+	if application := cmp.Or(c.Spec.Application, c.Name); len(validation.IsValidLabelValue(application)) == 0 {
+		metadata["labels"] = with(fields(metadata, "labels"), "app.kubernetes.io/name", application)
+	}
+	return map[string]any{"apiVersion": gatewayAPIVersion, "kind": v1alpha1.ApiKeyKind, "metadata": metadata, "spec": spec}
 }
 
 // keyState returns whether the ApiKey and its proxy are as the spec asks, and the condition Applied.

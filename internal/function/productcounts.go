@@ -26,6 +26,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
@@ -192,6 +193,26 @@ func (c productFacts) showCounts(v *decision) {
 	}
 	c.showUnmatched(v, n)
 	c.showUnowned(v, n)
+	c.showOpenDenial(v)
+}
+
+// showOpenDenial keeps a product from counting as current while the gateway admits an access that it denies.
+func (c productFacts) showOpenDenial(v *decision) {
+	if len(c.Spec.Denials) == 0 {
+		return
+	}
+	for _, o := range c.granted() {
+		a, plan, _ := grant.AccessOf(o)
+		r := grant.Request{Namespace: a.Namespace, Name: a.Name, Plan: plan}
+		at := fields(o.Object, "status", "atProvider")
+		active := text(at, "status") == string(v1alpha1.SubscriptionActive) && !flag(at, "missing")
+		works := active || o.GetKind() == v1alpha1.ApiKeyKind && keyWorks(&resource{Object: o}, c.Now)
+		if works && slices.ContainsFunc(c.Spec.Denials, func(d grant.Denial) bool { return d.Request == r }) {
+			// The message names no access, because each change of a product's status reconciles all of its accesses.
+			v.Withdrawing, v.Waiting = "the gateway may still admit an access in spec.denials; kubectl apiplatform doctor names its Subscription or ApiKey", true
+			return
+		}
+	}
 }
 
 // showUnowned sets the condition SubscriptionsOwned. It warns about subscriptions without a Subscription,

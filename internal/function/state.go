@@ -114,6 +114,9 @@ type decision struct {
 	Status     map[string]any
 	Conditions []condition
 	Events     []event
+	// Withdrawing describes a denial that the gateway does not have yet, if there is one.
+	Withdrawing string
+
 	// NotReady makes the composite unready even if all of Composed is ready.
 	NotReady bool
 	// Waiting shortens the response's TTL while a change is expected. Soon shortens it

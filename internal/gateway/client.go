@@ -91,6 +91,9 @@ type Options struct {
 	UserAgent string
 	// Now is the clock for dates in Retry-After; time.Now if nil.
 	Now func() time.Time
+	// Log is called after each request. The status is zero if no response came. The path has no
+	// query, and no secret is ever part of a path. Optional.
+	Log func(method, path string, status int, took time.Duration)
 }
 
 // Client calls one gateway. It is safe for concurrent use. It never follows redirects, and never

@@ -681,3 +681,18 @@ func TestGate(t *testing.T) {
 		t.Errorf("held off: -want, +got:\n%s", diff)
 	}
 }
+
+// The log of a request has neither its query nor its body.
+func TestLog(t *testing.T) {
+	var lines []string
+	c := clientFor(t, answering(http.StatusServiceUnavailable, "text/plain", "down"), func(o *Options) {
+		o.Log = func(method, path string, status int, _ time.Duration) {
+			lines = append(lines, fmt.Sprint(method, " ", path[strings.LastIndex(path, "/"):], " ", status))
+		}
+	})
+	_, _ = c.ListSubscriptions(t.Context(), SubscriptionFilter{APIID: "books"})
+	_, _ = c.CreateSubscription(t.Context(), SubscriptionCreate{APIID: "books", SubscriptionToken: "the-token"})
+	if diff := cmp.Diff([]string{"GET /subscriptions 503", "POST /subscriptions 503"}, lines); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
+	}
+}

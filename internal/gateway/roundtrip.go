@@ -28,6 +28,7 @@ import (
 	"strconv"
 	"strings"
 	"sync/atomic"
+	"time"
 )
 
 func method(v Verb) string {
@@ -73,7 +74,7 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 	req = req.WithContext(httptrace.WithClientTrace(ctx, &httptrace.ClientTrace{
 		GotConn: func(httptrace.GotConnInfo) { connected.Store(true) },
 	}))
-	resp, err := c.http.Do(req)
+	resp, err := c.doLogged(req)
 	if err != nil {
 		fail.Sent = connected.Load() || !neverSent(err)
 		return nil, c.noResponseError(parent, fail, err)
@@ -99,6 +100,20 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 	}
 	c.describeFailure(fail, resp, limited, c.redactor(req, body, content))
 	return nil, fail
+}
+
+// doLogged sends a request, and logs it.
+func (c *Client) doLogged(req *http.Request) (*http.Response, error) {
+	began := time.Now()
+	resp, err := c.http.Do(req)
+	if c.o.Log != nil {
+		status := 0
+		if err == nil {
+			status = resp.StatusCode
+		}
+		c.o.Log(req.Method, req.URL.EscapedPath(), status, time.Since(began))
+	}
+	return resp, err
 }
 
 // redactor returns a redactor for every secret in a request.

@@ -69,6 +69,7 @@ type Metrics struct {
 
 	certificates *certificates
 	requests     *requests
+	withdrawals  *withdrawals
 }
 
 // New returns the metrics of a version of the provider.
@@ -106,6 +107,7 @@ func New(version string) *Metrics {
 
 		certificates: newCertificates(),
 		requests:     newRequests(),
+		withdrawals:  newWithdrawals(),
 	}
 	m.build.WithLabelValues(version).Set(1)
 	for _, kind := range gateway.ManagedKinds() {
@@ -121,7 +123,7 @@ func New(version string) *Metrics {
 
 func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
-		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.keyDeadlines, m.certificates, m.requests,
+		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.keyDeadlines, m.certificates, m.requests, m.withdrawals,
 	}
 }
 

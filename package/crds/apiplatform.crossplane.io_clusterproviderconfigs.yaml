@@ -34,9 +34,16 @@ spec:
       name: USERS
       priority: 1
       type: integer
+    - jsonPath: .status.conditions[?(@.type=='Ready')].reason
+      name: REASON
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .status.conditions[?(@.type=='Ready')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -514,6 +521,8 @@ spec:
               reason: FieldValueForbidden
               rule: '!self.endpoint.contains(''@'')'
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the connection to the gateway.
             properties:
               conditions:
@@ -587,6 +596,12 @@ spec:
                     format: date-time
                     type: string
                 type: object
+              observedGeneration:
+                description: |-
+                  Value of metadata.generation that the conditions describe. It is -1 until the provider
+                  has seen the provider config.
+                format: int64
+                type: integer
               unownedSubscriptions:
                 description: |-
                   Number of ACTIVE subscriptions at the gateway that no resource in this cluster

@@ -45,9 +45,20 @@ spec:
       name: COUNT
       priority: 1
       type: integer
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+      name: REASON
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -248,6 +259,8 @@ spec:
                 && !('*' in self.managementPolicies || 'Create' in self.managementPolicies
                 || 'Update' in self.managementPolicies)
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the bundle.
             properties:
               atProvider:
@@ -357,6 +370,11 @@ spec:
                           description: Time when the last certificate of the CA expires.
                           format: date-time
                           type: string
+                        pending:
+                          description: |-
+                            True until the gateway has deleted the bundle with this CA. Until then, calls can still
+                            pass with the CA.
+                          type: boolean
                         removedAt:
                           description: Time when the provider noticed the removal.
                           format: date-time

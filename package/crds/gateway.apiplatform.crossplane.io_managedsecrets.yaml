@@ -37,9 +37,20 @@ spec:
       name: DISPLAYNAME
       priority: 1
       type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+      name: REASON
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -185,6 +196,8 @@ spec:
                 && !('*' in self.managementPolicies) && !('Create' in self.managementPolicies)
                 && !('Update' in self.managementPolicies)
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the secret.
             properties:
               atProvider:

@@ -43,9 +43,20 @@ spec:
       name: STATE
       priority: 1
       type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+      name: REASON
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -836,6 +847,8 @@ spec:
               rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
                 [''ProviderConfig'', ''ClusterProviderConfig'']'
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the API.
             properties:
               atProvider:

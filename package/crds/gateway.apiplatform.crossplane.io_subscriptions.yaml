@@ -33,15 +33,32 @@ spec:
     - jsonPath: .status.atProvider.apiId
       name: API
       type: string
-    - jsonPath: .status.atProvider.subscriptionPlanName
+    - jsonPath: .status.atProvider['subscriptionPlanName','subscriptionPlanId']
       name: PLAN
       type: string
     - jsonPath: .status.atProvider.status
       name: STATUS
       type: string
+    - jsonPath: .spec.forProvider.applicationId
+      name: APPLICATION
+      type: string
+    - jsonPath: .spec.expiresAt
+      name: EXPIRES
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+      name: REASON
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -493,6 +510,8 @@ spec:
               rule: '!has(self.rotation) || !has(self.rotation.every) || !has(self.forProvider.subscriptionTokenSecretRef)
                 && has(self.writeConnectionSecretToRef)'
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the subscription.
             properties:
               atProvider:
@@ -578,6 +597,11 @@ spec:
                             type: string
                         type: object
                     type: object
+                  missing:
+                    description: |-
+                      True while the gateway lacks the subscription, for example because its API was
+                      deleted. The other fields then describe the subscription as it last was.
+                    type: boolean
                   nextRotationAt:
                     description: |-
                       Time when the token is due to be rotated under spec.rotation.every. Unset while
@@ -619,7 +643,7 @@ spec:
                   subscriptionPlanName:
                     description: |-
                       Name of the subscription's plan on the gateway. Set only if the plan has a
-                      SubscriptionPlan in this namespace or the spec gives the plan by name.
+                      SubscriptionPlan in this cluster or the spec gives the plan by name.
                     type: string
                   token:
                     description: |-
@@ -963,6 +987,10 @@ spec:
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingSubscriptionId)
             || !has(self.spec.forProvider.billingSubscriptionId) || self.spec.forProvider.billingSubscriptionId
             == oldSelf.spec.forProvider.billingSubscriptionId'
+    selectableFields:
+    - jsonPath: .status.atProvider.apiId
+    - jsonPath: .status.atProvider.subscriptionPlanName
+    - jsonPath: .spec.forProvider.applicationId
     served: true
     storage: true
     subresources:

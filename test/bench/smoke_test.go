@@ -31,7 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
-// Every scenario runs to its end, but make test runs only one, because each starts a control plane.
+// Every scenario runs to its end, but make test-integration runs only one, because each starts a control plane.
 // The sizes are too small for the times to mean anything.
 func TestSmoke(t *testing.T) {
 	c := defaults()

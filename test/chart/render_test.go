@@ -37,6 +37,7 @@ import (
 	networkingv1 "k8s.io/api/networking/v1"
 	policyv1 "k8s.io/api/policy/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime"
@@ -364,6 +365,16 @@ egress:
 	}
 	if diff := cmp.Diff(spec, the[networkingv1.NetworkPolicy](t, all, "NetworkPolicy provider-apiplatform").Spec); diff != "" {
 		t.Errorf("NetworkPolicy: -want, +got:\n%s", diff)
+	}
+}
+
+// Kubernetes 1.29 would refuse a CRD with selectable fields.
+func TestSelectableFields(t *testing.T) {
+	for version, want := range map[string]int{"1.29.0": 0, "1.30.0": 3} {
+		crd := the[apiextensionsv1.CustomResourceDefinition](t, render(t, "", "--kube-version", version), "CustomResourceDefinition subscriptions.gateway.apiplatform.crossplane.io")
+		if v := crd.Spec.Versions[0]; len(v.SelectableFields) != want || !v.Served {
+			t.Errorf("on Kubernetes %s, the selectable fields are %v", version, v.SelectableFields)
+		}
 	}
 }
 

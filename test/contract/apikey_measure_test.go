@@ -82,7 +82,7 @@ func (s keySnapshot) sentBy(proxy string) string {
 // real gateway. Meanwhile it judges calls by the snapshots of the gateway's controller. GATEWAY_URL,
 // GATEWAY_USER, GATEWAY_PASSWORD and GATEWAY_XDS are as for make conformance.
 //
-//	MEASURE_KEYS=1 GATEWAY_EVENT_POLL=3s make test TESTFLAGS='-v -run TestMeasureKeyRotations'
+//	MEASURE_KEYS=1 GATEWAY_EVENT_POLL=3s make test PKG=./test/contract TESTFLAGS='-v -run TestMeasureKeyRotations'
 func TestMeasureKeyRotations(t *testing.T) {
 	if os.Getenv("MEASURE_KEYS") == "" || os.Getenv("GATEWAY_XDS") == "" {
 		t.Skip("a measurement; set MEASURE_KEYS=1 and GATEWAY_XDS")
@@ -183,7 +183,7 @@ func TestMeasureKeyRotations(t *testing.T) {
 
 // TestMeasureIdleKeys counts the requests for 1,000 idle keys on 100 parents that are named by ID.
 //
-//	MEASURE_KEYS=1 make test TESTFLAGS='-v -run TestMeasureIdleKeys'
+//	MEASURE_KEYS=1 make test PKG=./test/contract TESTFLAGS='-v -run TestMeasureIdleKeys'
 func TestMeasureIdleKeys(t *testing.T) {
 	if os.Getenv("MEASURE_KEYS") == "" {
 		t.Skip("a measurement; set MEASURE_KEYS=1")

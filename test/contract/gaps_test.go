@@ -33,7 +33,7 @@ import (
 // the DELETE's arrival at the emulator to the next write's arrival. Calls are refused only if the
 // router, which polls every 3 s as on a real gateway, polls during the gap.
 //
-//	MEASURE_GAPS=1 make test TESTFLAGS='-v -run TestMeasureGaps'
+//	MEASURE_GAPS=1 make test PKG=./test/contract TESTFLAGS='-v -run TestMeasureGaps'
 func TestMeasureGaps(t *testing.T) {
 	if os.Getenv("MEASURE_GAPS") == "" {
 		t.Skip("a measurement; set MEASURE_GAPS=1")

@@ -57,7 +57,7 @@ const stepsAtOnce = 60
 // API server refuses a value, its message names the field. The gateway may refuse a value too, but
 // with the valid spec the resource is ready again, with the same external resource.
 //
-// The fields are read from the CRDs, so that new fields are covered. make test tries a sample of
+// The fields are read from the CRDs, so that new fields are covered. make test-integration tries a sample of
 // the values, and make test-long all of them.
 //
 // contract: A1, A3, S15, S16, S24, S25, R4, R5, P2, P3, C2, C6, A6

@@ -312,7 +312,7 @@ func TestInjectedFaults(t *testing.T) {
 		all = append(all, replacementJourneys()...)
 	}
 	for i, j := range all {
-		// make test takes every third journey, and the seed chooses the first.
+		// make test-integration takes every third journey, and the seed chooses the first.
 		if !thorough() && (uint64(i)+shared.seed)%3 != 1 {
 			continue
 		}

@@ -133,7 +133,7 @@ func journeys() []journey {
 // thorough is true in make test-nightly and make test-long, which leave out no journey or generation.
 func thorough() bool { return shared.all || nightly.On() }
 
-// generationsOf returns the gateway generations that a journey runs on. make test runs it on one.
+// generationsOf returns the gateway generations that a journey runs on. make test-integration runs it on one.
 func generationsOf(j journey) map[string]emulator.Generation {
 	all := generations()
 	maps.DeleteFunc(all, func(_ string, g emulator.Generation) bool { return j.only != "" && g != j.only })

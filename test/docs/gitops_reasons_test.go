@@ -24,6 +24,13 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // health is the verdict of Argo CD, and of Flux.
@@ -124,6 +131,35 @@ func reporting(apiGroup, kind string, r report, atProvider map[string]any) map[s
 	}
 }
 
+// conclude gives the made-up states of managed resources the fields that the provider derives from them.
+func conclude(t *testing.T, objects ...map[string]any) {
+	t.Helper()
+	scheme := runtime.NewScheme()
+	if err := v1alpha1.SchemeBuilder.AddToScheme(scheme); err != nil {
+		t.Fatal(err)
+	}
+	for _, o := range objects {
+		typed, _ := scheme.New((&unstructured.Unstructured{Object: o}).GroupVersionKind())
+		mg, isManaged := typed.(v1alpha1.Managed)
+		if !isManaged {
+			continue
+		}
+		if err := runtime.DefaultUnstructuredConverter.FromUnstructured(o, mg); err != nil {
+			t.Fatal(err)
+		}
+		if k, ok := mg.(*v1alpha1.ApiKey); ok {
+			k.Spec.Suspended = progress.EndsAccess(k.GetCondition(v1alpha1.TypeApplied).Reason)
+		}
+		status, _ := o["status"].(map[string]any)
+		status["observedGeneration"] = mg.GetGeneration()
+		now := mg.GetCondition(v1alpha1.TypeApplied).LastTransitionTime.Time
+		if c := progress.Decide(mg, withdrawal.Pending(mg, false, now)); c != nil {
+			others, _ := status["conditions"].([]any)
+			status["conditions"] = append(others, map[string]any{"type": c.Type, "status": c.Status, "reason": c.Reason, "message": c.Message})
+		}
+	}
+}
+
 // applied returns the condition Applied that a kind has with a reason.
 func applied(kind, reason string) report {
 	switch {
@@ -201,11 +237,11 @@ func TestHealthOfEveryReason(t *testing.T) {
 	}
 
 	// A key that is still at the gateway has ended only if the gateway has expired it.
-	const past, future = "2030-01-01T00:00:00Z", "2030-01-03T00:00:00Z"
+	const created, past, future = "2030-01-01T00:00:00.000000Z", "2030-01-01T00:00:00Z", "2030-01-03T00:00:00Z"
 	for _, reason := range endings {
-		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"creationStamp": past, "expiresAt": past}, reason)
-		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"creationStamp": past, "expiresAt": future}, "Pending")
-		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"creationStamp": past}, "Pending")
+		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"id": "any", "creationStamp": created, "expiresAt": past}, reason)
+		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"id": "any", "creationStamp": created, "expiresAt": future}, "Pending")
+		add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"id": "any", "creationStamp": created}, "Pending")
 
 		// The router may accept a key that the gateway lacks.
 		for _, stale := range []string{"Repairing", "RestartNeeded"} {
@@ -216,6 +252,7 @@ func TestHealthOfEveryReason(t *testing.T) {
 		}
 	}
 
+	conclude(t, objects...)
 	argo, flux := verdicts(t, "argocd.yaml", objects), verdicts(t, "flux.yaml", objects)
 	for i, name := range names {
 		if got := (health{argo[i].Status, flux[i].Status}); got != want[i] {

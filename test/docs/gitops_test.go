@@ -157,8 +157,8 @@ func TestHealth(t *testing.T) {
 	all = append(all, want{"A gateway that answers", must(w.until(ctx, config, func(c map[string]map[string]any) bool { return c["Ready"]["status"] == "True" })), "Healthy", "Current", ""})
 
 	bare := must(w.until(ctx, subscription, ready))
-	delete(bare, "status")
-	all = append(all, want{"Nothing looked at it yet", bare, "Progressing", "Unknown", ""})
+	bare["status"] = map[string]any{"observedGeneration": -1} // The CRD's default.
+	all = append(all, want{"Nothing looked at it yet", bare, "Progressing", "InProgress", ""})
 
 	edited := must(w.until(ctx, subscription, ready))
 	meta, ok := edited["metadata"].(map[string]any)
@@ -216,12 +216,12 @@ func TestHealth(t *testing.T) {
 		return ready(c) && c["Drifted"] == nil && says("Applied", "True", "Applied")(c)
 	}), "Healthy", "Current", ""})
 
-	// Flux needs a check for each kind; without one it would not fail.
 	withReason := func(kind, reason string) map[string]any {
 		o := named(kind, "any")
 		o.Object["spec"] = map[string]any{"forProvider": map[string]any{}}
-		o.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": "False", "reason": reason, "message": ""}}}
+		o.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": "False", "reason": reason, "message": "", "observedGeneration": 1}}}
 		o.SetGeneration(1)
+		conclude(t, o.Object)
 		return o.Object
 	}
 	for _, kind := range managedKinds() {

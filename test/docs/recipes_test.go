@@ -159,6 +159,7 @@ func TestHealthAwaitsRotation(t *testing.T) {
 			objects, names, want = append(objects, o.Object), append(names, kind+": "+c.reason), append(want, c.want)
 		}
 	}
+	conclude(t, objects...)
 	argo, flux := verdicts(t, "argocd.yaml", objects), verdicts(t, "flux.yaml", objects)
 	for i, name := range names {
 		if got := (health{argo[i].Status, flux[i].Status}); got != want[i] {

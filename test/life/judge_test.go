@@ -24,9 +24,11 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kstatus "sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // judge lets the provider catch up, and checks the invariants by calls to the router.
@@ -47,6 +49,7 @@ func (w *world) judge() {
 		}
 		w.wantLeaksRefused(c)
 		w.wantReadyToWork(c)
+		w.wantOpenWithdrawalsShown(c)
 	}
 }
 
@@ -140,6 +143,25 @@ func (w *world) wantReadyToWork(c *consumer) {
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
 	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.passes(c, value):
 		w.fail(c, "the resource is Ready, and its published value is refused", value)
+	}
+}
+
+// wantOpenWithdrawalsShown checks that a withdrawn value that passes raises the alert, and keeps kstatus from
+// reporting a success. It also checks that the alert is silent for a resource that may write, and is in sync.
+func (w *world) wantOpenWithdrawalsShown(c *consumer) {
+	o, value := w.get(c), w.published(c)
+	mg, ok := o.(v1alpha1.Managed)
+	if !ok {
+		w.t.Fatalf("%T is none of our kinds", o)
+	}
+	pending := withdrawal.Pending(mg, false, w.Clock.Now())
+	// The subscription or key of a resource that owns none is not that resource's to end.
+	withdrawn := w.kind.view(o).closed && *mg.CommonStatus().Deployed && !w.hasForeignSecret(c) || c.reported[value] && stateOf(w.kind.view(o).leaks, value) != ""
+	if withdrawn && value != "" && w.passes(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {
+		w.fail(c, "a withdrawn value passes, and the resource does not show that", value)
+	}
+	if pending != "" && isReady(o) && mayDelete(o) && o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+		w.fail(c, "the resource is in sync, and still raises the alert: "+pending)
 	}
 }
 

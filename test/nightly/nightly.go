@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package nightly tells what make test leaves to make test-nightly, which sets NIGHTLY=1: the
+// Package nightly tells what make test-all leaves to make test-nightly, which sets NIGHTLY=1: the
 // repeats of a story on other versions and generations, and most random cases.
 package nightly
 
@@ -29,7 +29,7 @@ import (
 // On reports whether this is a nightly run.
 func On() bool { return os.Getenv("NIGHTLY") == "1" }
 
-// Only skips a test unless this is a nightly run. The reason names what make test runs in its
+// Only skips a test unless this is a nightly run. The reason names what make test-all runs in its
 // place. Such a test does not count for a promise of the specification.
 func Only(t *testing.T, reason string) {
 	t.Helper()

@@ -125,7 +125,7 @@ func TestNamings(t *testing.T) {
 			want:   []string{"TestX [S1] false"},
 		},
 		"Nightly": {
-			reason: "Each promise needs a test in make test.",
+			reason: "Each promise needs a test in make test-all.",
 			source: "// contract: S1\nfunc TestX(t *testing.T) {\n\tnightly.Only(t, \"why\")\n}",
 			want:   []string{"TestX [S1] false"},
 		},

@@ -40,6 +40,9 @@ type field struct {
 	Enum     []string `json:"enum,omitempty"`
 }
 
+// unobserved is the status of a resource that the provider has not seen yet.
+const unobserved = `{"observedGeneration":-1}`
+
 // No released field disappears, changes its type or default, becomes required or loses an
 // allowed value, and no released object gets a new required field.
 func TestReleasedFields(t *testing.T) {
@@ -66,6 +69,8 @@ func TestReleasedFields(t *testing.T) {
 			switch {
 			case !ok:
 				t.Errorf("%s is gone", path)
+			case filepath.Base(path) == "status" && was.Default == "" && is.Default == unobserved:
+				// No manifest sets status. Without this default, kstatus called a new resource current.
 			case is.Type != was.Type, is.Default != was.Default, !allowsAll(is.Enum, was.Enum):
 				t.Errorf("%s is %+v, was %+v", path, is, was)
 			}

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource/fake"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
@@ -51,6 +52,8 @@ type Harness[T resource.ModernManaged] struct {
 	// Metrics survive a restart.
 	Metrics *metrics.Metrics
 
+	// Log gets the provider's log lines. It drops them at first.
+	Log logging.Logger
 	// PollInterval is the provider's flag; a minute at first.
 	PollInterval time.Duration
 
@@ -64,7 +67,7 @@ type Harness[T resource.ModernManaged] struct {
 func New[T resource.ModernManaged](t TB, newKind func(client.Client) *scheduling.Kind[T], o Options, objects ...client.Object) *Harness[T] {
 	t.Helper()
 	sampleIfShort(t)
-	h := &Harness[T]{Env: newEnv(t, o), Metrics: metrics.New("test"), PollInterval: time.Minute, newKind: newKind}
+	h := &Harness[T]{Env: newEnv(t, o), Metrics: metrics.New("test"), Log: logging.NewNopLogger(), PollInterval: time.Minute, newKind: newKind}
 	h.Kind = newKind(h.provider)
 	h.start(o, func(i client.FieldIndexer) error { return h.Kind.AddIndexes(t.Context(), i) })
 	if !o.Unrecorded {
@@ -94,12 +97,12 @@ func (h *Harness[T]) Restart() {
 
 func (h *Harness[T]) reconciler() *scheduling.ManagedReconciler {
 	o := scheduling.Options{
-		Options:   controller.Options{PollInterval: h.PollInterval, Features: &feature.Flags{}},
+		Options:   controller.Options{Logger: h.Log, PollInterval: h.PollInterval, Features: &feature.Flags{}},
 		ClusterID: ClusterID, Gateways: h.Pool, Clock: h.Clock, Metrics: h.Metrics, Products: h.Products,
 	}
 	o.Features.Enable(feature.EnableBetaManagementPolicies)
 	mgr := &fake.Manager{Client: h.provider, Scheme: h.Kube.Scheme()}
-	return h.Kind.NewManagedReconciler(mgr, h.provider, h.Events, logging.NewNopLogger(), o)
+	return h.Kind.NewManagedReconciler(mgr, h.provider, h.Events, h.Log, o)
 }
 
 // A Result of one reconcile.
@@ -135,6 +138,11 @@ func (h *Harness[T]) Run(key client.ObjectKey) Result[T] {
 	switch {
 	case existed && exists:
 		changes = changesBetween(before, after)
+		// After a conflict, the runtime requeues without writing status.
+		statusWritten := r.RuntimeErr == nil && !kerrors.IsConflict(r.ExternalErr) && after.GetCondition(xpv2.TypeSynced).Reason != ""
+		if statusWritten {
+			h.checkKStatus(after, r.ExternalErr)
+		}
 	case existed:
 		changes = []string{"gone"}
 		h.forget(before)

@@ -211,7 +211,9 @@ func changesBetween(before, after resource.Managed) []string {
 	}
 	var changed []string
 	for _, typ := range slices.Sorted(maps.Keys(is)) {
-		if is[typ] != was[typ] {
+		// These two repeat the other conditions, and checkKStatus judges them.
+		derived := typ == v1alpha1.TypeReconciling || typ == v1alpha1.TypeStalled
+		if is[typ] != was[typ] && !derived {
 			changed = append(changed, fmt.Sprintf("%s=%s", typ, is[typ]))
 		}
 	}

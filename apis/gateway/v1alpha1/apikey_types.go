@@ -350,8 +350,12 @@ type ApiKeyStatus struct { //nolint:revive // Named as the gateway names it.
 // +kubebuilder:printcolumn:name="EXTERNAL-NAME",type="string",JSONPath=".metadata.annotations.crossplane\\.io/external-name"
 // +kubebuilder:printcolumn:name="PARENT-KIND",type="string",JSONPath=".spec.forProvider.parent.kind"
 // +kubebuilder:printcolumn:name="PARENT",type="string",JSONPath=".status.atProvider.parentId"
+// +kubebuilder:printcolumn:name="APPLICATION",type="string",JSONPath=".metadata.labels.app\\.kubernetes\\.io/name"
 // +kubebuilder:printcolumn:name="EXPIRES",type="string",JSONPath=".status.atProvider.expiresAt"
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="CONFIG",type="string",JSONPath=".spec.providerConfigRef.name",priority=1
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message",priority=1
 type ApiKey struct { //nolint:revive // Named as the gateway names it.
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -359,6 +363,7 @@ type ApiKey struct { //nolint:revive // Named as the gateway names it.
 	// Desired state of the key.
 	Spec ApiKeySpec `json:"spec"`
 	// Observed state of the key.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status ApiKeyStatus `json:"status,omitempty"`
 }
 
@@ -385,8 +390,9 @@ func init() {
 func (mg *ApiKey) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed,
-		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Deployed: &s.Deployed,
+		ID:       at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID,
 		CreationStamp: at.CreationStamp,
 	}
 }

@@ -145,6 +145,11 @@ type RemovedCertificateAuthority struct {
 
 	// Time when the provider noticed the removal.
 	RemovedAt metav1.Time `json:"removedAt"`
+
+	// True until the gateway has deleted the bundle with this CA. Until then, calls can still
+	// pass with the CA.
+	// +optional
+	Pending bool `json:"pending,omitempty"`
 }
 
 // CertificateObservation is the state of a bundle of certificates on the gateway.
@@ -254,7 +259,10 @@ type CertificateStatus struct {
 // +kubebuilder:printcolumn:name="USAGE",type="string",JSONPath=".status.atProvider.usage",priority=1
 // +kubebuilder:printcolumn:name="SUBJECT",type="string",JSONPath=".status.atProvider.subject",priority=1
 // +kubebuilder:printcolumn:name="COUNT",type="integer",JSONPath=".status.atProvider.count",priority=1
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="CONFIG",type="string",JSONPath=".spec.providerConfigRef.name",priority=1
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message",priority=1
 type Certificate struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -262,6 +270,7 @@ type Certificate struct {
 	// Desired state of the bundle.
 	Spec CertificateSpec `json:"spec"`
 	// Observed state of the bundle.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status CertificateStatus `json:"status,omitempty"`
 }
 
@@ -288,8 +297,9 @@ func init() {
 func (mg *Certificate) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed,
-		ID: at.ID, Endpoint: at.Endpoint,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Deployed: &s.Deployed,
+		ID:       at.ID, Endpoint: at.Endpoint,
 		Origin: at.Origin,
 	}
 }

@@ -72,6 +72,12 @@ const (
 	// TypeDrifted is True on an object that is only observed and that differs from
 	// its spec.
 	TypeDrifted xpv2.ConditionType = "Drifted"
+	// TypeReconciling is present while the gateway lacks a part of the spec, and that can
+	// change without an edit of the resource. Tools that use kstatus then wait.
+	TypeReconciling xpv2.ConditionType = "Reconciling"
+	// TypeStalled is present while the gateway lacks a part of the spec, and somebody has to
+	// act. Tools that use kstatus then fail.
+	TypeStalled xpv2.ConditionType = "Stalled"
 )
 
 // Reasons of the condition Applied.
@@ -99,6 +105,9 @@ const (
 	ReasonNothingToTakeOver  xpv2.ConditionReason = "NothingToTakeOver"
 	ReasonGatewayUnavailable xpv2.ConditionReason = "GatewayUnavailable"
 )
+
+// ReasonNotApplied comes with Reconciling or TokenInForce while a change is on its way to the gateway.
+const ReasonNotApplied xpv2.ConditionReason = "NotApplied"
 
 // An Origin says how a managed resource came to own its gateway object.
 type Origin string

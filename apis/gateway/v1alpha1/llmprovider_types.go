@@ -158,7 +158,10 @@ type LlmProviderStatus struct {
 // +kubebuilder:printcolumn:name="TEMPLATE",type="string",JSONPath=".status.atProvider.template"
 // +kubebuilder:printcolumn:name="CONTEXT",type="string",JSONPath=".spec.forProvider.context"
 // +kubebuilder:printcolumn:name="STATE",type="string",JSONPath=".status.atProvider.state",priority=1
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="CONFIG",type="string",JSONPath=".spec.providerConfigRef.name",priority=1
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message",priority=1
 type LlmProvider struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -166,6 +169,7 @@ type LlmProvider struct {
 	// Desired state of the LLM provider.
 	Spec LlmProviderSpec `json:"spec"`
 	// Observed state of the LLM provider.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status LlmProviderStatus `json:"status,omitempty"`
 }
 
@@ -191,7 +195,7 @@ func init() {
 // CommonStatus of this LlmProvider.
 func (mg *LlmProvider) CommonStatus() CommonStatus {
 	s := &mg.Status
-	return s.AtProvider.commonStatus(&s.ConditionedStatus, &s.Deployed, &s.CreateAttempt)
+	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.Deployed, &s.CreateAttempt)
 }
 
 // GetLastHandledReconcileAt of this LlmProvider.

@@ -58,10 +58,11 @@ type SecretUser interface {
 // those of status.atProvider. A field that a kind lacks is nil or empty.
 // +kubebuilder:object:generate=false
 type CommonStatus struct {
-	Conditions    *xpv2.ConditionedStatus
-	Deployed      *bool
-	CreateAttempt **CreateAttempt
-	RefusedID     *string
+	Conditions         *xpv2.ConditionedStatus
+	ObservedGeneration *int64
+	Deployed           *bool
+	CreateAttempt      **CreateAttempt
+	RefusedID          *string
 
 	ID, Endpoint, GatewayID string
 	// Name is the value beside the ID that no other object of the kind can have at the gateway,
@@ -72,9 +73,10 @@ type CommonStatus struct {
 	UpdatedAt     *metav1.Time
 }
 
-func (at *ArtifactObservation) commonStatus(conditions *xpv2.ConditionedStatus, deployed *bool, attempt **CreateAttempt) CommonStatus {
+func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, deployed *bool, attempt **CreateAttempt) CommonStatus {
 	return CommonStatus{
-		Conditions: conditions, Deployed: deployed, CreateAttempt: attempt,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Deployed: deployed, CreateAttempt: attempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
 	}

@@ -225,7 +225,7 @@ type SubscriptionObservation struct {
 	SubscriptionPlanID string `json:"subscriptionPlanId,omitempty"`
 
 	// Name of the subscription's plan on the gateway. Set only if the plan has a
-	// SubscriptionPlan in this namespace or the spec gives the plan by name.
+	// SubscriptionPlan in this cluster or the spec gives the plan by name.
 	// +optional
 	SubscriptionPlanName string `json:"subscriptionPlanName,omitempty"`
 
@@ -244,6 +244,11 @@ type SubscriptionObservation struct {
 	// Status of the subscription, exactly as the gateway reports it.
 	// +optional
 	Status string `json:"status,omitempty"`
+
+	// True while the gateway lacks the subscription, for example because its API was
+	// deleted. The other fields then describe the subscription as it last was.
+	// +optional
+	Missing bool `json:"missing,omitempty"`
 
 	// ID that the gateway reports for itself.
 	// +optional
@@ -468,13 +473,21 @@ type SubscriptionStatus struct {
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
 // +kubebuilder:resource:scope=Namespaced,categories={crossplane,managed,apiplatform},shortName=gwsub
+// +kubebuilder:selectablefield:JSONPath=".status.atProvider.apiId"
+// +kubebuilder:selectablefield:JSONPath=".status.atProvider.subscriptionPlanName"
+// +kubebuilder:selectablefield:JSONPath=".spec.forProvider.applicationId"
 // +kubebuilder:printcolumn:name="READY",type="string",JSONPath=".status.conditions[?(@.type=='Ready')].status"
 // +kubebuilder:printcolumn:name="SYNCED",type="string",JSONPath=".status.conditions[?(@.type=='Synced')].status"
 // +kubebuilder:printcolumn:name="EXTERNAL-NAME",type="string",JSONPath=".metadata.annotations.crossplane\\.io/external-name"
 // +kubebuilder:printcolumn:name="API",type="string",JSONPath=".status.atProvider.apiId"
-// +kubebuilder:printcolumn:name="PLAN",type="string",JSONPath=".status.atProvider.subscriptionPlanName"
+// +kubebuilder:printcolumn:name="PLAN",type="string",JSONPath=".status.atProvider['subscriptionPlanName','subscriptionPlanId']"
 // +kubebuilder:printcolumn:name="STATUS",type="string",JSONPath=".status.atProvider.status"
+// +kubebuilder:printcolumn:name="APPLICATION",type="string",JSONPath=".spec.forProvider.applicationId"
+// +kubebuilder:printcolumn:name="EXPIRES",type="string",JSONPath=".spec.expiresAt"
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="CONFIG",type="string",JSONPath=".spec.providerConfigRef.name",priority=1
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message",priority=1
 type Subscription struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -482,6 +495,7 @@ type Subscription struct {
 	// Desired state of the subscription.
 	Spec SubscriptionSpec `json:"spec"`
 	// Observed state of the subscription.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status SubscriptionStatus `json:"status,omitempty"`
 }
 
@@ -508,7 +522,8 @@ func init() {
 func (mg *Subscription) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, RefusedID: &s.RefusedID,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, RefusedID: &s.RefusedID,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: (*metav1.Time)(at.UpdatedAt),
 	}

@@ -238,7 +238,10 @@ type SubscriptionPlanStatus struct {
 // +kubebuilder:printcolumn:name="LIMIT",type="integer",JSONPath=".status.atProvider.throttleLimitCount"
 // +kubebuilder:printcolumn:name="PER",type="string",JSONPath=".status.atProvider.throttleLimitUnit"
 // +kubebuilder:printcolumn:name="STATUS",type="string",JSONPath=".status.atProvider.status"
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
+// +kubebuilder:printcolumn:name="CONFIG",type="string",JSONPath=".spec.providerConfigRef.name",priority=1
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message",priority=1
 type SubscriptionPlan struct {
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`
@@ -246,6 +249,7 @@ type SubscriptionPlan struct {
 	// Desired state of the plan.
 	Spec SubscriptionPlanSpec `json:"spec"`
 	// Observed state of the plan.
+	// +kubebuilder:default={"observedGeneration":-1}
 	Status SubscriptionPlanStatus `json:"status,omitempty"`
 }
 
@@ -272,7 +276,8 @@ func init() {
 func (mg *SubscriptionPlan) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, RefusedID: &s.RefusedID,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, RefusedID: &s.RefusedID,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.PlanName,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
 	}

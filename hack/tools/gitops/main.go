@@ -33,6 +33,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/fluxcd/cli-utils/pkg/kstatus/status"
 	kustomizev1 "github.com/fluxcd/kustomize-controller/api/v1"
 	"github.com/fluxcd/pkg/runtime/cel"
 	lua "github.com/yuin/gopher-lua"
@@ -246,7 +247,12 @@ func newFlux(kustomizations []kustomizev1.Kustomization) (*flux, error) {
 func (f *flux) judge(ctx context.Context, o *unstructured.Unstructured) (verdict, error) {
 	e := f.of[metav1.TypeMeta{APIVersion: o.GetAPIVersion(), Kind: o.GetKind()}]
 	if e == nil {
-		return verdict{}, errors.New("no expression is about this kind")
+		// Without an expression, Flux asks kstatus.
+		r, err := status.Compute(o)
+		if err != nil {
+			return verdict{}, err
+		}
+		return verdict{Status: string(r.Status), Message: r.Message}, nil
 	}
 	if o.GetDeletionTimestamp() != nil {
 		// Flux does not ask then.

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package doctor is the command that checks a gateway. command.go and installations.go gather the facts,
-// report.go prints, and the other files turn facts into findings without any I/O.
+// Package doctor is the command that checks the cluster's resources and a gateway. command.go, failures.go and
+// installations.go gather the facts, report.go prints, and the other files turn facts into findings without any I/O.
 package doctor
 
 import (
@@ -26,6 +26,7 @@ import (
 	"sync"
 	"time"
 
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -40,16 +41,19 @@ type Command struct {
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"access,owners,policies,contexts,startup,capacity,expiry,fields,permissions,approvals" help:"Checks to leave out: access, owners, policies, contexts, startup, capacity, expiry, fields, permissions or approvals." placeholder:"CHECK"`
+	Skip   []string `enum:"resources,access,owners,policies,contexts,startup,capacity,expiry,fields,permissions,approvals" help:"Checks to leave out: resources, access, owners, policies, contexts, startup, capacity, expiry, fields, permissions or approvals." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.
 func (*Command) Help() string {
-	return `The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code.
+	return `The report begins with the resources that fail, grouped by cause. That part needs no gateway login. It covers the namespace of -n, or else all that you may list.
+
+The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code.
 
 Examples:
 
 	kubectl apiplatform doctor
+	kubectl apiplatform doctor -n shop
 	kubectl apiplatform doctor --provider-config default --endpoint http://localhost:9090
 	kubectl apiplatform doctor --skip owners --days 7 -o json`
 }
@@ -82,23 +86,23 @@ type facts struct {
 	now, soon time.Time
 }
 
-// Run checks the gateway.
+// Run checks the cluster's resources, and then the gateway.
 func (c *Command) Run(ctx context.Context, env *command.Env) error {
-	gw, err := c.Gateway(ctx, env)
-	if err != nil {
-		return err
+	r := &Report{Findings: []Finding{}, NotChecked: []Gap{}}
+	gw, noGateway := c.Gateway(ctx, env)
+	readCluster := c.checkCluster(ctx, env, gw, r)
+	switch {
+	case noGateway == nil:
+		c.checkGateway(ctx, env, gw, r)
+	case readCluster && kerrors.IsForbidden(noGateway):
+		// A team has no gateway login, and still gets the report on its own resources.
+		findings{r, "access"}.skip("the gateway", "you may not read the provider config or its credentials", nil)
+	case len(r.Findings) > 0:
+		findings{r, "access"}.refused("the gateway", noGateway)
+	default:
+		return noGateway
 	}
-	r := &Report{Gateway: Gateway{Endpoint: gw.Endpoint().String()}, Findings: []Finding{}, NotChecked: []Gap{}}
-	if f, err := c.gather(ctx, env, gw, &r.Gateway); err != nil {
-		r.unreachable(err, gw.Config != nil)
-	} else {
-		r.Gateway.Reachable, r.Gateway.Role = true, roleOf(f)
-		for _, check := range checks() {
-			if !slices.Contains(c.Skip, check.name) {
-				check.run(findings{r, check.name}, f)
-			}
-		}
-	}
+
 	switch err := r.write(env, c.Output); {
 	case err != nil:
 		return err
@@ -108,6 +112,42 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		return command.ErrFindings
 	}
 	return nil
+}
+
+// checkCluster runs the check resources, and reports whether the user may list any resources. gw may be nil.
+func (c *Command) checkCluster(ctx context.Context, env *command.Env, gw *connect.Gateway, r *Report) bool {
+	in := scope{config: c.ProviderConfig}
+	if c.ProviderConfig == "" && c.Endpoint != "" {
+		if gw == nil {
+			return false
+		}
+		in.isAt = gw.IsAt
+	}
+	if slices.Contains(c.Skip, "resources") {
+		return false
+	}
+	out := findings{r, "resources"}
+	state, err := readFailures(ctx, env, in, time.Now())
+	checkResources(out, state)
+	if err != nil && !errors.Is(err, connect.ErrNoCluster) {
+		out.skip("the cluster's resources", err.Error(), nil)
+	}
+	return err == nil && state.listed
+}
+
+func (c *Command) checkGateway(ctx context.Context, env *command.Env, gw *connect.Gateway, r *Report) {
+	r.Gateway.Endpoint = gw.Endpoint().String()
+	f, err := c.gather(ctx, env, gw, &r.Gateway)
+	if err != nil {
+		r.unreachable(err, gw.Config != nil)
+		return
+	}
+	r.Gateway.Reachable, r.Gateway.Role = true, roleOf(f)
+	for _, check := range checks() {
+		if !slices.Contains(c.Skip, check.name) {
+			check.run(findings{r, check.name}, f)
+		}
+	}
 }
 
 func (c *Command) gather(ctx context.Context, env *command.Env, gw *connect.Gateway, about *Gateway) (*facts, error) {

@@ -215,8 +215,9 @@ func TestOwnersAndExpiry(t *testing.T) {
 	f.Cluster = cluster.WithObjects(rotated).WithInterceptorFuncs(failing(map[string]error{"APIProduct": &meta.NoKindMatchError{}})).Build()
 
 	_, lines := f.check(1, "--provider-config", "default")
-	f.want(lines, "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key")
-	_, lines = f.check(0, "--days", "1", "--skip", "owners")
+	// No provider has given these resources a condition.
+	f.want(lines, "resources error shop observed owned", "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key")
+	_, lines = f.check(0, "--days", "1", "--skip", "owners,resources")
 	f.want(lines)
 }
 

@@ -188,7 +188,7 @@ func TestPermissions(t *testing.T) {
 		"UserMayNotListProducts": {
 			reason: "A refusal shows that the kind exists.",
 			args:   args{objects: packaged(), fail: map[string]error{"APIProduct": forbidden}},
-			want:   want{lines: []string{finding, "approvals not checked"}},
+			want:   want{lines: []string{finding, "resources not checked", "approvals not checked"}},
 		},
 		"UserMayNotListDeployments": {
 			reason: "Without the Deployments, the provider's ServiceAccount is unknown.",
@@ -203,7 +203,7 @@ func TestPermissions(t *testing.T) {
 		"ClusterFails": {
 			reason: "Another error does not show whether the XRD is installed.",
 			args:   args{objects: packaged(), fail: map[string]error{"APIProduct": errors.New("connection refused")}},
-			want:   want{[]string{gap, "approvals not checked"}, []string{"connection refused"}},
+			want:   want{[]string{"resources not checked", gap, "approvals not checked"}, []string{"connection refused"}},
 		},
 		"NoDeployment": {
 			reason: "A provider may run outside the cluster.",

@@ -76,10 +76,11 @@ type Gap struct {
 	Objects []Object `json:"objects,omitempty"`
 }
 
-// An Object is at the gateway.
+// An Object is at the gateway or, for the check resources, in the cluster.
 type Object struct {
-	Kind gateway.Kind `json:"kind"`
-	Name string       `json:"name"`
+	Kind      gateway.Kind `json:"kind"`
+	Namespace string       `json:"namespace,omitempty"`
+	Name      string       `json:"name"`
 	// Parent groups objects: it is their API, their shared context, or the object that they miss.
 	Parent string `json:"group,omitempty"`
 	Detail string `json:"detail,omitempty"`
@@ -104,7 +105,7 @@ func (f findings) group(s Severity, problem, remedy string, objects []Object) {
 
 func sorted(objects []Object) []Object {
 	slices.SortFunc(objects, func(a, b Object) int {
-		return cmp.Or(cmp.Compare(a.Parent, b.Parent), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Name, b.Name))
+		return cmp.Or(cmp.Compare(a.Parent, b.Parent), cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	return slices.Compact(objects)
 }
@@ -146,7 +147,7 @@ func (r *Report) write(env *command.Env, format string) error {
 
 func (r *Report) writeText(w io.Writer, colors terminal.Colors) {
 	g := r.Gateway
-	fmt.Fprintln(w, "Gateway:   ", terminal.Safe(g.Endpoint))
+	fmt.Fprintln(w, "Gateway:   ", cmp.Or(terminal.Safe(g.Endpoint), "not checked"))
 	if g.Reachable {
 		fmt.Fprintln(w, "Version:   ", g.Version)
 		fmt.Fprintln(w, "Generation:", cmp.Or(g.Generation, "unknown, since only a subscription shows it"))
@@ -192,6 +193,9 @@ func writeObjects(w io.Writer, objects []Object) {
 		var names []string
 		for _, o := range objects[:min(n, maxNames)] {
 			name := string(o.Kind) + "/" + o.Name
+			if o.Namespace != "" {
+				name += " in " + o.Namespace
+			}
 			if o.Detail != "" {
 				name += " (" + o.Detail + ")"
 			}

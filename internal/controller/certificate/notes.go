@@ -57,17 +57,17 @@ func (f facts) removedNow() (removed []removal) {
 	trusted := f.trusted()
 	for _, ca := range f.published.Authorities {
 		if ca.NotAfter.After(f.now) && !hasAuthority(trusted, ca) {
-			removed = append(removed, removal{CertificateAuthority: ca, RemovedAt: *conditions.Seconds(f.now)})
+			removed = append(removed, removal{CertificateAuthority: ca, RemovedAt: *conditions.Seconds(f.now), Pending: true})
 		}
 	}
 	return removed
 }
 
-// removedEarlier returns the removals in the stored status that are recent, and have not been undone.
+// removedEarlier returns the removals in the stored status that are recent or pending, and have not been undone.
 func (f facts) removedEarlier() []removal {
 	trusted := f.trusted()
 	return slices.DeleteFunc(slices.Clone(f.published.RemovedAuthorities), func(r removal) bool {
-		return f.now.Sub(r.RemovedAt.Time) >= removalNoteTime || hasAuthority(trusted, r.CertificateAuthority)
+		return f.now.Sub(r.RemovedAt.Time) >= removalNoteTime && !r.Pending || hasAuthority(trusted, r.CertificateAuthority)
 	})
 }
 

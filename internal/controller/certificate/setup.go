@@ -97,6 +97,9 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 			}
 			return nil
 		},
+		Withdrawal: func(ctx context.Context, mg certificate, now time.Time) string {
+			return unreportedRemoval(ctx, kube, mg, now)
+		},
 		Forget: func(uid types.UID) {
 			m.contests.Forget(uid)
 			m.lag.End(uid)

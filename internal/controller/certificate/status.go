@@ -72,6 +72,9 @@ func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObse
 		v := f.validity()
 		at.NotAfter, at.ValidUntil, at.Authorities = conditions.Seconds(v.Next), conditions.Seconds(v.End()), f.authorities()
 		at.RemovedAuthorities = append(f.removedEarlier(), f.removedNow()...)
+		if len(f.superseded()) == 0 {
+			confirmRemovals(&at)
+		}
 	case f.isPublished(first) && (first.Usage != gateway.UsageIdentity || at.Fingerprint != "" && at.Fingerprint == was.Fingerprint):
 		// Keep the values of the stored status. They cannot be computed again: the source no longer has
 		// these certificates, and the gateway describes only one certificate of each bundle.

@@ -75,6 +75,8 @@ func (e *external) update(ctx context.Context, mg certificate) error {
 		return err
 	case e.plan.Problem != nil:
 		return &rules.Problem{Reason: e.plan.Problem.Reason, Message: e.plan.Problem.Message, RetryWithin: e.Options.PollInterval}
+	case len(e.writes.remove) >= len(f.superseded()):
+		confirmRemovals(&mg.Status.AtProvider)
 	}
 	e.reportApplied(ctx, mg, f)
 	return nil

@@ -55,6 +55,7 @@ type config interface {
 	SetGatewayStatus(s *v1alpha1.GatewayStatus)
 	GetUnownedSubscriptions() *int64
 	SetUnownedSubscriptions(n *int64)
+	SetObservedGeneration(generation int64)
 }
 
 type reconciler struct {
@@ -113,6 +114,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	pc.SetUnownedSubscriptions(r.gateways.CountUnowned(ctx, ref, pc.GetUnownedSubscriptions()))
 	size, settled := r.gateways.EstimateSize(ref)
 	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, conditions(pc.GetGeneration(), health, cause), size, settled))...)
+	pc.SetObservedGeneration(pc.GetGeneration())
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
 	}

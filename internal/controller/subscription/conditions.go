@@ -41,12 +41,10 @@ import (
 )
 
 // This file alone sets a Subscription's conditions: Ready, Applied, TokenInForce, Drifted and Contested.
-// A condition keeps its value unless a finding or an error changes it.
+// A condition keeps its value unless a finding or an error changes it. Package progress derives
+// Reconciling and Stalled from them.
 
-const (
-	reasonForeignWrites xpv2.ConditionReason = "ForeignWrites"
-	reasonNotApplied    xpv2.ConditionReason = "NotApplied"
-)
+const reasonForeignWrites xpv2.ConditionReason = "ForeignWrites"
 
 // finish ends Observe, Create and Update, and a Delete that cannot confirm a 404. It turns the findings and the
 // error into conditions; a later step overrules an earlier step. It returns the error for the runtime.
@@ -138,7 +136,7 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 	case t.State == token.Changed && updatesOnlyStatus && !t.Replaces:
 		return notInForce(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
 	case t.State == token.Changed:
-		return notInForce(reasonNotApplied, "the token was changed, and the new token is not in force yet")
+		return notInForce(v1alpha1.ReasonNotApplied, "the token was changed, and the new token is not in force yet")
 	case t.State == token.Missing:
 		return notInForce(t.Problem.Reason, t.Problem.Message)
 	case t.State == token.Unknown:

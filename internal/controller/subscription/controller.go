@@ -146,6 +146,7 @@ func (c *controller) memoryOf(env *remote.Env) *memory {
 func (e *external) forgetSubscription() {
 	e.tokens.ForgetApplied()
 	e.updater.ForgetUpdatedAt()
+	records.ReportMissing(e.CR, false)
 	e.memory.refusals, e.memory.hadSubscription = refusalMemory{}, true
 }
 

@@ -55,6 +55,7 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 	if at.Changed(b) {
 		return false, nil, e.refuseGateway(in, at.GatewayID)
 	}
+	records.ReportMissing(e.CR, true)
 	if e.contests.RecreationPaused(e.CR.GetUID(), e.Now()) {
 		return false, nil, rules.Contested(conditions.RepeatedlyDeleted())
 	}

@@ -73,6 +73,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Leaks:            func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable:       composable(),
 		Closable:         c.closable(),
+		Shown:            shown,
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
@@ -93,6 +94,12 @@ func secretNames(cr *v1alpha1.Subscription) (names []string) {
 		names = append(names, ref.Name)
 	}
 	return names
+}
+
+// shown returns the fields whose changes the event of an update names.
+func shown(cr *v1alpha1.Subscription) map[string]string {
+	at := cr.Status.AtProvider
+	return map[string]string{"status": at.Status, "plan": cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID)}
 }
 
 // dueTimes returns when a Subscription has work that only the clock triggers.

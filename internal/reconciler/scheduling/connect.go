@@ -24,6 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -109,7 +110,11 @@ type Connector[T resource.ModernManaged] struct {
 
 // Connector returns the kind's Connector.
 func (k *Kind[T]) Connector(kube client.Client, cache client.Reader, recorder event.Recorder, usage resource.ModernTracker, o Options) *Connector[T] {
-	return &Connector[T]{environmentBuilder: environmentBuilder{kube: kube, cache: cache, recorder: recorder, options: o}, kind: k, usage: usage}
+	log := logging.NewNopLogger()
+	if o.Logger != nil {
+		log = o.Logger.WithValues("kind", k.GroupVersionKind.Kind)
+	}
+	return &Connector[T]{environmentBuilder: environmentBuilder{kube: kube, cache: cache, recorder: recorder, log: log, options: o}, kind: k, usage: usage}
 }
 
 // Connect returns the external client for a managed resource.
@@ -136,9 +141,10 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, err
 	}
-	return &recordingClient[T]{TypedExternalClient: external, policies: policies, recorder: c.recorder, freshClient: c.freshClient, onConflict: func() {
-		c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind))
-	}}, nil
+	return &recordingClient[T]{
+		TypedExternalClient: external, policies: policies, recorder: c.recorder, log: c.logFor(mg), shown: c.kind.Shown, freshClient: c.freshClient,
+		onConflict: func() { c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind)) },
+	}, nil
 }
 
 func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], managed.ManagementPoliciesChecker, error) {
@@ -176,6 +182,7 @@ type environmentBuilder struct {
 	kube     client.Client
 	cache    client.Reader
 	recorder event.Recorder
+	log      logging.Logger
 	options  Options
 }
 
@@ -235,6 +242,9 @@ type recordingClient[T resource.ModernManaged] struct {
 
 	policies managed.ManagementPoliciesChecker
 	recorder event.Recorder
+	log      logging.Logger
+	// shown is Kind.Shown.
+	shown func(mg T) map[string]string
 
 	// freshClient returns a client that makes fresh reads, or nil if the wrapped client already
 	// does.
@@ -286,22 +296,36 @@ func (n *recordingClient[T]) withWarnings(ctx context.Context, mg T) context.Con
 // Create records the error, and whether an object was created.
 func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
+	n.logPlan(mg)
 	c, err := n.TypedExternalClient.Create(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	stateFrom(ctx).Created = err == nil
 	return c, err
 }
 
-// Update records the error.
+// Update records the error, or else an event that says what the update has changed.
 func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
+	steps := n.logPlan(mg)
+	var before map[string]string
+	if n.shown != nil {
+		before = n.shown(mg)
+	}
 	u, err := n.TypedExternalClient.Update(n.withWarnings(ctx, mg), mg)
-	recordError(ctx, err)
-	return u, err
+	if err != nil {
+		recordError(ctx, err)
+		return u, err
+	}
+	if n.shown != nil {
+		steps = withShownChanges(steps, before, n.shown(mg))
+	}
+	n.recorder.Event(mg, events.Updated(steps))
+	return u, nil
 }
 
 // Delete records the error.
 func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
+	n.logPlan(mg)
 	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	return d, err

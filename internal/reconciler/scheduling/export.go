@@ -22,10 +22,12 @@ import (
 	"slices"
 
 	"sigs.k8s.io/controller-runtime/pkg/manager"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// exporter calls Export and Survey once the cache has synced. The manager runs it only on the leader, so a
-// standby replica does not report the same resources again.
+// exporter starts the metrics that are computed at scrape time, and calls Survey, once the cache has synced.
+// The manager runs it only on the leader, so a standby replica does not report the same resources again.
 func (k *Kind[T]) exporter(all store, o Options) manager.RunnableFunc {
 	return func(ctx context.Context) error {
 		s, err := all(ctx)
@@ -41,9 +43,11 @@ func (k *Kind[T]) exporter(all store, o Options) manager.RunnableFunc {
 				}
 			}
 		}
+		// The cache also has the namespaces of other providers.
+		ours := in(o.Reconciles)
+		o.Metrics.ExportWithdrawals(gateway.Kind(k.GroupVersionKind.Kind), func() int { return k.countWithdrawals(ctx, o, ours) })
 		if k.Export != nil {
-			// The cache also has the namespaces of other providers.
-			k.Export(in(o.Reconciles), o.Clock.Now)
+			k.Export(ours, o.Clock.Now)
 		}
 		if k.Survey != nil {
 			k.Survey(in(func(string) bool { return true }))

@@ -215,6 +215,14 @@ type Kind[T resource.ModernManaged] struct {
 	// Closable is set if this kind has a token or key, which an excluded namespace can still end.
 	Closable *Closable[T]
 
+	// Withdrawal describes a pending withdrawal that the resource's own fields cannot show, or returns "".
+	// It is called only for a resource that is not Synced, or has drifted. Optional.
+	Withdrawal func(ctx context.Context, mg T, now time.Time) string
+
+	// Shown returns values from status by their names. The event of an update then names those that the
+	// update has changed, in place of the fields that Observe has planned to change. Optional.
+	Shown func(mg T) map[string]string
+
 	// BeforeRemoval is called before a deleted managed resource loses its finalizer, also if its
 	// management policies keep the gateway's object. An error postpones the removal. Optional.
 	BeforeRemoval func(ctx context.Context, kube client.Client, mg T) error
@@ -284,10 +292,8 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 			return errors.Wrap(err, "cannot record state metrics")
 		}
 	}
-	if k.Export != nil || k.Survey != nil {
-		if err := mgr.Add(k.exporter(all, o)); err != nil {
-			return errors.Wrap(err, "cannot export metrics")
-		}
+	if err := mgr.Add(k.exporter(all, o)); err != nil {
+		return errors.Wrap(err, "cannot export metrics")
 	}
 
 	inner := k.NewManagedReconciler(mgr, mgr.GetCache(), recorder, log, o)
@@ -299,7 +305,6 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		runtime:   inner.runtime,
 		writes:    o.Writes,
 		clock:     o.Clock,
-		log:       log,
 		poll:      o.PollInterval,
 		fairQueue: newFairQueue(o.MaxConcurrentReconciles),
 		limiter:   newRateLimiter(o.GlobalRateLimiter),

@@ -57,7 +57,7 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 		managed.WithPollIntervalHook(pollIntervalUpTo(o.ResyncInterval)),
 		managed.WithTimeout(reconcileTimeout),
 		managed.WithLogger(log),
-		managed.WithRecorder(recorder),
+		managed.WithRecorder(runtimeRecorder{recorder}),
 	}
 	if k.BeforeRemoval != nil {
 		ro = append(ro, shims.BeforeRemoval(mgr.GetClient(), k.BeforeRemoval))
@@ -73,7 +73,7 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 	}
 	return &ManagedReconciler{
 		environmentBuilder: connect.environmentBuilder,
-		runtime:            shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, ro...),
+		runtime:            shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, connect.conclude, ro...),
 	}
 }
 

@@ -23,7 +23,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -52,7 +51,6 @@ type reconciler[T resource.ModernManaged] struct {
 	runtime reconcile.Reconciler
 	writes  *Writes
 	clock   clock.PassiveClock
-	log     logging.Logger
 	poll    time.Duration
 
 	fairQueue *fairQueue
@@ -146,6 +144,7 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 		fingerprint = r.inputFingerprint(ctx, mg)
 		if wait, blocked := r.blocked.remaining(uid, fingerprint, r.clock.Now()); blocked {
 			if !r.shouldRetry(ctx, mg) {
+				r.logFor(mg).Debug("Not retrying yet, because no input has changed since the last error", "wait", wait.String())
 				return requeueLowPriority(r.untilNextCheck(wait)), nil
 			}
 			r.blocked.end(uid)
@@ -230,7 +229,7 @@ func (r *reconciler[T]) shouldRetry(ctx context.Context, mg T) bool {
 	}
 	now, err := r.kind.ShouldRetry(ctx, mg, env)
 	if err != nil {
-		r.log.Debug("Cannot check whether a blocked managed resource needs a retry", "namespace", mg.GetNamespace(), "name", mg.GetName(), "error", err)
+		r.logFor(mg).Debug("Cannot check whether a blocked managed resource needs a retry", "error", err)
 	}
 	return now
 }

@@ -90,12 +90,12 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		Forget: func(types.UID) { b.forgotten++ },
 	}
 	b.reconciler = &reconciler[*gatewayv1alpha1.Subscription]{
-		environmentBuilder: environmentBuilder{kube: b.kube, cache: b.kube, options: Options{
+		environmentBuilder: environmentBuilder{log: logging.NewNopLogger(), kube: b.kube, cache: b.kube, options: Options{
 			Gateways: connection.NewPool(connection.Options{Live: b.kube, Cache: b.kube, Metadata: b.kube, Now: b.clock.Now}),
 			Enqueuer: &Enqueuer{},
 			Metrics:  metrics.New("test"),
 		}},
-		kind: k, client: b.kube, runtime: reconcile.Func(b.run), writes: &Writes{}, clock: b.clock, log: logging.NewNopLogger(),
+		kind: k, client: b.kube, runtime: reconcile.Func(b.run), writes: &Writes{}, clock: b.clock,
 		poll:      time.Minute,
 		fairQueue: newFairQueue(24),
 		limiter:   newRateLimiter(ratelimiter.NewGlobal(1000)),

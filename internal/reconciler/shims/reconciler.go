@@ -56,11 +56,11 @@ func stateFrom(ctx context.Context) *State {
 }
 
 // NewReconciler returns the runtime's managed reconciler with its shims. Call it with a context
-// from WithState. For confirm, see ConfirmCreates. It uses only the manager's client and scheme.
+// from WithState. For confirm, see ConfirmCreates, and for conclude, concludingClient. It uses only the manager's client and scheme.
 //
 // The first three options turn off defaults of the runtime:
 // https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
-func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.GroupVersionKind, confirm func(context.Context, T), options ...managed.ReconcilerOption) reconcile.Reconciler {
+func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.GroupVersionKind, confirm, conclude func(context.Context, T), options ...managed.ReconcilerOption) reconcile.Reconciler {
 	kube := mgr.GetClient()
 	options = append([]managed.ReconcilerOption{
 		// It stops for good after a create whose result was not stored. Our records resolve that.
@@ -73,7 +73,8 @@ func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.Gr
 		managed.WithFinalizer(&finalizer{client: kube}),
 		managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()),
 	}, options...)
-	wrapped := runtimeManager{Manager: mgr, client: secretlessClient{ConfirmCreates(patchingClient{backgroundClient{kube}}, confirm)}}
+	concluding := concludingClient[T]{Client: patchingClient{backgroundClient{kube}}, conclude: conclude}
+	wrapped := runtimeManager{Manager: mgr, client: secretlessClient{ConfirmCreates(concluding, confirm)}}
 	return finishDeletions(managed.NewReconciler(wrapped, resource.ManagedKind(kind), options...))
 }
 

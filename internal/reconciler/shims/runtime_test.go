@@ -121,7 +121,7 @@ func reconcileOnce(t *testing.T, shimmed, exists bool, mg subscription) outcome 
 	var r reconcile.Reconciler = managed.NewReconciler(&testManager{kube: out.api}, resource.ManagedKind(kind), options...)
 	if shimmed {
 		confirm := func(_ context.Context, mg subscription) { mg.SetConditions(xpv2.Available()) }
-		r = NewReconciler(&testManager{kube: SkipUnchangedStatus(out.api, always)}, kind, confirm, options...)
+		r = NewReconciler(&testManager{kube: SkipUnchangedStatus(out.api, always)}, kind, confirm, func(context.Context, subscription) {}, options...)
 	}
 	key := client.ObjectKeyFromObject(mg)
 	if _, err := r.Reconcile(WithState(t.Context(), state), reconcile.Request{NamespacedName: key}); err != nil {

@@ -30,12 +30,23 @@ spec:
     - jsonPath: .status.accessCount
       name: ACCESSES
       type: integer
+    - jsonPath: .status.reason
+      name: REASON
+      type: string
     - jsonPath: .status.summary
       name: SUMMARY
       priority: 1
       type: string
     - jsonPath: .status.conditions[?(@.type=='Protected')].status
       name: PROTECTED
+      priority: 1
+      type: string
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.message
+      name: MESSAGE
       priority: 1
       type: string
     name: v1alpha1
@@ -1409,6 +1420,12 @@ spec:
                 description: Time when the counts or unmatchedApprovals last changed.
                 format: date-time
                 type: string
+              message:
+                description: Explanation of status.reason, with a remedy.
+                type: string
+              observedGeneration:
+                description: Value of metadata.generation that the conditions describe.
+                type: integer
               plans:
                 description: State of each plan of the product.
                 items:
@@ -1442,6 +1459,10 @@ spec:
                   - ready
                   type: object
                 type: array
+              reason:
+                description: Reason why the gateway lacks a part of the spec. Unset
+                  if it has all.
+                type: string
               summary:
                 description: Number of APIs and plans that are ready, for example
                   "2 of 2 APIs, 1 of 2 plans ready".

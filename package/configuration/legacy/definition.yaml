@@ -280,6 +280,10 @@ spec:
                   spec.rotation.every.
                 format: date-time
                 type: string
+              observedGeneration:
+                description: Value of metadata.generation that the conditions describe.
+                  A claim and its composite resource lack the field.
+                type: integer
               overlapEndsAt:
                 description: Time when the old token stops working. Set only during
                   the overlap after a rotation.

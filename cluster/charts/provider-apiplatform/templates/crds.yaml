@@ -6,6 +6,10 @@ YAML stays unchanged. */ -}}
 {{- $annotations := mergeOverwrite (deepCopy .Values.crds.annotations) (dict "helm.sh/resource-policy" "keep" "argocd.argoproj.io/sync-options" "Prune=false,Delete=false") }}
 {{- range $path, $_ := .Files.Glob "files/crds/*.yaml" }}
 {{- $generated := $.Files.Get $path }}
+{{- if semverCompare "<1.30.0-0" $.Capabilities.KubeVersion.Version }}
+{{- /* Kubernetes 1.29 refuses a CRD with this field. */}}
+{{- $generated = regexReplaceAll "    selectableFields:\n(    - jsonPath: .*\n)+" $generated "" }}
+{{- end }}
 {{- $head := "\nmetadata:\n  annotations:\n" }}
 {{- if ne (len (splitList $head $generated)) 2 }}
 {{- fail (printf "%s has no metadata.annotations where they are expected" $path) }}

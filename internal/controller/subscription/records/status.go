@@ -85,7 +85,7 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 		w.CR.Status.FormerIDs = in.Baseline.FormerIDs
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
-	at.GatewayID, at.Endpoint = s.GatewayID, w.Target.Endpoint
+	at.GatewayID, at.Endpoint, at.Missing = s.GatewayID, w.Target.Endpoint, false
 	if !(ownership.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {
 		at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
 	}
@@ -102,17 +102,27 @@ func (w Writer) ReportMutable(ctx context.Context, d spec.Desired, s *gateway.Su
 // ReportStatus writes only the status of the owned subscription into the resource's status.
 func ReportStatus(cr *v1alpha1.Subscription, status string) { cr.Status.AtProvider.Status = status }
 
+// ReportMissing writes into status whether the gateway lacks the subscription that status describes.
+func ReportMissing(cr *v1alpha1.Subscription, missing bool) {
+	cr.Status.AtProvider.Missing = missing && cr.Status.AtProvider.ID != ""
+}
+
 // planName returns a plan's name from its SubscriptionPlan or from the spec, for display only.
 func (w Writer) planName(ctx context.Context, d spec.Desired, id string) string {
 	if id == "" {
 		return ""
 	}
-	fromSpec := ""
-	if id == d.Plan.ID {
-		fromSpec = spec.Value(w.CR.Spec.ForProvider.SubscriptionPlanName)
+	at, named, fromSpec := w.CR.Status.AtProvider, spec.Value(w.CR.Spec.ForProvider.SubscriptionPlanName), ""
+	switch {
+	case id == d.Plan.ID:
+		fromSpec = named
+	case id == at.SubscriptionPlanID && named != at.SubscriptionPlanName:
+		// The spec names another plan, which the gateway does not have yet. Status has the former spec's name.
+		fromSpec = at.SubscriptionPlanName
 	}
 	l := &v1alpha1.SubscriptionPlanList{}
-	if err := w.Kube.List(ctx, l, client.InNamespace(w.CR.GetNamespace()), client.MatchingFields{indexPlanID: id}); err == nil {
+	// All namespaces are searched, because the plan of an APIAccess is in its product's namespace.
+	if err := w.Kube.List(ctx, l, client.MatchingFields{indexPlanID: id}); err == nil {
 		for _, p := range l.Items {
 			if w.DeployedHere(p.Status.AtProvider.Endpoint) {
 				return cmp.Or(p.Status.AtProvider.PlanName, fromSpec)

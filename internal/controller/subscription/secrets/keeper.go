@@ -23,6 +23,7 @@ package secrets
 import (
 	"context"
 	"crypto/hmac"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -64,6 +65,10 @@ type Memory struct {
 	secretState string
 	// ignoredRotation is the last value of rotate-token that got the event RotationIgnored.
 	ignoredRotation string
+	// issuedAt is when this process last generated a token. issueTimeRead is true once it has
+	// looked for that time in the connection Secret instead.
+	issuedAt      time.Time
+	issueTimeRead bool
 }
 
 // LastApplied returns the version of the Secret whose token was last applied, or nil.

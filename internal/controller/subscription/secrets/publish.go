@@ -210,6 +210,7 @@ func (k *Keeper) publish(ctx context.Context, details map[string][]byte, issuedA
 	before, after, err = k.records.StoreSecret(ctx, details, issuedAt)
 	if err == nil && !issuedAt.IsZero() && spec.GeneratesToken(k.CR) {
 		k.CR.Status.AtProvider.TokenIssuedAt = conditions.Seconds(issuedAt)
+		k.memory.issuedAt = issuedAt
 		k.pacer.Forget(k.CR.GetUID())
 	}
 	return before, after, err

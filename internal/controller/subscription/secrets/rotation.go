@@ -98,6 +98,7 @@ func (k *Keeper) ScheduleRotation(ctx context.Context, in spec.Inputs, live *gat
 	at, r, now := &k.CR.Status.AtProvider, k.CR.Spec.Rotation, k.Now()
 	if r == nil || r.Every == nil || !spec.GeneratesToken(k.CR) || !k.Policies.ShouldUpdate() || cmp.Or(in.Desired.Status, live.Status) != gateway.SubscriptionActive {
 		at.NextRotationAt = nil
+		k.showIssueTime(ctx, live)
 		return false, nil
 	}
 	due := func() bool { return !now.Before(at.TokenIssuedAt.Add(r.Every.Duration)) }
@@ -116,6 +117,22 @@ func (k *Keeper) ScheduleRotation(ctx context.Context, in spec.Inputs, live *gat
 		return false, nil
 	}
 	return k.mayRotateNow(ctx, now), nil
+}
+
+// showIssueTime fills in tokenIssuedAt for a token without a schedule. Status loses that time at a create.
+func (k *Keeper) showIssueTime(ctx context.Context, live *gateway.Subscription) {
+	at := &k.CR.Status.AtProvider
+	if at.TokenIssuedAt != nil || !spec.GeneratesToken(k.CR) {
+		return
+	}
+	if k.memory.issuedAt.IsZero() && !k.memory.issueTimeRead {
+		// An unreadable Secret must not delay a revocation, so the next reconcile tries again.
+		t, err := ReadToken(ctx, k.Kube, k.CR)
+		if k.memory.issueTimeRead = err == nil; err == nil && t.Value != "" {
+			k.memory.issuedAt = cmp.Or(t.IssuedAt, live.CreatedAt)
+		}
+	}
+	at.TokenIssuedAt = conditions.Seconds(k.memory.issuedAt)
 }
 
 // mayRotateNow reports whether a rotation that is due may start, and otherwise has the resource

@@ -39,6 +39,12 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the managed resource is about to be updated; if that does not happen, the events of
+      this object say why
+    reason: Pending
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -48,6 +54,7 @@ want:
           api: v2
           message: the managed resource is about to be updated; if that does not happen,
             the events of this object say why
+          observedGeneration: 0
           reason: Pending
           secret:
             name: web-shop

@@ -30,6 +30,11 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the APIProduct "books" has no API "v3"; name one of these in spec.api: v1, v2'
+    reason: ApiUnknown
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -38,6 +43,7 @@ want:
         status:
           message: 'the APIProduct "books" has no API "v3"; name one of these in spec.api:
             v1, v2'
+          observedGeneration: 0
           reason: ApiUnknown
           summary: 'no access: ApiUnknown'
     resources:

@@ -64,6 +64,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: spec.application cannot be changed from "" to "x" once the subscription exists at the
+      gateway; set it back, or delete this object and create another one
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -74,6 +80,7 @@ want:
           message: spec.application cannot be changed from "" to "x" once the subscription
             exists at the gateway; set it back, or delete this object and create another
             one
+          observedGeneration: 0
           plan: bronze
           reason: ImmutableField
           secret:

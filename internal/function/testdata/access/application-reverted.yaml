@@ -62,6 +62,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the managed resource is about to be updated; if that does not happen, the events of
+      this object say why
+    reason: Pending
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -71,6 +77,7 @@ want:
           api: v1
           message: the managed resource is about to be updated; if that does not happen,
             the events of this object say why
+          observedGeneration: 0
           plan: bronze
           reason: Pending
           secret:

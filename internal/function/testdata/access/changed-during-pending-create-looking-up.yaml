@@ -83,6 +83,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: spec.api cannot be changed from "books.v1" to "films.v2" once the subscription exists
+      at the gateway; set it back, or delete this object and create another one
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -91,6 +97,7 @@ want:
         status:
           api: v2
           message: the product is being looked up
+          observedGeneration: 0
           plan: books.bronze
           reason: LookingUp
           secret:

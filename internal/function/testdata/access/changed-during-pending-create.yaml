@@ -88,6 +88,13 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the API cannot be changed from "v1" of product "books" once the subscription exists;
+      revert spec.api and spec.productRef, or delete and recreate this access, which replaces a
+      generated token; until then, this access keeps API "v1" and plan "bronze"
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -99,6 +106,7 @@ want:
             subscription exists; revert spec.api and spec.productRef, or delete and
             recreate this access, which replaces a generated token; until then, this
             access keeps API "v1" and plan "bronze"
+          observedGeneration: 0
           plan: bronze
           reason: ImmutableField
           secret:

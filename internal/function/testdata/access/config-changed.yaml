@@ -49,6 +49,12 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: not suspended yet, the token is still accepted; the managed resource is about to be
+      updated; if that does not happen, the events of this object say why
+    reason: Pending
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -59,6 +65,7 @@ want:
           message: not suspended yet, the token is still accepted; the managed resource
             is about to be updated; if that does not happen, the events of this object
             say why
+          observedGeneration: 0
           plan: bronze
           reason: Pending
           secret:

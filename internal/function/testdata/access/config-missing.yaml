@@ -45,6 +45,14 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the spec cannot be applied at the moment; the gateway keeps its last applied state,
+      and the provider retries. If this persists, the platform team has to look at Subscription
+      "web-shop-1a2b3c" and ClusterProviderConfig "default": connect failed: ClusterProviderConfig
+      "default" does not exist'
+    reason: ReconcileError
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -56,6 +64,7 @@ want:
             last applied state, and the provider retries. If this persists, the platform
             team has to look at Subscription "web-shop-1a2b3c" and ClusterProviderConfig
             "default": connect failed: ClusterProviderConfig "default" does not exist'
+          observedGeneration: 0
           reason: ReconcileError
           secret:
             name: web-shop

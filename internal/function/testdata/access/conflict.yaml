@@ -66,6 +66,14 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the subscription ID or the token that this access asks for is taken at the gateway:
+      choose another spec.externalRefId or another token. If the existing subscription belongs to
+      this access, the platform team can import it with the annotation crossplane.io/external-name
+      on Subscription "web-shop-1a2b3c"'
+    reason: AdoptionRefused
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -78,6 +86,7 @@ want:
             If the existing subscription belongs to this access, the platform team
             can import it with the annotation crossplane.io/external-name on Subscription
             "web-shop-1a2b3c"'
+          observedGeneration: 0
           reason: AdoptionRefused
           secret:
             name: web-shop

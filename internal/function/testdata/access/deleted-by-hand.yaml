@@ -40,6 +40,11 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the managed resource is being deleted, and will then be recreated
+    reason: Deleting
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -48,6 +53,7 @@ want:
         status:
           api: v1
           message: the managed resource is being deleted, and will then be recreated
+          observedGeneration: 0
           plan: bronze
           reason: Deleting
           secret:

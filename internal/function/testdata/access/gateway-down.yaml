@@ -60,6 +60,13 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the gateway of product "books" cannot be used; it keeps its last applied state, and
+      the provider retries; if this persists, the platform team has to look at ClusterProviderConfig
+      "default": http://gateway: connection refused'
+    reason: GatewayUnavailable
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -71,6 +78,7 @@ want:
             applied state, and the provider retries; if this persists, the platform
             team has to look at ClusterProviderConfig "default": http://gateway: connection
             refused'
+          observedGeneration: 0
           plan: bronze
           reason: GatewayUnavailable
           secret:

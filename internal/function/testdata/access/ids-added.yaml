@@ -54,6 +54,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: cannot change spec.externalRefId from "" to "x", spec.billingCustomerId from "" to "c",
+      spec.billingSubscriptionId from "" to "s" once the subscription is at the gateway; revert the
+      edit, or delete and recreate this access, which replaces a generated token
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -65,6 +72,7 @@ want:
             from "" to "c", spec.billingSubscriptionId from "" to "s" once the subscription
             is at the gateway; revert the edit, or delete and recreate this access,
             which replaces a generated token
+          observedGeneration: 0
           plan: bronze
           reason: ImmutableField
           secret:

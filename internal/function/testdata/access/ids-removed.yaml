@@ -56,6 +56,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: cannot change spec.externalRefId from "x" to "", spec.billingCustomerId from "c" to "",
+      spec.billingSubscriptionId from "s" to "" once the subscription is at the gateway; revert the
+      edit, or delete and recreate this access, which replaces a generated token
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -67,6 +74,7 @@ want:
             from "c" to "", spec.billingSubscriptionId from "s" to "" once the subscription
             is at the gateway; revert the edit, or delete and recreate this access,
             which replaces a generated token
+          observedGeneration: 0
           plan: bronze
           reason: ImmutableField
           secret:

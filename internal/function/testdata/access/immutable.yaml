@@ -45,6 +45,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: cannot change spec.application from "web-shop" to "other" once the subscription is at
+      the gateway; revert the edit, or delete and recreate this access, which replaces a generated
+      token
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -55,6 +62,7 @@ want:
           message: cannot change spec.application from "web-shop" to "other" once
             the subscription is at the gateway; revert the edit, or delete and recreate
             this access, which replaces a generated token
+          observedGeneration: 0
           plan: bronze
           reason: ImmutableField
           secret:

@@ -39,6 +39,11 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the managed resource is being created
+    reason: Creating
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -47,6 +52,7 @@ want:
         status:
           api: v1
           message: the managed resource is being created
+          observedGeneration: 0
           reason: Creating
           secret:
             name: web-shop

@@ -27,6 +27,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: this XAPIAccess belongs to no claim, so there is no namespace for its resources;
+      replace it with a claim, which is an APIAccess of the group legacy.apiplatform.crossplane.io
+    reason: ClaimMissing
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       ready: READY_FALSE

@@ -38,6 +38,11 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the product is being looked up
+    reason: LookingUp
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   context:
     access.apiplatform.crossplane.io/unwatched: true
   desired:
@@ -49,6 +54,7 @@ want:
         status:
           api: v1
           message: the product is being looked up
+          observedGeneration: 0
           plan: bronze
           reason: LookingUp
           secret:

@@ -23,6 +23,11 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the product is being looked up
+    reason: LookingUp
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   context:
     access.apiplatform.crossplane.io/unwatched: true
   desired:
@@ -33,6 +38,7 @@ want:
         kind: APIAccess
         status:
           message: the product is being looked up
+          observedGeneration: 0
           reason: LookingUp
           summary: 'no access: LookingUp'
   meta:

@@ -85,6 +85,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: spec.api cannot be changed from "books.v1" to "films.v2" once the subscription exists
+      at the gateway; set it back, or delete this object and create another one
+    reason: ImmutableField
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -95,6 +101,7 @@ want:
           message: spec.api cannot be changed from "books.v1" to "films.v2" once the
             subscription exists at the gateway; set it back, or delete this object
             and create another one
+          observedGeneration: 0
           plan: books.bronze
           reason: ImmutableField
           secret:

@@ -33,6 +33,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef to get a
+      generated token, or ask the platform team to set spec.ownTokens of the product to Allow
+    reason: OwnTokenDenied
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -42,6 +48,7 @@ want:
           message: the APIProduct "books" does not allow own tokens; remove spec.tokenSecretRef
             to get a generated token, or ask the platform team to set spec.ownTokens
             of the product to Allow
+          observedGeneration: 0
           reason: OwnTokenDenied
           summary: 'no access: OwnTokenDenied'
     resources:

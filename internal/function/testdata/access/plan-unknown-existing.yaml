@@ -46,6 +46,12 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the APIProduct "books" offers no plan "silver"; choose one of these in spec.plan:
+      bronze, gold; until then, this access keeps API "v1" and plan "bronze"'
+    reason: PlanUnknown
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -56,6 +62,7 @@ want:
           message: 'the APIProduct "books" offers no plan "silver"; choose one of
             these in spec.plan: bronze, gold; until then, this access keeps API "v1"
             and plan "bronze"'
+          observedGeneration: 0
           plan: bronze
           reason: PlanUnknown
           secret:

@@ -30,6 +30,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the APIProduct "books" offers no plan "silver"; choose one of these in spec.plan:
+      bronze, gold'
+    reason: PlanUnknown
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -38,6 +44,7 @@ want:
         status:
           message: 'the APIProduct "books" offers no plan "silver"; choose one of
             these in spec.plan: bronze, gold'
+          observedGeneration: 0
           reason: PlanUnknown
           summary: 'no access: PlanUnknown'
     resources:

@@ -53,6 +53,7 @@ want:
         kind: APIAccess
         status:
           api: v1
+          observedGeneration: 0
           plan: bronze
           secret:
             name: web-shop

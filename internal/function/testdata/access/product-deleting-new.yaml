@@ -30,6 +30,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the APIProduct "books" is being deleted and takes no new accesses; name another one in
+      spec.productRef
+    reason: ProductDeleting
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -38,6 +44,7 @@ want:
         status:
           message: the APIProduct "books" is being deleted and takes no new accesses;
             name another one in spec.productRef
+          observedGeneration: 0
           reason: ProductDeleting
           summary: 'no access: ProductDeleting'
     resources:

@@ -43,6 +43,13 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: there is no APIProduct "books" in namespace "shop"; name an existing product and its
+      namespace in spec.productRef, or ask the platform team to create it; until then, this access
+      keeps API "v1" and plan "bronze"
+    reason: ProductMissing
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -53,6 +60,7 @@ want:
           message: there is no APIProduct "books" in namespace "shop"; name an existing
             product and its namespace in spec.productRef, or ask the platform team
             to create it; until then, this access keeps API "v1" and plan "bronze"
+          observedGeneration: 0
           plan: bronze
           reason: ProductMissing
           secret:

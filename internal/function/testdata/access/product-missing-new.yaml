@@ -27,6 +27,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: there is no APIProduct "books" in namespace "shop"; name an existing product and its
+      namespace in spec.productRef, or ask the platform team to create it
+    reason: ProductMissing
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -36,6 +42,7 @@ want:
           message: there is no APIProduct "books" in namespace "shop"; name an existing
             product and its namespace in spec.productRef, or ask the platform team
             to create it
+          observedGeneration: 0
           reason: ProductMissing
           summary: 'no access: ProductMissing'
     resources:

@@ -60,6 +60,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'spec.api names RestApi "books.v1", which is not at the gateway yet. For the platform
+      team, from APIProduct "books": API "v1" is not ready: the handle "books.v1" is taken'
+    reason: ApiMissing
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -70,6 +76,7 @@ want:
           message: 'spec.api names RestApi "books.v1", which is not at the gateway
             yet. For the platform team, from APIProduct "books": API "v1" is not ready:
             the handle "books.v1" is taken'
+          observedGeneration: 0
           reason: ApiMissing
           secret:
             name: web-shop

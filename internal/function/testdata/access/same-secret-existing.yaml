@@ -43,6 +43,12 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes its token,
+      subscription ID and URL to; set spec.secretName to another name
+    reason: SecretNameTaken
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -53,6 +59,7 @@ want:
           message: spec.tokenSecretRef names Secret "web-shop", which this access
             also writes its token, subscription ID and URL to; set spec.secretName
             to another name
+          observedGeneration: 0
           plan: bronze
           reason: SecretNameTaken
           secret:

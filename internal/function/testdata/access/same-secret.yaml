@@ -31,6 +31,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: spec.tokenSecretRef names Secret "web-shop", which this access also writes its token,
+      subscription ID and URL to; set spec.secretName to another name
+    reason: SecretNameTaken
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -40,6 +46,7 @@ want:
           message: spec.tokenSecretRef names Secret "web-shop", which this access
             also writes its token, subscription ID and URL to; set spec.secretName
             to another name
+          observedGeneration: 0
           reason: SecretNameTaken
           summary: 'no access: SecretNameTaken'
     resources:

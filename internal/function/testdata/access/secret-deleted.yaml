@@ -45,6 +45,7 @@ want:
             yet; it is written once the gateway has the subscription. If it is deleted
             it is written again; a new token then replaces the old token, which on
             a legacy gateway needs the product's spec.replacementPolicy
+          observedGeneration: 0
           plan: bronze
           reason: NotPublished
           secret:

@@ -65,6 +65,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: spec.secretName names Secret "database", which was not written by this object; name
+      another one, or delete it if nobody uses it
+    reason: Refused
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Stalled
   desired:
     composite:
       resource:
@@ -74,6 +80,7 @@ want:
           api: v1
           message: spec.secretName names Secret "database", which was not written
             by this object; name another one, or delete it if nobody uses it
+          observedGeneration: 0
           reason: Refused
           secret:
             name: database

@@ -43,6 +43,11 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: the provider has not reported on the managed resource yet
+    reason: Pending
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -51,6 +56,7 @@ want:
         status:
           api: v1
           message: the provider has not reported on the managed resource yet
+          observedGeneration: 0
           plan: bronze
           reason: Pending
           secret:

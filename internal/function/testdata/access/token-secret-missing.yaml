@@ -55,6 +55,12 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
+  - message: 'the owner of this access has to create the Secret with the token: spec.tokenSecretRef
+      names Secret "my-token", which does not exist'
+    reason: TokenSecretMissing
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -64,6 +70,7 @@ want:
           api: v1
           message: 'the owner of this access has to create the Secret with the token:
             spec.tokenSecretRef names Secret "my-token", which does not exist'
+          observedGeneration: 0
           reason: TokenSecretMissing
           secret:
             name: web-shop

@@ -64,6 +64,7 @@ want:
           catalogue:
             apis: v1
             plans: bronze (not ready), gold (not ready)
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: bronze

@@ -26,6 +26,12 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the
+      managed resource is being created'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   context:
     access.apiplatform.crossplane.io/unwatched: true
   desired:
@@ -49,6 +55,9 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
+          message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating:
+            the managed resource is being created'
+          observedGeneration: 0
           plans:
           - accesses: 0
             message: the managed resource is being created
@@ -60,6 +69,7 @@ want:
             name: gold
             ready: false
             subscriptionPlan: books.gold
+          reason: NotReady
           summary: 0 of 2 APIs, 0 of 2 plans ready
     resources:
       api-v1:

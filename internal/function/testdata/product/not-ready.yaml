@@ -63,6 +63,12 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API or the
+      product another name'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   context:
     access.apiplatform.crossplane.io/unwatched: true
   desired:
@@ -86,6 +92,9 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
+          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API
+            or the product another name'
+          observedGeneration: 0
           plans:
           - accesses: 0
             message: 'the gateway is unavailable; it keeps its last applied state,
@@ -98,6 +107,7 @@ want:
             name: gold
             ready: true
             subscriptionPlan: books.gold
+          reason: NotReady
           summary: 1 of 2 APIs, 2 of 2 plans ready
     resources:
       api-v1:

@@ -56,6 +56,13 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'plan "gold": OwnPlan: SubscriptionPlan "books.gold" is composed by this product and
+      would be deleted if the product only referred to it, so it is kept unchanged; give plan "gold"
+      its forProvider back and drop subscriptionPlanRef. Other products can still refer to it'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       ready: READY_FALSE
@@ -76,6 +83,11 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
+          message: 'plan "gold": OwnPlan: SubscriptionPlan "books.gold" is composed by this product
+            and would be deleted if the product only referred to it, so it is kept unchanged; give
+            plan "gold" its forProvider back and drop subscriptionPlanRef. Other products can still
+            refer to it'
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: bronze
@@ -89,6 +101,7 @@ want:
             name: gold
             ready: false
             subscriptionPlan: books.gold
+          reason: NotReady
           summary: 2 of 2 APIs, 1 of 2 plans ready
     resources:
       api-v1:

@@ -76,6 +76,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: best (not ready), bronze (not ready), gold (not ready)
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: bronze

@@ -33,6 +33,12 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the
+      managed resource is being created'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       ready: READY_FALSE
@@ -55,6 +61,9 @@ want:
           catalogue:
             apis: v1, v2
             plans: silver (not ready)
+          message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating:
+            the managed resource is being created'
+          observedGeneration: 0
           plans:
           - accesses: 0
             message: there is no SubscriptionPlan "the-silver" in namespace "shop";
@@ -62,6 +71,7 @@ want:
             name: silver
             ready: false
             subscriptionPlan: the-silver
+          reason: NotReady
           summary: 0 of 2 APIs, 0 of 1 plan ready
     resources:
       api-v1:

@@ -54,6 +54,12 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'API "v2": Pending: the managed resource is about to be updated; if that does not
+      happen, the events of this object say why'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -75,6 +81,9 @@ want:
           catalogue:
             apis: v1, v2
             plans: gold (not ready)
+          message: 'API "v2": Pending: the managed resource is about to be updated; if that does not
+            happen, the events of this object say why'
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: gold
@@ -85,6 +94,7 @@ want:
             ready: true
             subscriptionPlan: the-silver
             withdrawn: true
+          reason: NotReady
           summary: 1 of 2 APIs, 2 of 2 plans ready
     resources:
       api-v1:

@@ -36,6 +36,12 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating: the
+      managed resource is being created'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -57,11 +63,15 @@ want:
           catalogue:
             apis: v1, v2
             plans: silver (not ready)
+          message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating:
+            the managed resource is being created'
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: silver
             ready: true
             subscriptionPlan: the-silver
+          reason: NotReady
           summary: 0 of 2 APIs, 1 of 1 plan ready
     resources:
       api-v1:

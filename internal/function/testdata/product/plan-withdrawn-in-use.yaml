@@ -63,6 +63,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: gold (not ready)
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: bronze

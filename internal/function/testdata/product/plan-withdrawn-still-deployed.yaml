@@ -103,6 +103,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: gold (not ready)
+          observedGeneration: 0
           plans:
           - accesses: 0
             id: id-of-bronze

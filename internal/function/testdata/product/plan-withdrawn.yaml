@@ -44,6 +44,13 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
+  - message: 'API "v1": Pending: the managed resource is about to be updated; if that does not
+      happen, the events of this object say why; API "v2": Pending: the managed resource is about to
+      be updated; if that does not happen, the events of this object say why'
+    reason: NotReady
+    status: STATUS_CONDITION_TRUE
+    target: TARGET_COMPOSITE_AND_CLAIM
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -67,11 +74,16 @@ want:
           catalogue:
             apis: v1, v2
             plans: gold (not ready)
+          message: 'API "v1": Pending: the managed resource is about to be updated; if that does not
+            happen, the events of this object say why; API "v2": Pending: the managed resource is
+            about to be updated; if that does not happen, the events of this object say why'
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: gold
             ready: true
             subscriptionPlan: books.gold
+          reason: NotReady
           summary: 0 of 2 APIs, 1 of 1 plan ready
     resources:
       api-v1:

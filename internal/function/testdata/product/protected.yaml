@@ -62,6 +62,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
+          observedGeneration: 0
           plans:
           - accesses: 0
             name: bronze

@@ -36,12 +36,26 @@ spec:
     - jsonPath: .status.atProvider.parentId
       name: PARENT
       type: string
+    - jsonPath: .metadata.labels.app\.kubernetes\.io/name
+      name: APPLICATION
+      type: string
     - jsonPath: .status.atProvider.expiresAt
       name: EXPIRES
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+      name: REASON
       type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -370,6 +384,8 @@ spec:
                 Secret'
               rule: '!has(self.rotation) || !has(self.rotation.every) || !has(self.forProvider.apiKeySecretRef)'
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the key.
             properties:
               atProvider:

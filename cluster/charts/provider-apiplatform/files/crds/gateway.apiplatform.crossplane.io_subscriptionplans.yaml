@@ -42,9 +42,20 @@ spec:
     - jsonPath: .status.atProvider.status
       name: STATUS
       type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+      name: REASON
+      type: string
     - jsonPath: .metadata.creationTimestamp
       name: AGE
       type: date
+    - jsonPath: .spec.providerConfigRef.name
+      name: CONFIG
+      priority: 1
+      type: string
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+      name: MESSAGE
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
@@ -235,6 +246,8 @@ spec:
               rule: '!has(self.providerConfigRef) || self.providerConfigRef.kind in
                 [''ProviderConfig'', ''ClusterProviderConfig'']'
           status:
+            default:
+              observedGeneration: -1
             description: Observed state of the plan.
             properties:
               atProvider:

@@ -1,0 +1,129 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"time"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+)
+
+// clusterState is the input of the check resources. It needs no gateway.
+type clusterState struct {
+	failures []failure
+	// listed is true if the user may list at least one kind.
+	listed bool
+	// onlyNamespace is set if the user named no namespace, and may not list all.
+	onlyNamespace string
+	// unreadable has the kinds that the user may not list.
+	unreadable []string
+}
+
+// A scope limits the check to the resources of the gateway that the flags name.
+type scope struct {
+	// config is the name of a provider config.
+	config string
+	// isAt recognises the gateway's endpoint, if the gateway was named by --endpoint alone.
+	isAt func(endpoint string) bool
+}
+
+// readFailures lists the provider's kinds in the namespace of -n, or else in all that the user may list.
+func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time) (clusterState, error) {
+	reader, err := connect.Cluster(env)
+	if err != nil {
+		return clusterState{}, err
+	}
+	kinds := []schema.GroupVersionKind{v1alpha1.ProviderConfigGroupVersionKind, v1alpha1.ClusterProviderConfigGroupVersionKind}
+	for _, kind := range gateway.ManagedKinds() {
+		kinds = append(kinds, gatewayv1alpha1.SchemeGroupVersion.WithKind(string(kind)))
+	}
+	for _, kind := range []string{grant.KindProduct, grant.KindAccess} {
+		kinds = append(kinds, schema.GroupVersionKind{Group: grant.Group, Version: grant.Version, Kind: kind})
+	}
+
+	var state clusterState
+	note := func(o *unstructured.Unstructured) {
+		if f, failing := judge(o, now); failing && in.includes(o) {
+			state.failures = append(state.failures, f)
+		}
+	}
+	for _, kind := range kinds {
+		namespaced := kind != v1alpha1.ClusterProviderConfigGroupVersionKind
+		err := each(ctx, reader, kind, env.Namespace, note)
+		if kerrors.IsForbidden(err) && env.Namespace == "" && namespaced {
+			if err = each(ctx, reader, kind, connect.Namespace(env), note); err == nil {
+				state.onlyNamespace = connect.Namespace(env)
+			}
+		}
+		switch {
+		case err == nil:
+			state.listed = true
+		case kerrors.IsForbidden(err):
+			state.unreadable = append(state.unreadable, kind.Kind)
+		case !meta.IsNoMatchError(err):
+			return state, fmt.Errorf("cannot list the cluster's resources of kind %s: %w", kind.Kind, err)
+		}
+	}
+	return state, nil
+}
+
+// each lists page by page, so that a large cluster needs little memory.
+func each(ctx context.Context, reader client.Reader, kind schema.GroupVersionKind, namespace string, visit func(*unstructured.Unstructured)) error {
+	for next := ""; ; {
+		page := &unstructured.UnstructuredList{}
+		page.SetGroupVersionKind(kind.GroupVersion().WithKind(kind.Kind + "List"))
+		if err := reader.List(ctx, page, client.InNamespace(namespace), client.Limit(pageSize), client.Continue(next)); err != nil {
+			return err
+		}
+		for i := range page.Items {
+			visit(&page.Items[i])
+		}
+		if next = page.GetContinue(); next == "" {
+			return nil
+		}
+	}
+}
+
+func (s scope) includes(o *unstructured.Unstructured) bool {
+	text := func(path ...string) string { v, _, _ := unstructured.NestedString(o.Object, path...); return v }
+	switch {
+	case s.isAt != nil:
+		return s.isAt(text("status", "atProvider", "endpoint"))
+	case s.config == "":
+		return true
+	case o.GroupVersionKind().Group == v1alpha1.Group:
+		return o.GetName() == s.config
+	case o.GetKind() == grant.KindAccess:
+		// An access names no provider config. Its Subscription or ApiKey does.
+		return false
+	}
+	return cmp.Or(text("spec", "providerConfigRef", "name"), connect.DefaultConfig) == s.config
+}

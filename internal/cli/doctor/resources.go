@@ -1,0 +1,216 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"regexp"
+	"slices"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+)
+
+// A rank orders failures, the worst first.
+type rank int
+
+const (
+	// accessNotEnded is a withdrawal that the gateway does not have.
+	accessNotEnded rank = iota
+	// gatewayUnusable is a provider config that is not Ready, and so the cause of other failures.
+	gatewayUnusable
+	notReady
+	// editNotApplied is a resource that still works as it did before.
+	editNotApplied
+)
+
+// A failure is a resource whose spec the gateway does not have.
+type failure struct {
+	rank            rank
+	reason, message string
+	// object has the pending withdrawal, if there is one, as its detail.
+	object Object
+}
+
+// notSeen is the cause for a resource that has no conditions for its latest spec.
+const notSeen = "the provider has not reconciled the latest spec; " +
+	"if this lasts, check that the provider runs and holds its Lease, and that its --watch-namespaces includes the namespace"
+
+// judge returns the failure of a provider config, a managed resource or a composite resource.
+func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool) {
+	var parsed struct {
+		Status struct {
+			xpv2.ConditionedStatus `json:",inline"`
+
+			ObservedGeneration int64 `json:"observedGeneration"`
+		} `json:"status"`
+	}
+	_ = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, &parsed) // The CRD's schema guarantees the types.
+	status := parsed.Status
+	ready := status.GetCondition(xpv2.TypeReady)
+
+	f.object = Object{Kind: gateway.Kind(o.GetKind()), Namespace: o.GetNamespace(), Name: o.GetName()}
+	if f.rank = notReady; ready.Status == corev1.ConditionTrue {
+		f.rank = editNotApplied
+	}
+	var cause *xpv2.Condition
+	switch o.GroupVersionKind().Group {
+	case v1alpha1.Group:
+		if f.rank = gatewayUnusable; ready.Status == corev1.ConditionFalse {
+			cause = &ready
+		}
+	case grant.Group:
+		cause = judgeComposite(&status.ConditionedStatus)
+	default:
+		if cause, f.object.Detail = judgeManaged(o, now); f.object.Detail != "" {
+			f.rank = accessNotEnded
+		}
+		// A provider of an earlier release sets no observedGeneration.
+		unseen := len(status.Conditions) == 0 || status.ObservedGeneration != 0 && status.ObservedGeneration != o.GetGeneration()
+		if cause != nil && unseen {
+			cause.Reason, cause.Message = gatewayv1alpha1.ReasonNotApplied, notSeen
+		}
+	}
+	if cause == nil {
+		return failure{}, false
+	}
+	f.reason, f.message = string(cause.Reason), cause.Message
+	// A rotation on its usual course is no failure.
+	return f, cause.Reason != gatewayv1alpha1.ReasonReplacing || f.rank == accessNotEnded
+}
+
+// judgeManaged decides anew, and does not rely on the stored Reconciling and Stalled. The provider may be down.
+func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Condition, pending string) {
+	typed, err := manifest.Scheme().New(o.GroupVersionKind())
+	if err == nil {
+		err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed)
+	}
+	mg, ok := typed.(gatewayv1alpha1.Managed)
+	if err != nil || !ok {
+		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonRefused, Message: "the plugin cannot read the resource; use the plugin of the provider's version"}, ""
+	}
+	pending = withdrawal.Pending(mg, false, now)
+	cause = progress.Decide(mg, pending)
+	if cause != nil && cause.Message == pending {
+		cause.Message = "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions"
+	}
+	return cause, pending
+}
+
+// judgeComposite leaves out the accesses that their product refuses on purpose, or that await approval.
+func judgeComposite(s *xpv2.ConditionedStatus) *xpv2.Condition {
+	intended := []string{
+		grant.ReasonApprovalPending, grant.ReasonApprovalWithdrawn, grant.ReasonApprovalExpired, grant.ReasonDenied, grant.ReasonSunset,
+		string(gatewayv1alpha1.ReasonExpired),
+	}
+	if c := s.GetCondition(xpv2.TypeSynced); c.Status == corev1.ConditionFalse {
+		return &c
+	}
+	for _, t := range []xpv2.ConditionType{gatewayv1alpha1.TypeStalled, gatewayv1alpha1.TypeReconciling} {
+		if c := s.GetCondition(t); c.Status == corev1.ConditionTrue && !slices.Contains(intended, string(c.Reason)) {
+			return &c
+		}
+	}
+	return nil
+}
+
+// quoted matches the names in a message. Messages that differ only in them have one cause and one remedy.
+var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
+// checkResources groups the failures by cause: the worst first, and of equal rank the most frequent.
+func checkResources(out findings, s clusterState) {
+	groups := map[string][]failure{}
+	for _, f := range s.failures {
+		key := fmt.Sprint(f.rank, f.reason, quoted.ReplaceAllString(f.message, `"…"`))
+		groups[key] = append(groups[key], f)
+	}
+	keys := slices.SortedFunc(maps.Keys(groups), func(a, b string) int {
+		return cmp.Or(cmp.Compare(groups[a][0].rank, groups[b][0].rank), cmp.Compare(len(groups[b]), len(groups[a])), cmp.Compare(a, b))
+	})
+	for _, key := range keys {
+		report(out, groups[key])
+	}
+	if s.onlyNamespace != "" {
+		out.skip(fmt.Sprintf("the resources outside the namespace %q", s.onlyNamespace), "you may not list them", nil)
+	}
+	if len(s.unreadable) > 0 {
+		out.skip("the resources of the kinds "+strings.Join(s.unreadable, ", "), "you may not list them", nil)
+	}
+}
+
+// report adds one finding for failures whose messages differ at most in quoted names. The names that
+// differ leave the message, and head the lines of the objects.
+func report(out findings, group []failure) {
+	first, names := group[0], make([][]string, len(group))
+	for i, f := range group {
+		names[i] = quoted.FindAllString(f.message, -1)
+	}
+	objects, at := make([]Object, len(group)), -1
+	for i, f := range group {
+		objects[i] = f.object
+	}
+	message := quoted.ReplaceAllStringFunc(first.message, func(name string) string {
+		at++
+		if !slices.ContainsFunc(names, func(other []string) bool { return other[at] != name }) {
+			return name
+		}
+		for i := range objects {
+			objects[i].Parent = strings.TrimPrefix(objects[i].Parent+", "+names[i][at], ", ")
+		}
+		return `"…"`
+	})
+
+	problem, remedy := splitMessage(message)
+	problem = strings.TrimSuffix(first.reason+": "+problem, ": ")
+	severity := Error
+	switch first.rank {
+	case accessNotEnded:
+		problem = "access has not ended: " + problem
+	case editNotApplied:
+		severity = Warning
+	case gatewayUnusable, notReady:
+	}
+	if remedy == "" {
+		remedy = fmt.Sprintf("Look up the reason %s in the provider's troubleshooting page.", first.reason)
+	}
+	out.group(severity, problem, remedy, objects)
+}
+
+// splitMessage relies on the form of the provider's messages: the cause, a semicolon, and the way out.
+func splitMessage(message string) (problem, remedy string) {
+	// A semicolon in a quoted name ends nothing.
+	masked := quoted.ReplaceAllStringFunc(message, func(name string) string { return strings.Repeat("x", len(name)) })
+	i := strings.Index(masked, "; ")
+	if i < 0 {
+		return message, ""
+	}
+	return message[:i], strings.TrimSuffix(message[i+2:], ".") + "."
+}

@@ -1,0 +1,237 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"net/http"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"github.com/go-logr/logr/funcr"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	kstatus "sigs.k8s.io/cli-utils/pkg/kstatus/status"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+func newUnrecordedWorld(t *testing.T, changes ...change) *world {
+	t.Helper()
+	o := scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true}
+	return newWorldWith(t, o, tokenSecret("tok", secretToken), subscription("a", changes...))
+}
+
+func (w *world) wantPending(want bool) {
+	w.t.Helper()
+	if got := withdrawal.Pending(w.stored("a"), false, w.h.Clock.Now()); (got != "") != want {
+		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, want)
+	}
+}
+
+// Whatever holds a withdrawal back, the resource is not current and raises the alert for as long as the token passes.
+//
+// contract: A17
+func TestPendingWithdrawal(t *testing.T) {
+	withdrawals := map[string]func(*world){
+		"Revoked":   func(w *world) { w.edit("a", status(v1alpha1.SubscriptionRevoked)) },
+		"Suspended": func(w *world) { w.edit("a", status(v1alpha1.SubscriptionInactive)) },
+		"Leaked":    func(w *world) { w.edit("a", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(secretToken))) },
+		"Deleted":   func(w *world) { w.remove("a") },
+		"Expired": func(w *world) {
+			w.edit("a", func(cr *v1alpha1.Subscription) {
+				cr.Spec.ExpiresAt = &metav1.Time{Time: w.h.Clock.Now().Add(-time.Second)}
+			})
+		},
+	}
+	// An obstacle returns the function that removes it.
+	obstacles := map[string]func(*world) func(){
+		"Outage": func(w *world) func() {
+			return w.Inject(emulator.While(func() bool { return true }, emulator.Match{}, emulator.Status(http.StatusServiceUnavailable, "down")))
+		},
+		"Paused": func(w *world) func() {
+			w.edit("a", annotated(meta.AnnotationKeyReconciliationPaused, "true"))
+			return func() { w.edit("a", annotated(meta.AnnotationKeyReconciliationPaused, "false")) }
+		},
+		"ConfigMissing": func(w *world) func() {
+			name := func(name string) {
+				w.edit("a", func(cr *v1alpha1.Subscription) { cr.Spec.ProviderConfigReference.Name = name })
+			}
+			name("gone")
+			return func() { name("default") }
+		},
+	}
+	for name, withdraw := range sorted(withdrawals) {
+		for obstacle, hinder := range sorted(obstacles) {
+			t.Run(name+obstacle, func(t *testing.T) {
+				w := newUnrecordedWorld(t)
+				w.h.WantKStatus(w.settle("a"), kstatus.CurrentStatus)
+				mend := hinder(w)
+				w.h.Run(clientKey("a"))
+				w.wantPending(false)
+
+				withdraw(w)
+				w.wantPending(true)
+				if got := w.h.KStatus(w.h.Run(clientKey("a")).Stored); got.Status == kstatus.CurrentStatus || !w.LetThrough("books", secretToken) {
+					t.Fatalf("want a token that passes and a resource that is not current, got %+v", got)
+				}
+				w.wantPending(true)
+
+				mend()
+				w.wait(2 * time.Minute)
+				for range 3 {
+					w.h.Run(clientKey("a"))
+				}
+				if w.LetThrough("books", secretToken) {
+					t.Fatal("the token still passes")
+				}
+				if w.stored("a") != nil {
+					w.wantPending(false)
+				}
+			})
+		}
+	}
+}
+
+// A subscription that was deleted with its API needs no revocation, although status still has it as ACTIVE.
+func TestNoPendingWithdrawalWithoutSubscription(t *testing.T) {
+	w := newUnrecordedWorld(t)
+	w.settle("a")
+	w.Do(http.MethodDelete, "/rest-apis/books", nil)
+	w.wait(2 * time.Minute)
+	w.edit("a", status(v1alpha1.SubscriptionRevoked))
+	w.h.ReconcileTimes(2, w.stored("a"))
+	w.wantPending(false)
+
+	w.addAPI("books")
+	w.edit("a", status(v1alpha1.SubscriptionActive))
+	w.settle("a")
+	w.edit("a", status(v1alpha1.SubscriptionRevoked))
+	w.wantPending(true)
+}
+
+func TestKStatus(t *testing.T) {
+	cases := map[string]struct {
+		reason string
+		edit   []change
+		want   kstatus.Status
+		// says is a part of the message that Helm and Flux print.
+		says string
+	}{
+		"Revoked":        {reason: "The gateway has the revocation.", edit: []change{status(v1alpha1.SubscriptionRevoked)}, want: kstatus.CurrentStatus},
+		"UnknownPlan":    {reason: "The plan may be in the same commit.", edit: []change{planName("Tin")}, want: kstatus.InProgressStatus, says: `"Tin"`},
+		"ImmutableField": {reason: "Only an edit helps.", edit: []change{application("another")}, want: kstatus.FailedStatus, says: "applicationId"},
+		"OnlyObserved": {
+			reason: "The resource is Ready, but may not send the revocation.", want: kstatus.FailedStatus, says: "add Update",
+			edit: []change{status(v1alpha1.SubscriptionRevoked), policies(xpv2.ManagementActionObserve)},
+		},
+		"PausedEdit": {
+			reason: "A paused resource keeps its conditions.", want: kstatus.FailedStatus, says: meta.AnnotationKeyReconciliationPaused,
+			edit: []change{status(v1alpha1.SubscriptionRevoked), annotated(meta.AnnotationKeyReconciliationPaused, "true")},
+		},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			w := newUnrecordedWorld(t, application("shop"))
+			w.settle("a")
+			w.edit("a", tc.edit...)
+			w.h.WantKStatus(w.stored("a"), kstatus.InProgressStatus)
+			if got := w.h.KStatus(w.h.Run(clientKey("a")).Stored); got.Status != tc.want || !strings.Contains(got.Message, tc.says) {
+				t.Errorf("%s\nwant %s with %q, got %+v", tc.reason, tc.want, tc.says, got)
+			}
+		})
+	}
+}
+
+func TestUpdateNamesChanges(t *testing.T) {
+	w := newUnrecordedWorld(t, planName("Bronze"))
+	w.addPlan("Bronze")
+	w.addPlan("Gold")
+	var log strings.Builder
+	w.h.Log = logging.NewLogrLogger(funcr.New(func(_, line string) { log.WriteString(line + "\n") }, funcr.Options{Verbosity: 1}))
+	w.settle("a")
+	w.edit("a", planName("Gold"))
+	w.settle("a")
+	w.setToken("tok", otherToken)
+	w.edit("a", status(v1alpha1.SubscriptionRevoked))
+	w.settle("a")
+
+	want := []string{"Changed plan Bronze to Gold", "Changed status ACTIVE to REVOKED, subscriptionToken"}
+	if got := w.h.Events.Messages(events.ReasonUpdated); !slices.Equal(got, want) {
+		t.Errorf("want the events %q, got %q", want, got)
+	}
+	for _, part := range []string{`"action"="Create" "reason"="Missing"`, `"action"="Update" "reason"="Differs" "fields"=["spec.forProvider.subscriptionPlanId"]`, "The gateway has the spec"} {
+		if !strings.Contains(log.String(), part) {
+			t.Errorf("the log lacks %s:\n%s", part, &log)
+		}
+	}
+	if strings.Contains(log.String(), secretToken) || strings.Contains(log.String(), otherToken) {
+		t.Errorf("the log has a token:\n%s", &log)
+	}
+}
+
+func TestWaitingWarnsOnlyAfterAMinute(t *testing.T) {
+	w := newUnrecordedWorld(t, api("music"))
+	last := func() event.Event {
+		w.h.Run(clientKey("a"))
+		all := w.h.Events.All()
+		return all[len(all)-1]
+	}
+	if e := last(); e.Type != event.TypeNormal || !strings.Contains(e.Message, "music") {
+		t.Errorf("want a normal event about the API, got %+v", e)
+	}
+	last()
+	w.h.EditStatus(w.stored("a"), func(cr *v1alpha1.Subscription) {
+		for i := range cr.Status.Conditions {
+			cr.Status.Conditions[i].LastTransitionTime = metav1.NewTime(time.Now().Add(-time.Minute))
+		}
+	})
+	if e := last(); e.Type != event.TypeWarning {
+		t.Errorf("want a warning, got %+v", e)
+	}
+}
+
+func TestStatusShowsPlanAndIssueTime(t *testing.T) {
+	w := newUnrecordedWorld(t, generated)
+	gold := w.addPlan("Gold")
+	// As for an APIAccess, the plan is given by its ID, and its SubscriptionPlan is in another namespace.
+	plan := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "platform", Name: "gold"}}
+	plan.Status.AtProvider = v1alpha1.SubscriptionPlanObservation{ID: gold.ID, PlanName: "Gold", Endpoint: w.h.Connection().Endpoint().String()}
+	w.add(plan)
+	w.edit("a", planID(gold.ID))
+
+	created := w.h.Run(clientKey("a")).Stored.Status.AtProvider
+	if created.SubscriptionPlanName != "Gold" || created.TokenIssuedAt == nil {
+		t.Fatalf("the first status lacks the plan's name or the token's time: %+v", created)
+	}
+	// Earlier releases stored no time for a token that was never rotated.
+	w.h.EditStatus(w.stored("a"), func(cr *v1alpha1.Subscription) { cr.Status.AtProvider.TokenIssuedAt = nil })
+	w.wait(time.Hour)
+	w.restart()
+	if got := w.settle("a").Status.AtProvider.TokenIssuedAt; !got.Equal(created.TokenIssuedAt) {
+		t.Errorf("the token was issued at %s, and status says %s", created.TokenIssuedAt, got)
+	}
+}

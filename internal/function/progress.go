@@ -1,0 +1,116 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"maps"
+	"slices"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
+)
+
+// The conditions that kstatus reads, and with it Helm, Flux and kpt.
+const (
+	typeReconciling = string(v1alpha1.TypeReconciling)
+	typeStalled     = string(v1alpha1.TypeStalled)
+)
+
+// showProgress adds Reconciling, Stalled and status.observedGeneration to a decision.
+func showProgress(v *decision, xr *unstructured.Unstructured, observed map[string]*resource) {
+	open := decideProgress(v, observed)
+	if v.Status == nil {
+		v.Status = map[string]any{}
+	}
+	if open.Type != "" && v.Status["reason"] == nil {
+		// These two are columns of kubectl get.
+		v.Status["reason"], v.Status["message"] = open.Reason, open.Message
+	}
+	stored := map[string]string{}
+	for _, c := range objects(xr.Object, "status", "conditions") {
+		stored[text(c, "type")] = text(c, "status")
+	}
+	for _, t := range []string{typeReconciling, typeStalled} {
+		if open.Type == t {
+			v.Conditions = append(v.Conditions, open)
+		} else if stored[t] != "" {
+			// A function cannot remove a condition.
+			v.Conditions = append(v.Conditions, condition{Type: t, Status: isFalse, Reason: reasonNothing})
+		}
+	}
+	if xr.GetKind() == kindLegacyAccess {
+		// Crossplane copies status to the claim, which has another generation and would never count as current.
+		return
+	}
+
+	// Crossplane writes status first, and the conditions in a second request. In between, the conditions of
+	// the former spec must not pass for the result of the new spec. So the generation follows one run later.
+	generation, _ := number(fields(xr.Object, "metadata")["generation"])
+	last, _ := number(fields(xr.Object, "status")["observedGeneration"])
+	looksFailed := stored[typeStalled] == isTrue
+	looksDone := !looksFailed && stored[typeReconciling] != isTrue && stored[typeReady] != isFalse
+	misleads := looksFailed && open.Type != typeStalled || looksDone && open.Type != ""
+	if last != generation && misleads {
+		generation, v.Waiting = generation-1, true
+	}
+	v.Status["observedGeneration"] = generation
+}
+
+// decideProgress returns the condition Stalled or Reconciling, or the zero value if the gateway has all of
+// the composite resource's spec. A cause that needs action outranks one that passes.
+func decideProgress(v *decision, observed map[string]*resource) condition {
+	var open []condition
+	for _, c := range v.Conditions {
+		aboutSpec := slices.Contains([]string{TypeAccepted, TypeApplied, TypeAPIsReady, TypePlansReady, TypeModelReady}, c.Type)
+		// An expired key is not Applied, although the gateway matches the spec.
+		if aboutSpec && c.Status != isTrue && c.Reason != reasonExpired {
+			t := typeReconciling
+			if c.Status == isFalse && needsAction(c.Reason) {
+				t = typeStalled
+			}
+			open = append(open, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: c.Message})
+		}
+	}
+	// The conditions above show neither why a product's part is not ready, nor a withdrawal that is on its way.
+	for _, name := range slices.Sorted(maps.Keys(v.Composed)) {
+		r := observed[name]
+		if r == nil || r.Object.GetAPIVersion() != gatewayAPIVersion || !isSubset(v.Composed[name].Object["spec"], r.Object.Object["spec"]) {
+			continue
+		}
+		for _, t := range []string{typeStalled, typeReconciling} {
+			if c, _ := conditionOf(r.Object, t); c.Status == isTrue {
+				open = append(open, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: r.Object.GetKind() + " " + r.Object.GetName() + ": " + c.Message})
+			}
+		}
+	}
+	if v.Withdrawing != "" {
+		open = append(open, condition{Type: typeReconciling, Status: isTrue, Reason: string(v1alpha1.ReasonNotApplied), Message: v.Withdrawing})
+	}
+	if len(open) == 0 {
+		return condition{}
+	}
+	return open[max(slices.IndexFunc(open, func(c condition) bool { return c.Type == typeStalled }), 0)]
+}
+
+// needsAction is progress.NeedsAction for the reasons of composite resources.
+func needsAction(reason string) bool {
+	passes := []string{reasonLookingUp, reasonDeleting, reasonNotAccepted, reasonNotReady, reasonProductNotReady, reasonAPIUnknown, reasonPlanUnknown}
+	return !slices.Contains(passes, reason) && progress.NeedsAction(xpv2.ConditionReason(reason))
+}

@@ -1,0 +1,116 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package progress says whether the gateway has all that a managed resource asks for. The conditions for
+// kstatus, the columns of kubectl get and the plugin's doctor all take their answer from here, so
+// that they cannot disagree. It does no I/O.
+package progress
+
+import (
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// Decide returns the condition Reconciling or Stalled for a resource, or nil if the gateway has all of
+// its spec. withdrawal is the result of withdrawal.Pending.
+func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
+	applied, ready, drifted := current(mg, v1alpha1.TypeApplied), current(mg, xpv2.TypeReady), current(mg, v1alpha1.TypeDrifted)
+	synced := mg.GetCondition(xpv2.TypeSynced)
+
+	// An ApiKey whose access has ended is neither Applied nor Ready, although the gateway matches its spec.
+	ended := applied.Status == corev1.ConditionFalse && EndsAccess(applied.Reason)
+	works := applied.Status == corev1.ConditionTrue && ready.Status == corev1.ConditionTrue
+	done := (ended || works) && withdrawal == "" && !meta.WasDeleted(mg)
+	paused := synced.Reason == xpv2.ReasonReconcilePaused
+	failed := synced.Status == corev1.ConditionFalse
+
+	switch {
+	case done && (paused || !failed):
+		return nil
+	case paused:
+		return stalled(synced.Reason, "the resource is paused, so the gateway gets none of its changes; "+
+			"remove the annotation "+meta.AnnotationKeyReconciliationPaused+", and do not leave spec.managementPolicies empty")
+	case applied.Status == corev1.ConditionFalse && NeedsAction(applied.Reason):
+		return stalled(applied.Reason, applied.Message)
+	case ended && !failed && withdrawal != "":
+		// Applied says that access has ended, which is not yet true at the router.
+		return reconciling(v1alpha1.ReasonNotApplied, withdrawal)
+	case applied.Status == corev1.ConditionFalse, applied.Status == corev1.ConditionUnknown:
+		return reconciling(applied.Reason, applied.Message)
+	case failed && meta.WasDeleted(mg):
+		return reconciling(xpv2.ReasonDeleting, synced.Message)
+	case failed:
+		return reconciling(synced.Reason, synced.Message)
+	case meta.WasDeleted(mg):
+		return reconciling(xpv2.ReasonDeleting, "the resource is being deleted")
+	case drifted.Status == corev1.ConditionTrue:
+		return stalled(drifted.Reason, drifted.Message+"; add Update to spec.managementPolicies, or change the spec to match the gateway")
+	case withdrawal != "":
+		return reconciling(v1alpha1.ReasonNotApplied, withdrawal)
+	case ready.Status == corev1.ConditionFalse:
+		return reconciling(ready.Reason, ready.Message)
+	}
+	return reconciling(v1alpha1.ReasonNotApplied, "the provider has not applied the latest spec yet")
+}
+
+// current returns a condition, or the zero value if the condition describes an earlier spec.
+func current(mg resource.Managed, t xpv2.ConditionType) xpv2.Condition {
+	if c := mg.GetCondition(t); c.Reason != "" && c.ObservedGeneration == mg.GetGeneration() {
+		return c
+	}
+	return xpv2.Condition{}
+}
+
+// EndsAccess reports whether a reason of Applied says that a token or key is refused on purpose.
+func EndsAccess(r xpv2.ConditionReason) bool {
+	return r == v1alpha1.ReasonExpired || r == v1alpha1.ReasonSuspended || r == v1alpha1.ReasonWithdrawn
+}
+
+// AwaitsObject reports whether a reason of Applied says that another object does not exist yet, or has
+// not reached the gateway.
+func AwaitsObject(r xpv2.ConditionReason) bool {
+	// AuthMissing is about a field of the resource itself.
+	missing := strings.HasSuffix(string(r), "Missing") && r != v1alpha1.ReasonAuthMissing
+	return missing || strings.HasSuffix(string(r), "Pending")
+}
+
+// NeedsAction reports whether a reason of a false Applied lasts until somebody acts. Any other reason
+// passes with time, or with another object of the same commit, so a deployment should wait.
+func NeedsAction(r xpv2.ConditionReason) bool {
+	passes := []xpv2.ConditionReason{
+		v1alpha1.ReasonReplacing, v1alpha1.ReasonCredentialLeaked, v1alpha1.ReasonCertificateNotYetValid, v1alpha1.ReasonGatewayUnavailable,
+		v1alpha1.ReasonRouteConflict, v1alpha1.ReasonKeyExpired, v1alpha1.ReasonAuthMissing, v1alpha1.ReasonAuthHeaderMismatch,
+	}
+	return !slices.Contains(passes, r) && !AwaitsObject(r) && !EndsAccess(r)
+}
+
+func reconciling(r xpv2.ConditionReason, message string) *xpv2.Condition {
+	return &xpv2.Condition{Type: v1alpha1.TypeReconciling, Status: corev1.ConditionTrue, LastTransitionTime: metav1.Now(), Reason: r, Message: message}
+}
+
+func stalled(r xpv2.ConditionReason, message string) *xpv2.Condition {
+	c := reconciling(r, message)
+	c.Type = v1alpha1.TypeStalled
+	return c
+}

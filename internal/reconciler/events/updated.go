@@ -1,0 +1,104 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package events
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+)
+
+// ReasonUpdated is the reason that crossplane-runtime gives the event of an update.
+const ReasonUpdated event.Reason = "UpdatedExternalResource"
+
+// maxChanges keeps the event of a large edit readable.
+const maxChanges = 8
+
+// Updated returns the event for an update that has succeeded.
+func Updated(steps []plan.Step) event.Event {
+	var changes []string
+	for _, s := range steps {
+		if s.Action == plan.Replace {
+			// One update takes only one step of a replacement, which has its own events.
+			continue
+		}
+		for _, c := range s.Changes {
+			changes = append(changes, describe(c))
+		}
+	}
+	if more := len(changes) - maxChanges; more > 0 {
+		changes = append(changes[:maxChanges], fmt.Sprintf("and %d more fields", more))
+	}
+	if len(changes) > 0 {
+		return event.Normal(ReasonUpdated, "Changed "+strings.Join(changes, ", "))
+	}
+	if len(steps) == 0 {
+		return event.Normal(ReasonUpdated, "Updated the external resource")
+	}
+	return event.Normal(ReasonUpdated, explain(steps[len(steps)-1]))
+}
+
+// describe names a changed field. It adds the values only where they cannot be secret: a URL, a header or
+// a policy's parameter can hold a credential.
+func describe(c plan.Change) string {
+	name := strings.TrimPrefix(c.Path, plan.ForProvider)
+	public := []string{
+		"plan", "status", "planName", "throttleLimitCount", "throttleLimitUnit", "stopOnQuotaReach", "expiryTime", "expiresAt",
+		"displayName", "version", "context", "deploymentState",
+	}
+	if c.Secret || !slices.Contains(public, name) {
+		return name
+	}
+	text := func(value any) string {
+		switch v := value.(type) {
+		case nil:
+			return "none"
+		case *metav1.Time:
+			return v.UTC().Format(time.RFC3339)
+		}
+		return fmt.Sprint(value)
+	}
+	return fmt.Sprintf("%s %s to %s", name, text(c.From), text(c.To))
+}
+
+// explain describes a step that names no changed field.
+func explain(s plan.Step) string {
+	switch {
+	case s.Reason == plan.Leaked:
+		return "Took a step to end a leaked token or key"
+	case s.Reason == plan.OverlapEnded:
+		return "Ended the old token or key, because the overlap is over"
+	case s.Reason == plan.Suspended:
+		return "Deleted the key at the gateway, because its access is suspended"
+	case s.Reason == plan.Expired:
+		return "Deleted the key at the gateway, because it has expired"
+	case s.Reason == plan.Unverified:
+		return "Checked the token or credential, or sent it again, because the gateway does not show it"
+	case s.Action == plan.Replace, s.Reason == plan.InProgress:
+		return "Took the next step of a rotation, replacement or repair"
+	}
+	return "Sent the spec to the gateway again"
+}
+
+// Waiting returns the event for a resource that has just begun to wait for another object.
+func Waiting(message string) event.Event { return event.Normal("Waiting", message) }

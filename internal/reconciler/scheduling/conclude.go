@@ -1,0 +1,86 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduling
+
+import (
+	"context"
+	"iter"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+)
+
+// scrapeTimeout bounds the reads that counting withdrawals may need, well within Prometheus's ten seconds.
+const scrapeTimeout = 2 * time.Second
+
+// conclude is the last step of every reconcile of every kind. It sets the fields that kstatus reads.
+func (c *Connector[T]) conclude(ctx context.Context, mg T) {
+	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
+	if !ok {
+		return
+	}
+	status := ours.CommonStatus()
+	*status.ObservedGeneration = mg.GetGeneration()
+
+	open := progress.Decide(mg, c.kind.pendingWithdrawal(ctx, c.options, mg))
+	for _, t := range []xpv2.ConditionType{v1alpha1.TypeReconciling, v1alpha1.TypeStalled} {
+		if open != nil && open.Type == t {
+			conditions.Set(mg, *open)
+		} else {
+			conditions.Drop(status.Conditions, t)
+		}
+	}
+	if open == nil {
+		c.logFor(mg).Debug("The gateway has the spec")
+	} else {
+		c.logFor(mg).Debug("The gateway lacks a part of the spec", "condition", open.Type, "reason", open.Reason, "message", open.Message)
+	}
+}
+
+// pendingWithdrawal describes a withdrawal that the gateway does not have yet, or returns "".
+func (k *Kind[T]) pendingWithdrawal(ctx context.Context, o Options, mg T) string {
+	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
+	if !ok {
+		return ""
+	}
+	// A reconcile that succeeds has recorded the product's answer, and all else that it has read, in status.
+	recorded := mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue && mg.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionTrue
+	veto := !recorded && k.judge(ctx, o, mg).Cause != ""
+	pending := withdrawal.Pending(ours, veto, o.Clock.Now())
+	if pending == "" && !recorded && k.Withdrawal != nil {
+		return k.Withdrawal(ctx, mg, o.Clock.Now())
+	}
+	return pending
+}
+
+func (k *Kind[T]) countWithdrawals(ctx context.Context, o Options, all iter.Seq[T]) (n int) {
+	ctx, cancel := context.WithTimeout(ctx, scrapeTimeout)
+	defer cancel()
+	for mg := range all {
+		if k.pendingWithdrawal(ctx, o, mg) != "" {
+			n++
+		}
+	}
+	return n
+}

@@ -1,0 +1,58 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scenario
+
+import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
+	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// KStatus returns what Helm and Flux make of a resource. It uses their library.
+func (e *Env) KStatus(mg resource.Managed) *status.Result {
+	e.t.Helper()
+	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(mg)
+	e.must(err)
+	result, err := status.Compute(&unstructured.Unstructured{Object: content})
+	e.must(err)
+	return result
+}
+
+// WantKStatus fails the test unless kstatus gives a resource this status.
+func (e *Env) WantKStatus(mg resource.Managed, want status.Status) {
+	e.t.Helper()
+	if got := e.KStatus(mg); got.Status != want {
+		e.t.Fatalf("kstatus calls %s %s (%s), want %s; its conditions are %v", mg.GetName(), got.Status, got.Message, want, conditionsOf(mg))
+	}
+}
+
+// checkKStatus runs after each reconcile of every scenario that has stored its status. A reconcile that has
+// failed, or left a part of the spec unapplied, must not look like a success.
+func (e *Env) checkKStatus(mg resource.Managed, failure error) {
+	e.t.Helper()
+	applied := mg.GetCondition(v1alpha1.TypeApplied)
+	succeeded := failure == nil && applied.Status == corev1.ConditionTrue && applied.ObservedGeneration == mg.GetGeneration() &&
+		mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
+	if got := e.KStatus(mg); got.Status == status.CurrentStatus && !succeeded {
+		e.t.Fatalf("kstatus calls %s current, but its conditions are %v, and the reconcile's error is %v", mg.GetName(), conditionsOf(mg), failure)
+	}
+}
