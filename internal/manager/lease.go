@@ -24,7 +24,10 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/go-logr/logr"
+	"golang.org/x/time/rate"
 	coordinationv1 "k8s.io/api/coordination/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	coordinationclient "k8s.io/client-go/kubernetes/typed/coordination/v1"
@@ -32,6 +35,7 @@ import (
 	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/client-go/transport"
 	"k8s.io/utils/ptr"
+	"sigs.k8s.io/controller-runtime/pkg/healthz"
 )
 
 const (
@@ -71,27 +75,44 @@ type lease struct {
 	// deadline ends the leadership. It is nil unless this replica leads. The election sends one request at
 	// a time, so it needs no lock.
 	deadline *time.Timer
+
+	// eligible is true while the API server lets this replica read and write the Lease. It is false until
+	// the election begins, or a rollout could replace a working Pod in that moment.
+	eligible atomic.Bool
+	log      logr.Logger
+	reminder rate.Sometimes
 }
 
-// newLock returns the lock for leader election, and a channel that says why the leader must
-// stop at once. Without leader election, neither is used.
-func newLock(cfg *rest.Config, o Options) (*resourcelock.LeaseLock, <-chan error, error) {
+// An election is what the manager needs of the Lease.
+type election struct {
+	lock *resourcelock.LeaseLock
+	// lost says why the leader must stop at once.
+	lost <-chan error
+	// ready passes for the leader, and for a standby replica that could take over.
+	ready healthz.Checker
+}
+
+// newElection returns the election. Without leader election, its lock is not used, and it is always ready.
+func newElection(cfg *rest.Config, o Options) (election, error) {
 	if !o.LeaderElection {
-		return &resourcelock.LeaseLock{}, nil, nil
+		return election{lock: &resourcelock.LeaseLock{}, ready: healthz.Ping}, nil
 	}
 	namespace := o.LeaderElectionNamespace
 	if namespace == "" {
 		own, err := os.ReadFile(podNamespaceFile)
 		if err != nil {
-			return nil, nil, errors.Wrap(err, "cannot find the namespace for the Lease; outside a pod, set --leader-election-namespace")
+			return election{}, errors.Wrap(err, "cannot find the namespace for the Lease; outside a pod, set --leader-election-namespace")
 		}
 		namespace = string(own)
 	}
 	host, err := os.Hostname()
 	if err != nil {
-		return nil, nil, errors.Wrap(err, "cannot get the host name, which names this replica in the Lease")
+		return election{}, errors.Wrap(err, "cannot get the host name, which names this replica in the Lease")
 	}
-	l := &lease{identity: host + "_" + string(uuid.NewUUID()), renewDeadline: o.RenewDeadline, lost: make(chan error, 1)}
+	l := &lease{
+		identity: host + "_" + string(uuid.NewUUID()), renewDeadline: o.RenewDeadline, lost: make(chan error, 1),
+		log: o.Logger, reminder: rate.Sometimes{Interval: reminderInterval},
+	}
 
 	cfg = rest.AddUserAgent(rest.CopyConfig(cfg), "leader-election")
 	// One request that hangs must leave time for another.
@@ -99,14 +120,15 @@ func newLock(cfg *rest.Config, o Options) (*resourcelock.LeaseLock, <-chan error
 	cfg.Wrap(l.recordServerTime())
 	c, err := coordinationclient.NewForConfig(cfg)
 	if err != nil {
-		return nil, nil, errors.Wrap(err, "cannot create the client for the Lease")
+		return election{}, errors.Wrap(err, "cannot create the client for the Lease")
 	}
 	l.LeaseInterface = c.Leases(namespace)
-	return &resourcelock.LeaseLock{
+	lock := &resourcelock.LeaseLock{
 		LeaseMeta:  metav1.ObjectMeta{Namespace: namespace, Name: o.LeaderElectionID},
 		Client:     l,
 		LockConfig: resourcelock.ResourceLockConfig{Identity: l.identity},
-	}, l.lost, nil
+	}
+	return election{lock: lock, lost: l.lost, ready: l.ready}, nil
 }
 
 func (l *lease) recordServerTime() transport.WrapperFunc {
@@ -129,6 +151,10 @@ func (l *lease) Leases(string) coordinationclient.LeaseInterface { return l }
 // Get returns the Lease, without a holder if it has expired.
 func (l *lease) Get(ctx context.Context, name string, o metav1.GetOptions) (*coordinationv1.Lease, error) {
 	got, err := l.LeaseInterface.Get(ctx, name, o)
+	// A missing Lease is no obstacle yet: the election creates it next.
+	if err != nil && !kerrors.IsNotFound(err) {
+		l.recordEligibility(err)
+	}
 	if err != nil || l.holds(got) {
 		return got, err
 	}
@@ -137,6 +163,11 @@ func (l *lease) Get(ctx context.Context, name string, o metav1.GetOptions) (*coo
 	}
 	if hasExpired(got, *l.serverTime.Load()) {
 		got.Spec.HolderIdentity = nil
+	} else if !l.eligible.Load() {
+		// A standby replica only reads. Without this dry run, it would learn that it may not write
+		// only after a rollout has stopped the leader.
+		_, err := l.LeaseInterface.Update(ctx, got, metav1.UpdateOptions{DryRun: []string{metav1.DryRunAll}})
+		l.recordEligibility(err)
 	}
 	return got, nil
 }
@@ -155,6 +186,7 @@ func (l *lease) write(request func() (*coordinationv1.Lease, error)) (*coordinat
 	// The other replicas count from the moment that the Lease is stored, which is after this one.
 	sent := time.Now()
 	written, err := request()
+	l.recordEligibility(err)
 	if err != nil {
 		return written, err
 	}
@@ -168,6 +200,30 @@ func (l *lease) write(request func() (*coordinationv1.Lease, error)) (*coordinat
 		})
 	}
 	return written, nil
+}
+
+// recordEligibility takes the result of a write, or of a read that failed.
+func (l *lease) recordEligibility(err error) {
+	switch {
+	case err == nil, kerrors.IsConflict(err):
+		// The API server checks permissions before it finds that another replica wrote first.
+		l.eligible.Store(true)
+	case kerrors.IsAlreadyExists(err), errors.Is(err, context.Canceled):
+		// Neither says whether this replica may update the Lease.
+	default:
+		l.eligible.Store(false)
+		l.reminder.Do(func() {
+			l.log.Info("Not ready, because this replica cannot use the Lease; check that the Lease's namespace exists, "+
+				"and that the provider may get, create and update Leases there", "error", err.Error())
+		})
+	}
+}
+
+func (l *lease) ready(*http.Request) error {
+	if !l.eligible.Load() {
+		return errors.New("this replica cannot take the Lease; if this lasts, its log says why")
+	}
+	return nil
 }
 
 func (l *lease) lose(cause error) {

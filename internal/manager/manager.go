@@ -164,7 +164,7 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 	cfg.WarningHandlerWithContext = shims.WithoutFinalizerWarning()
 	cfg.Wrap(reconnectWatches(o.Logger))
 
-	lock, lost, err := newLock(cfg, o)
+	election, err := newElection(cfg, o)
 	if err != nil {
 		return nil, err
 	}
@@ -190,7 +190,7 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 		Client:                              client.Options{Cache: &client.CacheOptions{DisableFor: []client.Object{&corev1.Secret{}, &corev1.ConfigMap{}}}},
 		LeaderElection:                      o.LeaderElection,
 		LeaderElectionID:                    o.LeaderElectionID,
-		LeaderElectionResourceLockInterface: lock,
+		LeaderElectionResourceLockInterface: election.lock,
 		LeaderElectionReleaseOnCancel:       true,
 		LeaseDuration:                       &o.LeaseDuration,
 		RenewDeadline:                       &o.RenewDeadline,
@@ -205,10 +205,10 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 		return nil, errors.Wrap(err, "cannot create the manager")
 	}
 	//nolint:staticcheck // Leader election takes only the older kind of recorder.
-	lock.LockConfig.EventRecorder = mgr.GetEventRecorderFor(lock.Identity())
+	election.lock.LockConfig.EventRecorder = mgr.GetEventRecorderFor(election.lock.Identity())
 	// Readiness does not depend on a gateway, whose outage must not take the provider out of
-	// service.
-	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("ping", healthz.Ping)); err != nil {
+	// service. It depends on the Lease, so that a rollout does not replace the leader with a Pod that can never lead.
+	if err := errors.Join(mgr.AddHealthzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("ping", healthz.Ping), mgr.AddReadyzCheck("lease", election.ready)); err != nil {
 		return nil, errors.Wrap(err, "cannot add probes")
 	}
 
@@ -216,7 +216,7 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 	if err != nil {
 		return nil, err
 	}
-	return &orderlyManager{Manager: mgr, startup: ko.Startup, leaseLost: lost}, setup(ctx, mgr, ko, changes)
+	return &orderlyManager{Manager: mgr, startup: ko.Startup, leaseLost: election.lost}, setup(ctx, mgr, ko, changes)
 }
 
 // trimForCache drops managed fields from every object. It also drops the labels and the resource
