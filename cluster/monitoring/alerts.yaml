@@ -12,6 +12,40 @@ spec:
   groups:
   - name: provider-apiplatform
     rules:
+    - alert: ApiPlatformWithdrawalPending
+      # Only the leader has the series. While there is none, the last count stands: a failover must not
+      # restart the five minutes, and a provider that dies must not resolve the alert before another fires.
+      expr: >-
+        (
+        max by (kind) (apiplatform_withdrawals_pending)
+        or
+        max by (kind) (last_over_time(apiplatform_withdrawals_pending[15m]))
+        ) > 0
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: "{{ $value }} withdrawals of kind {{ $labels.kind }} have not reached the gateway."
+        description: >-
+          {{ $value }} resources of kind {{ $labels.kind }} may still give access after a revocation, suspension, denial,
+          expiry, leak, deletion or the removal of a CA. Run `kubectl apiplatform doctor`, which begins with the pending
+          withdrawals, their causes and the remedies.
+
+    - alert: ApiPlatformNoLeader
+      # Other controllers have this metric too, hence the join. Without leader election it has no series.
+      expr: max by (job, name) (leader_election_master_status and on (job, instance) apiplatform_build_info) == 0
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: No replica of provider-apiplatform holds the Lease {{ $labels.name }}.
+        description: >-
+          The provider runs, but no replica that Prometheus scrapes holds the Lease {{ $labels.name }}. Without a leader,
+          gateways keep serving, but receive no changes, including revocations. Read the log of a replica. Check that the
+          Lease's namespace exists, and that the provider may get, create and update Leases there. If
+          `kubectl get lease -A --field-selector metadata.name={{ $labels.name }}` shows a holder that still runs, let
+          Prometheus scrape that pod, or give this installation its own --leader-election-id.
+
     - alert: ApiPlatformProviderAbsent
       expr: absent(apiplatform_build_info)
       for: 10m
@@ -101,10 +135,13 @@ spec:
           their specs. Find them with kubectl get managed -A, and read their Synced and Applied conditions.
 
     - alert: ApiPlatformWorkQueueGrowing
+      # A standby replica queues every resource, and works on none until it leads.
       expr: >-
-        sum by (controller) (workqueue_depth{controller=~"managed/.*[.]gateway[.]apiplatform[.]crossplane[.]io"}) > 100
+        sum by (controller) (workqueue_depth{controller=~"managed/.*[.]gateway[.]apiplatform[.]crossplane[.]io"}
+        unless on (job, instance) leader_election_master_status == 0) > 100
         and
-        deriv(sum by (controller) (workqueue_depth{controller=~"managed/.*[.]gateway[.]apiplatform[.]crossplane[.]io"})[15m:1m]) >= 0
+        deriv(sum by (controller) (workqueue_depth{controller=~"managed/.*[.]gateway[.]apiplatform[.]crossplane[.]io"}
+        unless on (job, instance) leader_election_master_status == 0)[15m:1m]) >= 0
       for: 15m
       labels:
         severity: warning

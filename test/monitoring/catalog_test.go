@@ -28,6 +28,8 @@ import (
 	dto "github.com/prometheus/client_model/go"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/tools/leaderelection"
+	"k8s.io/client-go/tools/leaderelection/resourcelock"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller"
 	ctrlmetrics "sigs.k8s.io/controller-runtime/pkg/metrics"
@@ -133,6 +135,7 @@ func ours(t *testing.T) catalog {
 	}
 	m.ExportDeadlines(slices.Values([]*gatewayv1alpha1.Subscription{}), time.Now)
 	m.ExportKeyDeadlines(slices.Values([]*gatewayv1alpha1.ApiKey{}), time.Now)
+	m.ExportWithdrawals(gateway.KindSubscription, func() int { return 0 })
 	certificate := &gatewayv1alpha1.Certificate{}
 	certificate.Status.AtProvider.NotAfter = new(metav1.Now())
 	m.ExportCertificates(slices.Values([]*gatewayv1alpha1.Certificate{certificate}))
@@ -182,6 +185,7 @@ func others(t *testing.T) catalog {
 		}
 	}
 	reconcileOnce(t)
+	prepareElection(t)
 	for name, m := range gather(t, ctrlmetrics.Registry) {
 		out[name] = m
 	}
@@ -210,6 +214,18 @@ func reconcileOnce(t *testing.T) {
 		t.Fatal(err)
 	}
 	if err := c.Start(ctx); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// prepareElection makes client-go report the metric of leader election.
+func prepareElection(t *testing.T) {
+	t.Helper()
+	if _, err := leaderelection.NewLeaderElector(leaderelection.LeaderElectionConfig{
+		Name: "monitoring", Lock: &resourcelock.LeaseLock{LockConfig: resourcelock.ResourceLockConfig{Identity: "replica"}},
+		LeaseDuration: time.Hour, RenewDeadline: time.Minute, RetryPeriod: time.Second,
+		Callbacks: leaderelection.LeaderCallbacks{OnStartedLeading: func(context.Context) {}, OnStoppedLeading: func() {}},
+	}); err != nil {
 		t.Fatal(err)
 	}
 }
