@@ -15,5 +15,6 @@ limitations under the License.
 */
 
 // Package monitoring checks docs/operations.md and cluster/monitoring against the
-// provider's metrics.
+// provider's metrics. TestAlertsFire evaluates the alerts with Prometheus's engine, on metrics that it
+// scrapes from running replicas, and replays over simulated time.
 package monitoring

@@ -18,6 +18,7 @@ package monitoring
 
 import (
 	"bytes"
+	"context"
 	"encoding/json"
 	"fmt"
 	"os"
@@ -26,7 +27,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"sync"
 	"testing"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
@@ -48,17 +51,42 @@ type (
 	answer struct {
 		Problems    []string
 		Expressions []expression
+		Outcomes    []outcome
+	}
+	outcome struct {
+		// Firing are the alerts that fire at the end of a phase, and Fired those that fire at any time in it.
+		Firing, Fired []string
+		// Descriptions of the alerts that fire at the end, by name.
+		Descriptions map[string]string
+		// Values of each expression at the end.
+		Values [][]float64
 	}
 )
 
 // promql asks what Prometheus makes of rules and expressions.
 func promql(t *testing.T, rules string, expressions ...string) answer {
 	t.Helper()
-	tool, err := controlplane.FindBinary(t.Context(), "promql")
+	return ask(t, rules, expressions, nil)
+}
+
+// A phase is a time in which Prometheus gets the same answers at each scrape.
+type phase struct {
+	Duration time.Duration `json:"duration"`
+	Scrapes  scrapes       `json:"scrapes"`
+}
+
+// scrapes have the text of /metrics, by instance.
+type scrapes map[string]string
+
+var findPromQL = sync.OnceValues(func() (string, error) { return controlplane.FindBinary(context.Background(), "promql") })
+
+func ask(t *testing.T, rules string, expressions []string, phases []phase) answer {
+	t.Helper()
+	tool, err := findPromQL()
 	if err != nil {
 		t.Fatal(err)
 	}
-	question, err := json.Marshal(map[string]any{"rules": rules, "expressions": expressions})
+	question, err := json.Marshal(map[string]any{"rules": rules, "expressions": expressions, "phases": phases})
 	if err != nil {
 		t.Fatal(err)
 	}

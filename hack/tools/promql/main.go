@@ -23,6 +23,7 @@ limitations under the License.
 package main
 
 import (
+	"context"
 	"encoding/json"
 	"fmt"
 	"log/slog"
@@ -40,6 +41,8 @@ type question struct {
 	Rules string `json:"rules"`
 	// Expressions to parse.
 	Expressions []string `json:"expressions"`
+	// Phases over which the rules and expressions are evaluated. Optional.
+	Phases []phase `json:"phases"`
 }
 
 type answer struct {
@@ -47,6 +50,8 @@ type answer struct {
 	Problems []string `json:"problems"`
 	// Expressions in the order they were asked for.
 	Expressions []expression `json:"expressions"`
+	// Outcomes has one entry for each phase.
+	Outcomes []outcome `json:"outcomes"`
 }
 
 type expression struct {
@@ -83,14 +88,24 @@ func run() error {
 	}
 	p := parser.NewParser(parser.Options{})
 	a := answer{Problems: []string{}, Expressions: []expression{}}
+	var rules []rulefmt.Rule
 	if q.Rules != "" {
-		_, errs := rulefmt.Parse([]byte(q.Rules), false, model.LegacyValidation, p, slog.New(slog.DiscardHandler))
+		file, errs := rulefmt.Parse([]byte(q.Rules), false, model.LegacyValidation, p, slog.New(slog.DiscardHandler))
 		for _, err := range errs {
 			a.Problems = append(a.Problems, err.Error())
+		}
+		if len(errs) == 0 {
+			for _, g := range file.Groups {
+				rules = append(rules, g.Rules...)
+			}
 		}
 	}
 	for _, text := range q.Expressions {
 		a.Expressions = append(a.Expressions, analyse(p, text))
+	}
+	var err error
+	if a.Outcomes, err = replay(context.Background(), rules, q.Expressions, q.Phases); err != nil {
+		return err
 	}
 	return json.NewEncoder(os.Stdout).Encode(a)
 }
@@ -104,7 +119,7 @@ func analyse(p parser.Parser, text string) expression {
 	parser.Inspect(e, func(n parser.Node, _ []parser.Node) error {
 		switch n := n.(type) {
 		case *parser.VectorSelector:
-			u := use{Metrics: []string{nameOf(n)}}
+			u := use{Metrics: []string{nameIn(n.LabelMatchers)}}
 			for _, m := range n.LabelMatchers {
 				if m.Name != model.MetricNameLabel {
 					u.Labels = append(u.Labels, m.Name)
@@ -123,9 +138,9 @@ func analyse(p parser.Parser, text string) expression {
 	return out
 }
 
-// nameOf a metric, or "" if a selector names none for certain.
-func nameOf(s *parser.VectorSelector) string {
-	for _, m := range s.LabelMatchers {
+// nameIn returns the metric that matchers select, or "" if they name none for certain.
+func nameIn(matchers []*labels.Matcher) string {
+	for _, m := range matchers {
 		if m.Name == model.MetricNameLabel && m.Type == labels.MatchEqual {
 			return m.Value
 		}
@@ -137,7 +152,7 @@ func metricsOf(e parser.Node) []string {
 	var out []string
 	parser.Inspect(e, func(n parser.Node, _ []parser.Node) error {
 		if s, ok := n.(*parser.VectorSelector); ok {
-			out = append(out, nameOf(s))
+			out = append(out, nameIn(s.LabelMatchers))
 		}
 		return nil
 	})
@@ -148,7 +163,7 @@ func metricsOf(e parser.Node) []string {
 func yields(e parser.Expr) use {
 	switch e := e.(type) {
 	case *parser.VectorSelector:
-		return use{Metrics: []string{nameOf(e)}}
+		return use{Metrics: []string{nameIn(e.LabelMatchers)}}
 	case *parser.MatrixSelector:
 		return yields(e.VectorSelector)
 	case *parser.SubqueryExpr:
