@@ -100,6 +100,7 @@ generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the
 	@rm -rf .cache/crds && mkdir -p .cache/crds
 	go tool controller-gen object:headerFile=hack/boilerplate.go.txt paths=./apis/...
 	go tool controller-gen crd:crdVersions=v1 paths=./apis/... output:crd:artifacts:config=.cache/crds
+	go run ./hack/unwrap .cache/crds
 	go tool angryjet generate-methodsets --header-file=hack/boilerplate.go.txt ./apis/...
 	@# Only now, so that a failure leaves the old ones and a kind that is gone leaves none.
 	@mkdir -p package && rm -rf package/crds && mv .cache/crds package/crds
