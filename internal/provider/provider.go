@@ -25,6 +25,7 @@ import (
 	"os"
 	"regexp"
 	"runtime/debug"
+	"strings"
 	"syscall"
 	"time"
 
@@ -35,12 +36,14 @@ import (
 	_ "golang.org/x/crypto/x509roots/fallback" // The CAs that are trusted where the system has none, as in the package's image.
 	"google.golang.org/grpc"
 	"google.golang.org/grpc/credentials/insecure"
+	"k8s.io/apimachinery/pkg/util/validation"
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 	manifests "github.com/crossplane-contrib/provider-apiplatform/package"
 )
 
@@ -95,9 +98,20 @@ func (o *options) Validate() error {
 		return errors.Errorf("--leader-election-lease-duration (%s) must be at least 1s longer than --leader-election-renew-deadline (%s)", o.LeaseDuration, o.RenewDeadline)
 	case o.ClusterID != "" && !clusterID.MatchString(o.ClusterID):
 		return errors.New("--cluster-id must be letters, digits, dots, hyphens and underscores, 253 at most")
+	case len(o.WatchNamespaces) > 0 && len(o.namespaces()) == 0:
+		// An unset template value must not make this installation reconcile the namespaces of another.
+		return errors.New("--watch-namespaces has only separators; name at least one namespace, or leave it unset to watch all")
+	}
+	for _, name := range o.namespaces() {
+		if len(validation.IsDNS1123Label(name)) > 0 {
+			return errors.Errorf("--watch-namespaces has %q, which cannot be the name of a namespace; use lower-case letters, digits and hyphens, with commas between the names", name)
+		}
 	}
 	return nil
 }
+
+// namespaces returns the names in --watch-namespaces, which kong splits only at commas, and does not trim.
+func (o *options) namespaces() []string { return savedtext.List(strings.Join(o.WatchNamespaces, ",")) }
 
 // Main runs the provider with the given arguments, and exits the process if that fails.
 func Main(version string, args []string) {
@@ -183,7 +197,7 @@ func (o *options) run(ctx context.Context, version string) error {
 		Resync:                  o.Resync,
 		MinPoll:                 o.MinPoll,
 		MaxReconcileRate:        o.MaxReconcileRate,
-		WatchNamespaces:         o.WatchNamespaces,
+		WatchNamespaces:         o.namespaces(),
 		ClusterID:               o.ClusterID,
 		Packaged:                o.ProviderName != "",
 		LeaderElection:          o.LeaderElection,

@@ -17,6 +17,7 @@ limitations under the License.
 package provider
 
 import (
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -55,6 +56,8 @@ func TestValidate(t *testing.T) {
 		"LeaseFraction":    {reason: "A Lease stores seconds.", args: []string{"--leader-election-lease-duration=15500ms"}, want: "whole number"},
 		"LeaseTooLong":     {reason: "A Lease stores 32 bits.", args: []string{"--leader-election-lease-duration=1000000h"}, want: "1h at most"},
 		"RenewTooShort":    {reason: "The leader renews once a second.", args: []string{"--leader-election-renew-deadline=1s"}, want: "--leader-election-renew-deadline"},
+		"NoNamespace":      {reason: "It must not come to mean all.", args: []string{"--watch-namespaces= , "}, want: "only separators"},
+		"BadNamespace":     {reason: "It would match nothing, without a word.", args: []string{"--watch-namespaces=team,Team_B"}, want: `"Team_B"`},
 		"ClusterID":        {reason: "A name is one.", args: []string{"--cluster-id=prod_eu-1.example"}},
 		"ClusterIDSlash":   {reason: "A slash ends a part of a mark.", args: []string{"--cluster-id=prod/eu"}, want: "--cluster-id"},
 		"ClusterIDBlank":   {reason: "Nobody can tell it from another.", args: []string{"--cluster-id= "}, want: "--cluster-id"},
@@ -72,6 +75,24 @@ func TestValidate(t *testing.T) {
 				t.Errorf("%s refused: %v", tc.reason, err)
 			case tc.want != "" && (err == nil || !strings.Contains(err.Error(), tc.want)):
 				t.Errorf("%s want a complaint about %s, got: %v", tc.reason, tc.want, err)
+			}
+		})
+	}
+}
+
+func TestWatchNamespaces(t *testing.T) {
+	both := []string{"team", "default"}
+	for value, want := range map[string][]string{
+		"": nil, "team,default": both, "team, default": both, " team default\n": both, "team;default,": both, `["team", "default"]`: both,
+	} {
+		t.Run(value, func(t *testing.T) {
+			t.Setenv("WATCH_NAMESPACES", value)
+			o := &options{}
+			if _, err := kong.Must(o, kong.Vars{"version": "test"}).Parse(nil); err != nil {
+				t.Fatal(err)
+			}
+			if got := o.namespaces(); !slices.Equal(got, want) {
+				t.Errorf("got %q, want %q", got, want)
 			}
 		})
 	}

@@ -94,7 +94,7 @@ func Run[Commands any](ctx context.Context, commands *Commands, p Process) int {
 	var global globalFlags
 	answered := false // By --help or --version.
 	parser := kong.Must(commands,
-		kong.Name("kubectl apiplatform"), kong.Description(description), kong.Embed(&global),
+		kong.Name("kubectl apiplatform"), kong.Description(description), kong.Embed(&global), kong.PostBuild(relaxLists),
 		kong.Vars{"version": p.Version}, kong.Writers(p.Stdout, p.Stderr), kong.Exit(func(int) { answered = true }),
 		kong.ConfigureHelp(kong.HelpOptions{Compact: true, WrapUpperBound: 120}))
 
