@@ -17,6 +17,7 @@ limitations under the License.
 package connection
 
 import (
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -77,8 +78,9 @@ type health struct {
 	failures int
 	// failing is true from when a probe confirms the gateway's own 5xx until a probe gets another
 	// response. Other calls do not clear it, so that a partly working gateway does not flap.
-	failing   bool
-	forbidden map[gateway.Kind]bool
+	failing bool
+	// forbidden has the last 403 for each kind that has had no other response since.
+	forbidden map[gateway.Kind]*gateway.Error
 }
 
 // setEndpoint resets the findings if the endpoint has changed.
@@ -89,7 +91,7 @@ func (h *health) setEndpoint(endpoint string) {
 		return
 	}
 	unknown := Check{Status: StatusUnknown, Reason: "NotYetKnown"}
-	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]bool{}
+	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]*gateway.Error{}
 	h.findings = Health{Endpoint: endpoint, Reachable: unknown, Authenticated: unknown, Authorized: unknown, Writable: unknown}
 }
 
@@ -159,32 +161,40 @@ func (h *health) belowThreshold() bool {
 
 // accepted records that the gateway authorized and processed a call.
 func (h *health) accepted(c gateway.Call) {
-	h.authorized(c.Kind, true)
+	h.authorized(c.Kind, nil)
 	if c.Verb.Writes() {
 		h.findings.Writable = Check{Status: StatusTrue, Reason: "AcceptsChanges"}
 	}
 }
 
-func (h *health) authorized(k gateway.Kind, allowed bool) {
-	h.findings.Authenticated = Check{Status: StatusTrue, Reason: "Accepted"}
-	if allowed {
+// authorized records whether a call for a kind was allowed. refusal is its 403, or nil.
+func (h *health) authorized(k gateway.Kind, refusal *gateway.Error) {
+	// A proxy's 403 does not show whether the gateway would accept the credentials.
+	if refusal == nil || refusal.Envelope {
+		h.findings.Authenticated = Check{Status: StatusTrue, Reason: "Accepted"}
+	}
+	if refusal == nil {
 		delete(h.forbidden, k)
 	} else {
-		h.forbidden[k] = true
+		h.forbidden[k] = refusal
 	}
 	if len(h.forbidden) == 0 {
 		h.findings.Authorized = Check{Status: StatusTrue, Reason: "Permitted"}
 		return
 	}
-	kinds := []string{}
-	for k := range h.forbidden {
+	h.findings.Authorized = Check{Status: StatusFalse, Reason: "Forbidden", Message: h.explainForbidden()}
+}
+
+// explainForbidden blames a proxy before a role, because no role helps while a proxy refuses the requests.
+func (h *health) explainForbidden() string {
+	var kinds []string
+	for _, k := range slices.Sorted(maps.Keys(h.forbidden)) {
+		if refusal := h.forbidden[k]; !refusal.Envelope {
+			return refusal.Why()
+		}
 		kinds = append(kinds, string(k))
 	}
-	slices.Sort(kinds)
-	h.findings.Authorized = Check{
-		Status: StatusFalse, Reason: "Forbidden",
-		Message: "the credentials lack the role for " + strings.Join(kinds, ", "),
-	}
+	return "the credentials lack the role for " + strings.Join(kinds, ", ")
 }
 
 func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
@@ -194,7 +204,7 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 		return
 	case e.Reason == gateway.ReasonNotFound && c.Kind == gateway.KindRestAPI:
 		// The gateway also responds with this 404 while its database is down.
-		h.authorized(c.Kind, true)
+		h.authorized(c.Kind, nil)
 		return
 	case e.Envelope:
 		h.responded(c, now)
@@ -209,11 +219,14 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 	case gateway.ReasonUnauthorized:
 		h.findings.Authenticated = Check{Status: StatusFalse, Reason: "Unauthorized", Message: messageOr(e, "the gateway does not accept the credentials")}
 	case gateway.ReasonForbidden:
-		h.authorized(c.Kind, false)
+		h.authorized(c.Kind, e)
 	case gateway.ReasonReadOnly:
 		// The gateway refuses writes before it authenticates, so this says nothing about the
 		// credentials.
 		h.findings.Writable = Check{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway is read-only")}
+		if !e.Envelope {
+			h.findings.Writable.Message = e.Why()
+		}
 	case gateway.ReasonUnanswered, gateway.ReasonBadAnswer, gateway.ReasonUnavailable, gateway.ReasonUnsupportedVersion:
 		h.unreachable(e, e.Reason)
 	case gateway.ReasonRateLimited:

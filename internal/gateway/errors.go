@@ -60,7 +60,8 @@ const (
 	// ReasonUnauthorized means that the credentials were not accepted, or that
 	// none could be obtained (Error.Sent is then false).
 	ReasonUnauthorized Reason = "Unauthorized"
-	// ReasonForbidden means that the credentials lack a role.
+	// ReasonForbidden means that the credentials lack a role, or that a proxy refuses the
+	// request. LacksRole tells the two apart.
 	ReasonForbidden Reason = "Forbidden"
 	// ReasonReadOnly means that the gateway refuses all writes (immutable mode).
 	ReasonReadOnly Reason = "ReadOnly"
@@ -214,6 +215,12 @@ func IsAbsent(err error) bool {
 
 // IsConflict reports whether a unique value of the request is taken.
 func IsConflict(err error) bool { return ReasonOf(err) == ReasonConflict }
+
+// LacksRole reports whether the gateway itself answered 403. A proxy's 403 says nothing about the credentials.
+func LacksRole(err error) bool {
+	e := AsError(err)
+	return e != nil && e.Reason == ReasonForbidden && e.Envelope
+}
 
 // IsAPIMissing reports whether the API that a subscription, or a list of them,
 // refers to does not exist at the gateway.

@@ -101,6 +101,8 @@ func (e *Error) meaning() string {
 func (e *Error) advice() string {
 	tooLarge := e.HTTPStatus == http.StatusRequestEntityTooLarge
 	switch {
+	case !e.Envelope && (e.HTTPStatus == http.StatusForbidden || e.HTTPStatus == http.StatusProxyAuthRequired):
+		return proxyAdvice
 	case tooLarge && !e.Envelope:
 		return "raise the proxy's limit on the size of a request body"
 	case tooLarge && (e.Kind == KindSubscriptionPlan || e.Kind == KindSubscription):

@@ -41,10 +41,13 @@ func DescribeNetworkError(err error, timeout time.Duration) string {
 		alert     tls.AlertError
 		op        *net.OpError
 		timed     net.Error
+		tunnel    tunnelError
 	)
 	switch {
 	case errors.Is(err, context.Canceled):
 		return "the call was cancelled"
+	case errors.As(err, &tunnel):
+		return tunnel.Error()
 	case errors.As(err, &authority):
 		return "TLS: certificate signed by unknown authority"
 	case errors.As(err, &host):
@@ -105,6 +108,6 @@ func neverSent(err error) bool {
 		verify *tls.CertificateVerificationError
 		header tls.RecordHeaderError
 	)
-	return errors.As(err, &dns) || errors.As(err, &verify) || errors.As(err, &header) ||
+	return errors.As(err, &dns) || errors.As(err, &verify) || errors.As(err, &header) || errors.As(err, &tunnelError{}) ||
 		errors.Is(err, http.ErrSchemeMismatch) || (errors.As(err, &op) && op.Op == "dial")
 }

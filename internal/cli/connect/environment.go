@@ -48,7 +48,7 @@ func optionsFromEnvironment(address gateway.Endpoint, getenv func(string) string
 		return gateway.Options{}, fmt.Errorf("%s must name a file with CA certificates in PEM: %w", EnvCAFile, err)
 	}
 	return gateway.Options{Endpoint: address, Authorizer: authorizer, Transport: &http.Transport{
-		Proxy: http.ProxyFromEnvironment, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: 32,
+		Proxy: http.ProxyFromEnvironment, OnProxyConnectResponse: gateway.CheckTunnel, ForceAttemptHTTP2: true, MaxIdleConnsPerHost: 32,
 		TLSClientConfig: &tls.Config{MinVersion: tls.VersionTLS12, RootCAs: roots},
 	}}, nil
 }

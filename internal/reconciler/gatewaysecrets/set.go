@@ -324,7 +324,7 @@ func versionOf(s *v1alpha1.ManagedSecret) string {
 func (s *Set) explain(field string, err error) error {
 	p := &rules.Problem{Reason: v1alpha1.ReasonRefused, RetryWithin: s.env.Options.PollInterval}
 	switch failure := gateway.AsError(err); {
-	case gateway.ReasonOf(err) == gateway.ReasonForbidden && failure.Envelope:
+	case gateway.LacksRole(err):
 		config := s.env.Gateway.Ref()
 		p.Message = fmt.Sprintf("%s needs an encrypted secret at the gateway, and the credentials of %s %q lack the role admin for that; give them the role, or use another provider config", field, config.Kind, config.Name)
 	case gateway.ReasonOf(err) == gateway.ReasonInvalid:
