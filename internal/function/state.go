@@ -158,6 +158,9 @@ func number(v any) (float64, bool) {
 	}
 }
 
+// deleteFailed is what crossplane-runtime puts before the error of a Delete in the condition Synced.
+const deleteFailed = "delete failed: "
+
 // managedState returns whether a managed resource matches the desired state and is ready, and
 // its Applied condition.
 func managedState(desired map[string]any, r *resource) (ready bool, applied condition) {
@@ -168,6 +171,10 @@ func managedState(desired map[string]any, r *resource) (ready bool, applied cond
 		return result(isUnknown, reasonCreating, "the managed resource is being created")
 	}
 	if r.Object.GetDeletionTimestamp() != nil {
+		if synced, _ := conditionOf(r.Object, typeSynced); synced.Status == isFalse && strings.HasPrefix(synced.Message, deleteFailed) {
+			// The deletion may wait for ever, as that of a plan in use does.
+			return result(isFalse, reasonDeleting, "the managed resource is being deleted, but "+strings.TrimPrefix(synced.Message, deleteFailed))
+		}
 		return result(isFalse, reasonDeleting, "the managed resource is being deleted, and will then be recreated")
 	}
 	if !isSubset(desired["spec"], r.Object.Object["spec"]) || !isSubset(desired["metadata"], r.Object.Object["metadata"]) {

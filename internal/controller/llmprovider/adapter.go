@@ -134,7 +134,7 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 		return nil, err
 	}
 	err = fmt.Errorf("the LLM provider is in use by LLM proxies at the gateway: %s; delete them or give them another provider, "+
-		"or keep the LLM provider: create an LlmProvider with the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
+		"or keep the LLM provider: create an LlmProvider with another metadata.name and the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
 		strings.Join(users, ", "), observed.Metadata.Name)
 	// Poll, because no watch event reports the deletion of a proxy that has no managed resource.
 	return nil, scheduling.RetryAfter(err, a.Options.PollInterval)

@@ -25,6 +25,8 @@ import (
 	"strings"
 	"time"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -70,7 +72,7 @@ func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.SubscriptionPlan, ob
 	spec := mg.Spec.ForProvider
 	if gateway.IsConflict(err) && observed != nil && observed.PlanName != spec.PlanName {
 		if taken, err := a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return p.PlanName == spec.PlanName && p.ID != observed.ID }); err == nil && taken {
-			return a.nameTaken(mg)
+			return a.nameTaken(ctx, mg)
 		}
 	}
 	if f := gateway.AsError(err); overflows(spec.ThrottleLimitCount) && f != nil && f.Envelope && f.HTTPStatus == http.StatusInternalServerError {
@@ -88,8 +90,17 @@ func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.SubscriptionPlan, ob
 func overflows(limit *int64) bool { return limit != nil && *limit > math.MaxInt32 }
 
 // nameTaken is the problem of a rename to the name of another plan.
-func (adapter) nameTaken(mg *v1alpha1.SubscriptionPlan) *rules.Problem {
-	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another plan with the name %q; choose another spec.forProvider.planName", mg.Spec.ForProvider.PlanName).Because(lifecycle.CauseNameTaken)
+func (a adapter) nameTaken(ctx context.Context, mg *v1alpha1.SubscriptionPlan) *rules.Problem {
+	name, holder := mg.Spec.ForProvider.PlanName, ""
+	// A holder in another namespace may be another tenant. The name only improves the message, so a failed list does not matter.
+	neighbours := &v1alpha1.SubscriptionPlanList{}
+	_ = a.Kube.List(ctx, neighbours, client.InNamespace(mg.GetNamespace()))
+	for _, p := range neighbours.Items {
+		if at := p.Status.AtProvider; p.Status.Deployed && at.PlanName == name && at.Endpoint == a.Target.Endpoint {
+			holder = fmt.Sprintf(", owned by SubscriptionPlan %q in the same namespace", p.GetName())
+		}
+	}
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another plan with the name %q%s; choose another spec.forProvider.planName", name, holder).Because(lifecycle.CauseNameTaken)
 }
 
 func (a adapter) NameIsFree(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (bool, error) {

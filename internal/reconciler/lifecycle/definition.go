@@ -18,6 +18,7 @@ package lifecycle
 
 import (
 	"context"
+	"slices"
 	"sync"
 	"time"
 
@@ -157,6 +158,23 @@ func (s scope[M]) list(ctx context.Context, index, value string) ([]M, error) {
 		}
 	}
 	return found, nil
+}
+
+// holder returns the name of the other resource in mg's namespace whose status has an object, or "".
+func (s scope[M]) holder(ctx context.Context, mg M, id, endpoint string) string {
+	// The name only improves a message, so a failed list does not matter.
+	owners, _ := s.list(ctx, indexOwns, id)
+	var names []string
+	for _, owner := range owners {
+		neighbour := owner.GetNamespace() == mg.GetNamespace() && owner.GetUID() != mg.GetUID()
+		if neighbour && s.def.Status(owner).confirms(&record.Baseline{ID: id, Endpoint: endpoint}) {
+			names = append(names, owner.GetName())
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return slices.Min(names) // The order of a list may change, and the message must not.
 }
 
 // indexOwns finds resources by the ID in their baseline.

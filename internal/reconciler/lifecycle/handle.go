@@ -118,6 +118,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 		mayNotUpdate: !s.Policies.ShouldUpdate(),
 		deleting:     meta.WasDeleted(mg),
 	}
+	f.unconfirmed = !*s.def.Status(mg).Deployed
 	if o.decision = f.decide(); o.reason == v1alpha1.ReasonImmutableField {
 		return o, nil // The object with the other handle is not read at all.
 	}
@@ -127,6 +128,9 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 	}
 	if f.rival, err = s.hasRival(ctx, mg, o); err != nil {
 		return o, err
+	}
+	if f.rival {
+		f.holder = s.holder(ctx, mg, o.key, o.gateway.Endpoint)
 	}
 	if f.succeeds, err = s.succeeds(ctx, mg, o, o.object); err != nil {
 		return o, err

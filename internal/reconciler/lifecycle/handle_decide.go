@@ -98,7 +98,7 @@ func (f handleFacts) decidePresent() decision {
 	case f.succeeds:
 		return decision{action: adopt}
 	case f.rival:
-		return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
+		return f.yieldToRival()
 	case f.ownedBy == nobody && owned:
 		return decision{action: manage}
 	case f.takeover && f.mayNotUpdate && f.ownedBy != nobody && !f.elsewhere():
@@ -128,10 +128,18 @@ func (f handleFacts) decideAbsent() decision {
 		return decision{action: ignore}
 	case f.rival:
 		// The owner is about to recreate the object.
-		return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
+		return f.yieldToRival()
 	default:
 		return decision{action: create}
 	}
+}
+
+// yieldToRival names the baseline if there is one, because it fixes the handle whatever the resource is called.
+func (f handleFacts) yieldToRival() decision {
+	if f.recorded != "" {
+		return refusal(v1alpha1.ReasonConflict, f.copiedBaseline(f.recorded))
+	}
+	return refusal(v1alpha1.ReasonConflict, f.handleTaken(f.handle))
 }
 
 // decideObserveOnly hides another owner's object, so that a tenant learns nothing about it.

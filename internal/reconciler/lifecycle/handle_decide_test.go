@@ -79,7 +79,7 @@ func TestDecideByHandle(t *testing.T) {
 		"ErasedRecordedHeldHere": {
 			reason: "Nor by a record, which anybody can write.",
 			s:      handleFacts{handle: "a", present: true, ownedBy: nobody, rival: true, gatewayFacts: gatewayFacts{recorded: "a", sameGateway: true}},
-			want:   decision{refuse, v1alpha1.ReasonConflict, words{}.handleTaken("a")},
+			want:   decision{refuse, v1alpha1.ReasonConflict, words{}.copiedBaseline("a")},
 		},
 		"ErasedObserveHeldHere": {reason: "Nor is it shown.", s: handleFacts{handle: "a", observeOnly: true, present: true, ownedBy: nobody, rival: true}, want: decision{action: ignore}},
 		"ErasedDeleteHeldHere": {

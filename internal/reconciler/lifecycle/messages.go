@@ -19,6 +19,7 @@ package lifecycle
 import (
 	"fmt"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -29,6 +30,24 @@ type words struct {
 	nameField  string
 	// exclusive is true if the provider config's ownership is Exclusive.
 	exclusive bool
+	// holder is the name of the resource that owns the object, if it is in the same namespace. An owner in
+	// another namespace is never named, because it may be another tenant.
+	holder string
+	// unconfirmed is true if status names no object, so that the baseline may be from another resource.
+	unconfirmed bool
+}
+
+func (w words) byHolder() string {
+	if w.holder == "" {
+		return ""
+	}
+	return fmt.Sprintf(" by %s %q in the same namespace", w.kind, w.holder)
+}
+
+// copiedBaseline is for a resource whose baseline names another resource's object. The name in its spec may well be free.
+func (w words) copiedBaseline(id string) string {
+	return fmt.Sprintf("the annotation %s names the %s %q, which is already owned%s, as after copying a manifest from kubectl get; "+
+		"remove that annotation and crossplane.io/external-name to create a new %[2]s, or delete this %[5]s", v1alpha1.AnnotationBaseline, w.noun, id, w.byHolder(), w.kind)
 }
 
 func (w words) notObservable(key string) string {
@@ -46,12 +65,15 @@ func (w words) otherCreatePending() string {
 func (w words) gatewayChanged() string { return rules.GatewayChanged(w.noun).Message }
 
 func (w words) externalNameChanged(from, to string) string {
-	return fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; restore the annotation, or delete this object and create another one", from, to, w.noun)
+	message := fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; restore the annotation, or delete this object and create another one", from, to, w.noun)
+	if w.unconfirmed {
+		message += ". If this manifest was copied from kubectl get, remove the annotation " + v1alpha1.AnnotationBaseline + " instead"
+	}
+	return message
 }
 
-// handleTaken does not name the owner, which may be another tenant.
 func (w words) handleTaken(handle string) string {
-	return fmt.Sprintf("the handle %q is taken at the gateway; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the %s that this object replaces", handle, w.kind)
+	return fmt.Sprintf("the handle %q is taken at the gateway%s; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the %s that this object replaces", handle, w.byHolder(), w.kind)
 }
 
 func (w words) takeoverNeedsUpdate(handle string) string {
@@ -81,10 +103,10 @@ func (w words) notImportable(id, name string) string {
 }
 
 func (w words) nameTaken(name string) string {
-	if w.exclusive {
-		return fmt.Sprintf("the %s name %q is taken at the gateway; choose another %s, or delete the %s that this object replaces", w.noun, name, w.nameField, w.kind)
+	message := fmt.Sprintf("the %s name %q is taken at the gateway%s; choose another %s, or delete the %s that this object replaces", w.noun, name, w.byHolder(), w.nameField, w.kind)
+	if w.exclusive || w.holder != "" {
+		return message
 	}
-	return fmt.Sprintf("the %[1]s name %[2]q is taken at the gateway. "+
-		"After a rebuild of the gateway's only cluster, set the provider config's spec.ownership to Exclusive, which takes over the subscriptions too. "+
-		"Otherwise choose another %[3]s, delete the %[4]s that this object replaces, or set spec.adoptionPolicy to IfUnique to take over a %[1]s that no other object owns", w.noun, name, w.nameField, w.kind)
+	return message + fmt.Sprintf(". To take over a %s that no other object owns, set spec.adoptionPolicy to IfUnique. "+
+		"After a rebuild of the gateway's only cluster, set the provider config's spec.ownership to Exclusive instead, which takes over the subscriptions too", w.noun)
 }

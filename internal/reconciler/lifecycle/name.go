@@ -93,6 +93,7 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 		words: s.words(), gatewayFacts: o.gatewayFacts(), name: o.key, externalName: meta.GetExternalName(mg),
 		observeOnly: s.ObserveOnly(), deleting: meta.WasDeleted(mg),
 	}
+	f.unconfirmed = !*s.def.Status(mg).Deployed
 	if o.decision = f.decide(); o.reason == v1alpha1.ReasonImmutableField {
 		return o, nil // The object with the other ID is not read at all.
 	}
@@ -133,6 +134,9 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 		}
 	}
 	f.foundBy, f.sameName = o.foundBy, o.object != nil && o.identity.Name == o.key
+	if f.rival {
+		f.holder = s.holder(ctx, mg, o.identity.ID, o.gateway.Endpoint)
+	}
 	f.mayAdopt = s.def.Adopts(mg) || o.inherits || s.Gateway.Exclusive()
 	o.decision, o.otherCreate = f.decide(), s.otherCreate(mg, o)
 	return o, nil

@@ -52,6 +52,8 @@ func (f nameFacts) decide() decision {
 		return refusal(v1alpha1.ReasonGatewayChanged, f.gatewayChanged())
 	case f.foundBy == byID && f.recorded == "" && (f.rival || !f.sameName):
 		return refusal(v1alpha1.ReasonAdoptionRefused, f.notImportable(f.externalName, f.name))
+	case f.foundBy == byID && f.rival:
+		return refusal(v1alpha1.ReasonConflict, f.copiedBaseline(f.recorded))
 	case f.rival, f.foundBy == byName && !f.mayAdopt:
 		return refusal(v1alpha1.ReasonConflict, f.nameTaken(f.name))
 	case f.foundBy == byName:
