@@ -128,8 +128,9 @@ type ClusterProviderConfigSpec struct {
 	TLS *ClusterTLSSettings `json:"tls,omitempty"`
 
 	// Label selector for the namespaces whose managed resources may use this
-	// ClusterProviderConfig. If unset or empty, all namespaces may use it. A selector
-	// requires that the provider has permission to read namespaces.
+	// ClusterProviderConfig. If unset or empty, all namespaces may use it, and the
+	// condition Ready warns of an empty selector. A selector requires that the
+	// provider has permission to read namespaces.
 	// +optional
 	AllowedNamespaces *metav1.LabelSelector `json:"allowedNamespaces,omitempty"`
 }

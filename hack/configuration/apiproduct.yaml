@@ -325,7 +325,8 @@ spec:
               allowedNamespaces:
                 description: >-
                   Label selector for the other namespaces whose accesses may use the product. If
-                  unset, only the product's own namespace may; if empty, all may. The accesses of
+                  unset, only the product's own namespace may; if empty, all may. Write {} for that:
+                  an empty matchLabels or matchExpressions gets a warning. The accesses of
                   a namespace that stops matching are suspended. For any label but
                   kubernetes.io/metadata.name, Crossplane needs permission to read namespaces.
                 type: object

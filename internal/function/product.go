@@ -104,6 +104,7 @@ func decideProduct(c productFacts) decision {
 	c.protectWhileInUse(&v)
 	c.showWaiting(&v)
 	c.showCounts(&v)
+	c.warnOfEmptySelector(&v)
 	avoidInvalidNames(c.Name, v.Composed)
 	return v
 }
@@ -250,6 +251,8 @@ var inProductsTerms = strings.NewReplacer(
 	", or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it", "",
 	"choose another spec.forProvider.planName", "give the plan another planName",
 	"the SubscriptionPlan that this object replaces", "the SubscriptionPlan that it replaces",
+	"set spec.adoptionPolicy to IfUnique in its manifest or Composition", "set its adoptionPolicy to IfUnique in the product",
+	", or create a SubscriptionPlan with another metadata.name and the same planName in this namespace", "",
 	"set spec.adoptionPolicy to", "set its adoptionPolicy to",
 	"spec.forProvider", "its forProvider",
 	"baseline of this object", "baseline of its RestApi",

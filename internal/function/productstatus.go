@@ -100,3 +100,24 @@ func statusOf(parts []part, object string, details func(managed map[string]any) 
 	}
 	return all
 }
+
+// warnOfEmptySelector warns of an allowedNamespaces whose matchLabels or matchExpressions is empty, as an unset
+// template value leaves it. A selector that has neither is the way to allow all namespaces on purpose.
+func (c productFacts) warnOfEmptySelector(v *decision) {
+	const warning = "spec.allowedNamespaces has no label or expression, so every namespace may use this product; " +
+		"add a label to its matchLabels, or write allowedNamespaces: {} to allow all namespaces"
+	s := c.Spec.AllowedNamespaces
+	if s == nil || len(s.MatchLabels)+len(s.MatchExpressions) > 0 {
+		return
+	}
+	if s.MatchLabels == nil && s.MatchExpressions == nil {
+		return
+	}
+	v.Status["message"] = warning
+	for i := range v.Conditions {
+		ready := &v.Conditions[i]
+		if ready.Status == isTrue && (ready.Type == TypeAPIsReady || ready.Type == TypeModelReady) {
+			ready.Message = strings.TrimSuffix(warning+"; "+ready.Message, "; ")
+		}
+	}
+}

@@ -113,7 +113,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	pc.SetGatewayStatus(gatewayStatus(currentGatewayStatus(pc), health))
 	pc.SetUnownedSubscriptions(r.gateways.CountUnowned(ctx, ref, pc.GetUnownedSubscriptions()))
 	size, settled := r.gateways.EstimateSize(ref)
-	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, conditions(pc.GetGeneration(), health, cause), size, settled))...)
+	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, withSelectorNote(pc, conditions(pc.GetGeneration(), health, cause)), size, settled))...)
 	pc.SetObservedGeneration(pc.GetGeneration())
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
@@ -221,6 +221,19 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 		of(v1alpha1.TypeAuthorized, h.Authorized),
 		of(v1alpha1.TypeWritable, h.Writable),
 	}
+}
+
+// withSelectorNote warns in Ready, the first element of cs, of an empty spec.allowedNamespaces. An unset
+// template value leaves such a selector, which looks like a restriction and allows every namespace.
+func withSelectorNote(pc config, cs []xpv2.Condition) []xpv2.Condition {
+	cluster, ok := pc.(*v1alpha1.ClusterProviderConfig)
+	if !ok || cs[0].Status != corev1.ConditionTrue {
+		return cs
+	}
+	if s := cluster.Spec.AllowedNamespaces; s != nil && len(s.MatchLabels)+len(s.MatchExpressions) == 0 {
+		cs[0].Message = "spec.allowedNamespaces is an empty selector, so every namespace may use this provider config; add a label to its matchLabels, or remove the field to allow all namespaces"
+	}
+	return cs
 }
 
 // withoutUninformed drops the conditions that this process knows nothing about yet (Unknown, without a

@@ -1,0 +1,78 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package providerconfig
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+func TestEmptySelector(t *testing.T) {
+	for name, tc := range map[string]struct {
+		selector *metav1.LabelSelector
+		warns    bool
+	}{
+		"Unset":      {},
+		"Empty":      {&metav1.LabelSelector{}, true},
+		"NoLabels":   {&metav1.LabelSelector{MatchLabels: map[string]string{}}, true},
+		"Label":      {selector: &metav1.LabelSelector{MatchLabels: map[string]string{"team": "true"}}},
+		"Expression": {selector: &metav1.LabelSelector{MatchExpressions: []metav1.LabelSelectorRequirement{{Key: "team", Operator: metav1.LabelSelectorOpExists}}}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			pc := &v1alpha1.ClusterProviderConfig{Spec: v1alpha1.ClusterProviderConfigSpec{AllowedNamespaces: tc.selector}}
+			ready := withSelectorNote(pc, []xpv2.Condition{xpv2.Available()})[0]
+			if ready.Status != corev1.ConditionTrue || strings.Contains(ready.Message, "every namespace") != tc.warns {
+				t.Errorf("Ready is %+v, want a warning: %t", ready, tc.warns)
+			}
+		})
+	}
+}
+
+func TestAdviceForAProxysRefusal(t *testing.T) {
+	b := scenario.NewEnv(t, scenario.Options{})
+	r := &reconciler{gateways: b.Pool, clock: b.Clock, poll: time.Minute}
+	ref := connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: scenario.ConfigName}
+	probe := func() *xpv2.ConditionedStatus {
+		err := r.probe(t.Context(), ref)
+		health, _ := b.Pool.Health(ref)
+		return &xpv2.ConditionedStatus{Conditions: conditions(1, health, err)}
+	}
+	allowAtProxy := b.Gateway.Inject(emulator.Always(emulator.Match{}, emulator.Raw(http.StatusForbidden, "text/html", "<h1>Access denied</h1>")))
+	got := probe()
+	if c := got.GetCondition(xpv2.TypeReady); c.Status != corev1.ConditionFalse || !strings.Contains(c.Message, "allow the request at the proxy") || strings.Contains(c.Message, "role") {
+		t.Errorf("Ready is %+v", c)
+	}
+	if c := got.GetCondition(v1alpha1.TypeAuthenticated); c.Status != corev1.ConditionUnknown {
+		t.Errorf("the gateway has not seen the credentials, but Authenticated is %+v", c)
+	}
+
+	allowAtProxy()
+	if c := probe().GetCondition(xpv2.TypeReady); c.Status != corev1.ConditionTrue {
+		t.Errorf("Ready is %+v", c)
+	}
+}
