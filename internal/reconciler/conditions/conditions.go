@@ -18,6 +18,7 @@ limitations under the License.
 package conditions
 
 import (
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -38,6 +39,11 @@ func New(t xpv2.ConditionType, status corev1.ConditionStatus, reason xpv2.Condit
 // Applied reports that the gateway matches the spec. The note is an optional message.
 func Applied(note string) xpv2.Condition {
 	return New(v1alpha1.TypeApplied, corev1.ConditionTrue, v1alpha1.ReasonApplied, note)
+}
+
+// JoinNotes joins the notes for a message, leaving out those that are empty.
+func JoinNotes(notes ...string) string {
+	return strings.Join(slices.DeleteFunc(slices.Clone(notes), func(n string) bool { return n == "" }), "; ")
 }
 
 // NotApplied reports that the gateway does not match the spec. The message gives the cause and a
