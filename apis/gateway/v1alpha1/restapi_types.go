@@ -525,7 +525,25 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// the credentials may not list subscriptions. It follows a change within about a poll.
 	// +optional
 	UnownedSubscriptions int64 `json:"unownedSubscriptions,omitempty"`
+
+	// Which calls the policy subscription-validation checks at the gateway. Enforced means
+	// all calls. Conditional means only those that meet an executionCondition. Missing
+	// means that some or all operations lack the policy. Unless the value is Enforced,
+	// revoking a subscription does not keep its application out. Absent while the API is
+	// undeployed.
+	// +optional
+	SubscriptionValidation SubscriptionValidation `json:"subscriptionValidation,omitempty"`
 }
+
+// A SubscriptionValidation says which calls of an API need a subscription.
+type SubscriptionValidation string
+
+// The values of status.atProvider.subscriptionValidation.
+const (
+	SubscriptionValidationEnforced    SubscriptionValidation = "Enforced"
+	SubscriptionValidationConditional SubscriptionValidation = "Conditional"
+	SubscriptionValidationMissing     SubscriptionValidation = "Missing"
+)
 
 // A RestApiSpec is the desired state of a RestApi.
 // +kubebuilder:validation:XValidation:rule="!has(self.providerConfigRef) || self.providerConfigRef.kind in ['ProviderConfig', 'ClusterProviderConfig']",message="providerConfigRef.kind must be ProviderConfig or ClusterProviderConfig"

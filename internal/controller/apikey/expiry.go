@@ -63,6 +63,9 @@ func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) ste
 	case e.found.stale.mayPass():
 		p.Message += ", but the router may still accept it; see the condition StaleAtRouter"
 	default:
+		if s.spec.note != "" {
+			p.Message += ", but " + s.spec.note
+		}
 		if remedy != "" {
 			p.Message += "; to restore access, " + remedy
 		}

@@ -333,6 +333,9 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 	} else if s.value.problem != nil {
 		return s, s.value.problem
 	}
+	if p := connectionsecret.CheckName(e.cr); p != nil {
+		note = cmp.Or(note, p.Message) // The key works, so this is only a warning.
+	}
 	if s.spec.problem != nil {
 		e.found.problem = s.spec.problem
 	} else {
@@ -346,6 +349,8 @@ func (e *external) prepareCreate(s step) error {
 	switch p := cmp.Or(s.spec.problem, s.value.problem); {
 	case p != nil:
 		return p
+	case e.cr.Spec.ForProvider.APIKeySecretRef == nil && connectionsecret.CheckName(e.cr) != nil:
+		return connectionsecret.CheckName(e.cr) // A generated value would be lost.
 	case s.parentMissing:
 		return e.parentMissing(s.id.Parent)
 	case e.contests.RecreationPaused(e.cr.UID, e.Now()):

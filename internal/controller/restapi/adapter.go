@@ -17,6 +17,7 @@ limitations under the License.
 package restapi
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
@@ -122,6 +123,9 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 	}
 	if s := observed.Status; s != nil {
 		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
+	}
+	if cmp.Or(at.State, observed.Spec.DeploymentState) != gateway.StateUndeployed {
+		at.SubscriptionValidation = subscriptionValidation(observed.Spec)
 	}
 	at.UnownedSubscriptions = a.Gateway.UnownedOnAPI(at.ID, mg.Status.AtProvider.UnownedSubscriptions)
 	mg.Status.AtProvider = at

@@ -54,7 +54,7 @@ func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	e.dropOutdated(f)
 	e.setContested(f)
 	e.setTokenInForce(f)
-	e.setOutcome(f)
+	e.setOutcome(ctx, f)
 	if f.Unready != "" {
 		e.setUnready(f.Unready)
 	}
@@ -147,16 +147,16 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (a value that was already set at the import does not rotate the token)")
 }
 
-func (e *external) setOutcome(f spec.Findings) {
+func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 	switch {
 	case meta.WasDeleted(e.CR):
 		conditions.Set(e.CR, xpv2.Deleting())
 	case f.Outcome == spec.Applied:
-		conditions.Set(e.CR, e.applied(), xpv2.Available())
+		conditions.Set(e.CR, e.applied(ctx), xpv2.Available())
 	case f.Outcome == spec.Replacing:
 		conditions.Set(e.CR, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
 	case f.Outcome == spec.Observed && f.Drift == "":
-		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(""))
+		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(e.references.ExplainOpenAPI(ctx)))
 	case f.Outcome == spec.Observed:
 		conditions.Set(e.CR, xpv2.Available(), conditions.New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", f.Drift))
 		e.drop(v1alpha1.TypeApplied)
@@ -170,7 +170,7 @@ func (e *external) setOutcome(f spec.Findings) {
 
 // applied returns the condition Applied for a gateway that matches the spec. It also emits an event when an
 // expiry or a product's veto first suspends the subscription.
-func (e *external) applied() xpv2.Condition {
+func (e *external) applied(ctx context.Context) xpv2.Condition {
 	cr, c := e.CR, conditions.Applied("")
 	suspend := func(reason xpv2.ConditionReason, message string, first event.Event) {
 		if c.Reason, c.Message = reason, message; cr.GetCondition(c.Type).Reason != reason {
@@ -191,7 +191,8 @@ func (e *external) applied() xpv2.Condition {
 	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !spec.Replaceable(cr):
 		c.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"
 	}
-	c.Message = e.owners.WithUnowned(c.Message)
+	// The warning comes first, because the rest of the message may say that access has ended.
+	c.Message = e.owners.WithUnowned(conditions.JoinNotes(e.references.ExplainOpenAPI(ctx), c.Message))
 	return c
 }
 

@@ -97,7 +97,7 @@ func TestCheckImmutable(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			got := checkImmutable(tc.args.b, tc.args.w, &tc.args.got)
+			got := checkImmutable(subscription("s"), tc.args.b, tc.args.w, &tc.args.got)
 			if (got != nil) != (tc.want != nil) {
 				t.Fatalf("%s checkImmutable(...): %v", tc.reason, got)
 			}
@@ -125,14 +125,14 @@ func TestCheckImmutableInvariants(t *testing.T) {
 			Fields:          spectest.Desired(t).Fields(),
 			LateInitialized: rapid.SliceOfDistinct(rapid.SampledFrom(immutableFields()), func(s string) string { return s }).Draw(t, "late"),
 		}
-		p := checkImmutable(b, w, &got)
+		p := checkImmutable(subscription("s"), b, w, &got)
 		if p != nil && strings.Contains(p.Message, "secret") {
 			t.Fatalf("the message tells what only the gateway knows: %s", p.Message)
 		}
-		if again := checkImmutable(b, w, &got); !reflect.DeepEqual(p, again) {
+		if again := checkImmutable(subscription("s"), b, w, &got); !reflect.DeepEqual(p, again) {
 			t.Fatalf("%v, and then %v", p, again)
 		}
-		if same := checkImmutable(b, spec.Desired{}.WithBaseline(b), &got); same != nil {
+		if same := checkImmutable(subscription("s"), b, spec.Desired{}.WithBaseline(b), &got); same != nil {
 			t.Fatalf("what is held is not what it is: %v", same)
 		}
 		legal := true

@@ -133,7 +133,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 // observeExisting runs the phases for an owned subscription that exists.
 func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (o *observation, err error) {
 	e.owners.ReportUnowned(live)
-	in.Immutable = checkImmutable(in.Baseline, in.Desired, live)
+	in.Immutable = checkImmutable(e.CR, in.Baseline, in.Desired, live)
 	e.memory.hadSubscription = true
 
 	if in, o, err = e.observeToken(ctx, in, live); o != nil || err != nil {

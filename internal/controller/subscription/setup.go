@@ -77,11 +77,12 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
-			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer))
+			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer), references.IndexOpenAPIs(ctx, indexer))
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
+	references.WatchOpenAPIs(k, kube)
 	return k
 }
 

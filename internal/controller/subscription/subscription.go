@@ -204,7 +204,7 @@ func immutableFields() []string {
 
 // checkImmutable refuses an edit of an immutable field. It allows two edits: setting an absent field to the
 // gateway's value, and removing a late-initialised field.
-func checkImmutable(b *record.Baseline, d spec.Desired, live *gateway.Subscription) *rules.Problem {
+func checkImmutable(cr *v1alpha1.Subscription, b *record.Baseline, d spec.Desired, live *gateway.Subscription) *rules.Problem {
 	desired, observed := d.Fields(), spec.Desired{
 		ExternalRefID:         live.ExternalRefID,
 		ApplicationID:         spec.ApplicationOf(live),
@@ -218,6 +218,9 @@ func checkImmutable(b *record.Baseline, d spec.Desired, live *gateway.Subscripti
 			// The reference does not resolve, which is no change of the API.
 		case is == "" && slices.Contains(b.LateInitialized, f):
 		case was == "" && is == observed[f]:
+		case f == spec.FieldAPIID && cr.Spec.ForProvider.APIID == nil:
+			return rules.Problemf(v1alpha1.ReasonImmutableField,
+				"%s now leads to the API %q, but the subscription exists on the API %q and cannot move; set it back, or delete this object and create another one", spec.APIField(cr), is, was)
 		default:
 			return immutable(f, was, is)
 		}

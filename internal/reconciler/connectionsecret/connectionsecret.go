@@ -45,8 +45,20 @@ func Name(mg resource.ModernManaged) string {
 	return ""
 }
 
+// CheckName returns a problem if spec.writeConnectionSecretToRef has an empty name, as an unset template
+// value leaves it. Crossplane's schema accepts that.
+func CheckName(mg resource.ModernManaged) *rules.Problem {
+	if mg.GetWriteConnectionSecretToReference() == nil || Name(mg) != "" {
+		return nil
+	}
+	return rules.Problemf(v1alpha1.ReasonRefused, "spec.writeConnectionSecretToRef.name is empty, so no connection Secret is written; set it to the name of the Secret to write")
+}
+
 // Read returns the Secret with that name, whoever wrote it, or nil if there is none.
 func Read(ctx context.Context, kube client.Reader, mg resource.ModernManaged) (*corev1.Secret, error) {
+	if p := CheckName(mg); p != nil {
+		return nil, p
+	}
 	s, name := &corev1.Secret{}, Name(mg)
 	if err := kube.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: name}, s); err != nil {
 		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read connection Secret %q", name)

@@ -34,7 +34,7 @@ func ProblemOf(err error) *rules.Problem {
 		// The gateway's own message wrongly blames another subscription of the application.
 		return rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token")
 	case gateway.IsAPIMissing(err):
-		return rules.Problemf(v1alpha1.ReasonAPIMissing, "%v; deploy the API, or correct spec.forProvider.apiId", err)
+		return rules.Problemf(v1alpha1.ReasonAPIMissing, "%v; deploy the API, or correct the API in spec.forProvider", err)
 	case reason == gateway.ReasonMissingDependency && subject == gateway.SubjectPlan:
 		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%v; the plan must exist at the gateway, be ACTIVE, and be among the API's plans if the API lists any", err)
 	case Rejected(err), reason == gateway.ReasonInUse:

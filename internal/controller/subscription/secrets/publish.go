@@ -54,6 +54,9 @@ import (
 // After a crash, the next reconcile reads the token from the Secret, and creates the subscription with it.
 // Until then the resource is not Ready.
 func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepToken bool) (token.Token, error) {
+	if p := connectionsecret.CheckName(k.CR); p != nil {
+		return token.Token{}, p
+	}
 	t, err := k.Observe(ctx, in, nil, keepToken)
 	switch {
 	case err != nil:

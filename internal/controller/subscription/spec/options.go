@@ -88,3 +88,14 @@ func StatusForCreate(cr *v1alpha1.Subscription, in Inputs) string {
 	// A status that cannot be requested did not grant access.
 	return gateway.SubscriptionInactive
 }
+
+// APIField returns the path of the field by which a spec names its API.
+func APIField(cr *v1alpha1.Subscription) string {
+	switch p := cr.Spec.ForProvider; {
+	case p.APIID == nil && p.APIIDRef != nil:
+		return "spec.forProvider.apiIdRef"
+	case p.APIID == nil && p.APIIDSelector != nil:
+		return "spec.forProvider.apiIdSelector"
+	}
+	return "spec.forProvider.apiId"
+}

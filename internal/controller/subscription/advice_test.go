@@ -1,0 +1,169 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"strings"
+	"testing"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+func newUnrecordedWorldOf(t *testing.T, objects ...client.Object) *world {
+	t.Helper()
+	return newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true}, objects...)
+}
+
+// wantNote checks that the message of Applied has a text, or that it is empty if the text is.
+func wantNote(t *testing.T, cr *v1alpha1.Subscription, want string) {
+	t.Helper()
+	if got := cr.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(got, want) || want == "" && got != "" {
+		t.Errorf("the message of Applied is %q, want %q", got, want)
+	}
+}
+
+func TestEndedAccessToAnOpenAPI(t *testing.T) {
+	for name, end := range map[string]change{
+		"Revoked":  status(v1alpha1.SubscriptionRevoked),
+		"Inactive": status(v1alpha1.SubscriptionInactive),
+		"Expired":  func(cr *v1alpha1.Subscription) { cr.Spec.ExpiresAt = &metav1.Time{Time: time.Unix(1, 0)} },
+	} {
+		t.Run(name, func(t *testing.T) {
+			restAPI := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "other-tenant", Name: "their-name"}}
+			w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s"), restAPI)
+			report := func(endpoint string, v v1alpha1.SubscriptionValidation) *v1alpha1.Subscription {
+				restAPI.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: endpoint, SubscriptionValidation: v}
+				if err := w.kube.Status().Update(t.Context(), restAPI); err != nil {
+					t.Fatal(err)
+				}
+				return w.settle("s")
+			}
+			wantNote(t, report(w.Endpoint(), v1alpha1.SubscriptionValidationMissing), "")
+
+			w.edit("s", end)
+			cr := w.settle("s")
+			wantApplied(t, cr)
+			wantNote(t, cr, `calls to API "books" still pass, because`)
+			if m := cr.GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(m, restAPI.Namespace) || strings.Contains(m, restAPI.Name) {
+				t.Errorf("another tenant is named: %s", m)
+			}
+			wantNote(t, report(w.Endpoint(), v1alpha1.SubscriptionValidationConditional), "executionCondition")
+
+			for _, cr := range []*v1alpha1.Subscription{
+				report(w.Endpoint(), v1alpha1.SubscriptionValidationEnforced),
+				report("https://elsewhere.example.org", v1alpha1.SubscriptionValidationMissing),
+			} {
+				if m := cr.GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(m, "still pass") {
+					t.Errorf("the warning stays: %s", m)
+				}
+			}
+		})
+	}
+}
+
+func TestEditedReferenceIsNamed(t *testing.T) {
+	refersTo := func(name string) change {
+		return func(cr *v1alpha1.Subscription) {
+			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: name}
+		}
+	}
+	w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s", refersTo("first")))
+	w.addAPI("films")
+	w.addRestAPI("first", "books")
+	w.addRestAPI("second", "films")
+	w.settle("s")
+
+	w.edit("s", refersTo("second"))
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
+	wantNote(t, cr, `spec.forProvider.apiIdRef now leads to the API "films", but the subscription exists on the API "books"`)
+
+	w.edit("s", refersTo("first"))
+	wantApplied(t, w.settle("s"))
+
+	w.remove("s")
+	w.awaitGone("s")
+	w.add(subscription("another", refersTo("second")))
+	wantApplied(t, w.settle("another"))
+}
+
+func TestEmptyConnectionSecretName(t *testing.T) {
+	const want = "spec.writeConnectionSecretToRef.name is empty"
+	for name, source := range map[string]change{"Generated": generated, "Own": tokenIn("tok")} {
+		t.Run(name, func(t *testing.T) {
+			w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s", source, writesTo("")))
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonRefused)
+			wantNote(t, cr, want)
+
+			w.edit("s", writesTo("conn"))
+			wantApplied(t, w.settle("s"))
+
+			w.edit("s", writesTo(""), status(v1alpha1.SubscriptionRevoked))
+			_, _ = w.reconcile("s")
+			if got := w.only().Status; got != string(v1alpha1.SubscriptionRevoked) {
+				t.Errorf("the empty name holds up a revocation: the subscription is %s", got)
+			}
+			cr, _ = w.reconcile("s")
+			wantNote(t, cr, want)
+		})
+	}
+}
+
+// The API server refuses most empty values. These it accepts, although they cannot work.
+func TestEmptyNamesAreReported(t *testing.T) {
+	for want, empty := range map[string]change{
+		`ClusterProviderConfig ""`: func(cr *v1alpha1.Subscription) { cr.Spec.ProviderConfigReference.Name = "" },
+		"subscriptionPlanIdSelector matches no SubscriptionPlan": func(cr *v1alpha1.Subscription) {
+			cr.Spec.ForProvider.SubscriptionPlanIDSelector = &v1alpha1.Selector{MatchLabels: map[string]string{"tier": ""}}
+		},
+	} {
+		w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s", empty))
+		w.addManagedPlan("gold", w.addPlan("Gold").ID)
+		cr, _ := w.reconcile("s")
+		wantNote(t, cr, want)
+	}
+}
+
+func TestIgnoredAnnotations(t *testing.T) {
+	const poll, paused = "crossplane.io/poll-interval", "crossplane.io/paused"
+	for name, tc := range map[string]struct{ key, wrong, right string }{
+		"NoUnit":   {poll, "30", "30s"},
+		"Days":     {poll, "1d", "24h"},
+		"Unset":    {poll, "", "5m"},
+		"Negative": {poll, "-5m", "5m"},
+		"Paused":   {paused, "True", "false"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s", annotated(tc.key, tc.wrong)))
+			first := w.settle("s")
+			wantApplied(t, first)
+			wantNote(t, first, "the annotation "+tc.key)
+			if again := w.settle("s").GetCondition(v1alpha1.TypeApplied); !again.Equal(first.GetCondition(v1alpha1.TypeApplied)) {
+				t.Errorf("the message changes to %q", again.Message)
+			}
+			w.edit("s", annotated(tc.key, tc.right))
+			wantNote(t, w.settle("s"), "")
+		})
+	}
+}

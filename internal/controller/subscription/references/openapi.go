@@ -1,0 +1,113 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package references
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// Both indexes have the values of apiKey.
+const (
+	// indexOpenAPI finds the RestApis that let some calls pass without a subscription.
+	indexOpenAPI = "references.openAPI"
+	// indexEndedOn finds the Subscriptions that deny access to an API.
+	indexEndedOn = "references.endedOn"
+)
+
+func apiKey(endpoint, handle string) string { return endpoint + " " + handle }
+
+// openness returns the validation of a RestApi that lets some calls pass without a subscription, or "".
+func openness(o client.Object) v1alpha1.SubscriptionValidation {
+	api, ok := o.(*v1alpha1.RestApi)
+	if !ok || api.Status.AtProvider.SubscriptionValidation == v1alpha1.SubscriptionValidationEnforced {
+		return ""
+	}
+	return api.Status.AtProvider.SubscriptionValidation
+}
+
+func keyOfAPI(o client.Object) string {
+	if api, ok := o.(*v1alpha1.RestApi); ok {
+		return apiKey(api.Status.AtProvider.Endpoint, api.Status.AtProvider.ID)
+	}
+	return ""
+}
+
+func deniesAccess(cr *v1alpha1.Subscription) bool {
+	status := cr.Status.AtProvider.Status
+	return status != "" && status != gateway.SubscriptionActive
+}
+
+// IndexOpenAPIs adds the index that ExplainOpenAPI reads.
+func IndexOpenAPIs(ctx context.Context, indexer client.FieldIndexer) error {
+	return errors.Wrap(indexer.IndexField(ctx, &v1alpha1.RestApi{}, indexOpenAPI, func(o client.Object) []string {
+		if openness(o) == "" {
+			return nil
+		}
+		return []string{keyOfAPI(o)}
+	}), "cannot index the RestApis that need no subscription")
+}
+
+// WatchOpenAPIs reconciles the Subscriptions that deny access when the result of ExplainOpenAPI changes.
+// The watch of references is not enough, because apiId can name the API of another namespace.
+func WatchOpenAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
+	rules.AddIndex(k, indexEndedOn, func(cr *v1alpha1.Subscription) []string {
+		if !deniesAccess(cr) {
+			return nil
+		}
+		return []string{apiKey(cr.Status.AtProvider.Endpoint, cr.Status.AtProvider.APIID)}
+	})
+	rules.AddWatch(k, &v1alpha1.RestApi{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, api client.Object) []reconcile.Request {
+		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
+	}), predicate.Funcs{
+		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && openness(e.Object) != "" },
+		UpdateFunc: func(e event.UpdateEvent) bool { return openness(e.ObjectOld) != openness(e.ObjectNew) },
+		DeleteFunc: func(e event.DeleteEvent) bool { return openness(e.Object) != "" },
+	})
+}
+
+// ExplainOpenAPI returns a warning if the subscription denies access, but its API lets calls pass without
+// a subscription. It reads the cached status of RestApis, so it costs no request, and knows nothing of an API
+// that has no RestApi. It does not name the RestApi, which may be another tenant's.
+func (r Resolver) ExplainOpenAPI(ctx context.Context) string {
+	if !deniesAccess(r.CR) {
+		return ""
+	}
+	at, open := &r.CR.Status.AtProvider, &v1alpha1.RestApiList{}
+	// A failed read must not hold up a revocation.
+	if err := r.Kube.List(ctx, open, client.MatchingFields{indexOpenAPI: apiKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
+		return ""
+	}
+	if openness(&open.Items[0]) == v1alpha1.SubscriptionValidationConditional {
+		return fmt.Sprintf("the subscription is %s, but calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; "+
+			"remove the condition from the API's RestApi", at.Status, at.APIID)
+	}
+	return fmt.Sprintf("the subscription is %s, but calls to API %q still pass, because some or all of its operations lack the policy subscription-validation; "+
+		"add that policy to spec.forProvider.policies of the API's RestApi", at.Status, at.APIID)
+}
