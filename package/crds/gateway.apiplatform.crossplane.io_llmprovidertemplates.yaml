@@ -54,27 +54,22 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          An LlmProviderTemplate tells a gateway where an LLM vendor's API reports token
-          counts and model names. The template's handle, its unique name on the gateway, is
-          the crossplane.io/external-name annotation or, if that is unset, metadata.name. The
-          handle cannot be changed. A template is not deleted while an LLM provider on the
-          gateway names it. The gateway's built-in templates can only be observed.
+        description: An LlmProviderTemplate tells a gateway where an LLM vendor's
+          API reports token counts and model names. The template's handle, its unique
+          name on the gateway, is the crossplane.io/external-name annotation or, if
+          that is unset, metadata.name. The handle cannot be changed. A template is
+          not deleted while an LLM provider on the gateway names it. The gateway's
+          built-in templates can only be observed.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -83,34 +78,34 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has a template with this handle. Never, the
-                  default, reports a conflict and leaves the template unchanged. Never still imports
-                  a template that has no owner annotation if you set crossplane.io/external-name to
-                  its handle. Takeover adopts the template, even from another cluster, and replaces
-                  its definition. No policy adopts a built-in template, or a template that another
-                  LlmProviderTemplate in this cluster owns.
+                description: What to do if the gateway already has a template with
+                  this handle. Never, the default, reports a conflict and leaves the
+                  template unchanged. Never still imports a template that has no owner
+                  annotation if you set crossplane.io/external-name to its handle.
+                  Takeover adopts the template, even from another cluster, and replaces
+                  its definition. No policy adopts a built-in template, or a template
+                  that another LlmProviderTemplate in this cluster owns.
                 enum:
                 - Never
                 - Takeover
                 type: string
               forProvider:
-                description: |-
-                  Complete definition of the template on the gateway. An update replaces the whole
-                  template, so settings that are missing here are removed, also from an adopted
-                  template. After a change, the provider updates the LlmProviders and LlmProxies that
-                  use the template. LLM providers that it does not manage keep the former settings
-                  until their next update. Strings may contain template expressions such as
-                  {{ env "NAME" }}, which the gateway evaluates, unless the provider config sets
-                  templateExpressions to Deny.
+                description: Complete definition of the template on the gateway. An
+                  update replaces the whole template, so settings that are missing
+                  here are removed, also from an adopted template. After a change,
+                  the provider updates the LlmProviders and LlmProxies that use the
+                  template. LLM providers that it does not manage keep the former
+                  settings until their next update. Strings may contain template expressions
+                  such as {{ env "NAME" }}, which the gateway evaluates, unless the
+                  provider config sets templateExpressions to Deny.
                 properties:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations to set on the template on the gateway. The provider does not send
-                      metadata.annotations. The key apiplatform.crossplane.io/owner is rejected, because
-                      the provider records the template's owner in it.
+                    description: Annotations to set on the template on the gateway.
+                      The provider does not send metadata.annotations. The key apiplatform.crossplane.io/owner
+                      is rejected, because the provider records the template's owner
+                      in it.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -122,9 +117,9 @@ spec:
                       Needs gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -133,9 +128,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -151,9 +146,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -165,9 +160,9 @@ spec:
                       Needs gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -176,9 +171,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -194,9 +189,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -204,23 +199,22 @@ spec:
                     - location
                     type: object
                   cacheAccounting:
-                    description: |-
-                      How the vendor counts cached tokens. With inclusive, promptTokens includes them. With
-                      additive, they come on top of promptTokens. If unset, a template uses inclusive, and a
+                    description: How the vendor counts cached tokens. With inclusive,
+                      promptTokens includes them. With additive, they come on top
+                      of promptTokens. If unset, a template uses inclusive, and a
                       resource mapping uses its template's value. Needs gateway 2026.10.0.
                     enum:
                     - inclusive
                     - additive
                     type: string
                   cacheWrite1hTokens:
-                    description: |-
-                      Where to find the number of tokens that were written to the vendor's cache for one hour.
-                      Needs gateway 2026.10.0.
+                    description: Where to find the number of tokens that were written
+                      to the vendor's cache for one hour. Needs gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -229,9 +223,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -247,9 +241,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -257,14 +251,13 @@ spec:
                     - location
                     type: object
                   cacheWriteTokens:
-                    description: |-
-                      Where to find the number of tokens that were written to the vendor's cache. Needs
-                      gateway 2026.10.0.
+                    description: Where to find the number of tokens that were written
+                      to the vendor's cache. Needs gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -273,9 +266,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -291,9 +284,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -301,14 +294,13 @@ spec:
                     - location
                     type: object
                   cachedTokens:
-                    description: |-
-                      Where to find the number of prompt tokens that were read from the vendor's cache. Needs
-                      gateway 2026.10.0.
+                    description: Where to find the number of prompt tokens that were
+                      read from the vendor's cache. Needs gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -317,9 +309,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -335,9 +327,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -348,9 +340,9 @@ spec:
                     description: Where to find the number of tokens in the completion.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -359,9 +351,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -377,9 +369,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -393,28 +385,25 @@ spec:
                     minLength: 1
                     type: string
                   groupId:
-                    description: |-
-                      ID that all versions of a template share. The gateway cannot change it later. If
-                      unset, a new template gets its handle, and an existing template keeps its value.
-                      Needs gateway 1.2.0.
+                    description: ID that all versions of a template share. The gateway
+                      cannot change it later. If unset, a new template gets its handle,
+                      and an existing template keeps its value. Needs gateway 1.2.0.
                     maxLength: 253
                     pattern: ^\S(.*\S)?$
                     type: string
                   labels:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Labels to set on the template on the gateway. The provider does not send
-                      metadata.labels.
+                    description: Labels to set on the template on the gateway. The
+                      provider does not send metadata.labels.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
                     - message: a label's key must not be empty or contain white space
                       rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
                   managedBy:
-                    description: |-
-                      Who maintains the template, for information. If unset, the gateway uses
-                      organization. Needs gateway 1.2.0.
+                    description: Who maintains the template, for information. If unset,
+                      the gateway uses organization. Needs gateway 1.2.0.
                     maxLength: 253
                     pattern: ^\S(.*\S)?$
                     type: string
@@ -422,9 +411,9 @@ spec:
                     description: Where to find the number of tokens in the prompt.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -433,9 +422,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -451,9 +440,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -466,9 +455,9 @@ spec:
                         finds a value in a request or response.
                       properties:
                         fallbackIdentifiers:
-                          description: |-
-                            Further identifiers, which the gateway tries in list order if identifier finds no value.
-                            Needs gateway 2026.10.0.
+                          description: Further identifiers, which the gateway tries
+                            in list order if identifier finds no value. Needs gateway
+                            2026.10.0.
                           items:
                             maxLength: 1024
                             minLength: 1
@@ -477,9 +466,9 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         identifier:
-                          description: |-
-                            How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                            payload, a name for header and queryParam, or a regular expression for pathParam.
+                          description: 'How to find the value in that part: a JSONPath
+                            such as $.usage.total_tokens for payload, a name for header
+                            and queryParam, or a regular expression for pathParam.'
                           maxLength: 1024
                           minLength: 1
                           type: string
@@ -495,18 +484,18 @@ spec:
                         valueMap:
                           additionalProperties:
                             type: string
-                          description: |-
-                            Translates the vendor's values into the gateway's, for example the names of service
-                            tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                          description: Translates the vendor's values into the gateway's,
+                            for example the names of service tiers. The gateway refuses
+                            an empty key. Needs gateway 2026.10.0.
                           maxProperties: 64
                           type: object
                       required:
                       - identifier
                       - location
                       type: object
-                    description: |-
-                      Where to find further values that the policy llm-cost needs for this vendor's prices, by
-                      the names that the policy gives them. Needs gateway 2026.10.0.
+                    description: Where to find further values that the policy llm-cost
+                      needs for this vendor's prices, by the names that the policy
+                      gives them. Needs gateway 2026.10.0.
                     maxProperties: 64
                     type: object
                   reasoningTokens:
@@ -514,9 +503,9 @@ spec:
                       gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -525,9 +514,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -543,9 +532,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -557,9 +546,9 @@ spec:
                       rate limit.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -568,9 +557,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -586,9 +575,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -599,9 +588,9 @@ spec:
                     description: Where to find the name of the model in a request.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -610,9 +599,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -628,9 +617,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -653,8 +642,8 @@ spec:
                                 in the prompt. Needs gateway 2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -664,9 +653,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -682,9 +672,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -696,8 +687,8 @@ spec:
                                 in the completion. Needs gateway 2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -707,9 +698,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -725,9 +717,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -735,22 +728,23 @@ spec:
                               - location
                               type: object
                             cacheAccounting:
-                              description: |-
-                                How the vendor counts cached tokens. With inclusive, promptTokens includes them. With
-                                additive, they come on top of promptTokens. If unset, a template uses inclusive, and a
-                                resource mapping uses its template's value. Needs gateway 2026.10.0.
+                              description: How the vendor counts cached tokens. With
+                                inclusive, promptTokens includes them. With additive,
+                                they come on top of promptTokens. If unset, a template
+                                uses inclusive, and a resource mapping uses its template's
+                                value. Needs gateway 2026.10.0.
                               enum:
                               - inclusive
                               - additive
                               type: string
                             cacheWrite1hTokens:
-                              description: |-
-                                Where to find the number of tokens that were written to the vendor's cache for one hour.
-                                Needs gateway 2026.10.0.
+                              description: Where to find the number of tokens that
+                                were written to the vendor's cache for one hour. Needs
+                                gateway 2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -760,9 +754,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -778,9 +773,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -788,13 +784,13 @@ spec:
                               - location
                               type: object
                             cacheWriteTokens:
-                              description: |-
-                                Where to find the number of tokens that were written to the vendor's cache. Needs
-                                gateway 2026.10.0.
+                              description: Where to find the number of tokens that
+                                were written to the vendor's cache. Needs gateway
+                                2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -804,9 +800,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -822,9 +819,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -832,13 +830,13 @@ spec:
                               - location
                               type: object
                             cachedTokens:
-                              description: |-
-                                Where to find the number of prompt tokens that were read from the vendor's cache. Needs
-                                gateway 2026.10.0.
+                              description: Where to find the number of prompt tokens
+                                that were read from the vendor's cache. Needs gateway
+                                2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -848,9 +846,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -866,9 +865,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -880,8 +880,8 @@ spec:
                                 completion.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -891,9 +891,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -909,9 +910,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -923,8 +925,8 @@ spec:
                                 prompt.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -934,9 +936,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -952,9 +955,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -966,8 +970,8 @@ spec:
                                 Needs gateway 2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -977,9 +981,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -995,9 +1000,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -1009,8 +1015,8 @@ spec:
                                 in the vendor's rate limit.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -1020,9 +1026,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -1038,9 +1045,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -1052,8 +1060,8 @@ spec:
                                 a request.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -1063,9 +1071,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -1081,9 +1090,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -1091,9 +1101,8 @@ spec:
                               - location
                               type: object
                             resource:
-                              description: |-
-                                Path in the vendor's API, for example /responses. A segment may be * or a
-                                parameter such as {model}.
+                              description: Path in the vendor's API, for example /responses.
+                                A segment may be * or a parameter such as {model}.
                               maxLength: 1024
                               type: string
                               x-kubernetes-validations:
@@ -1106,8 +1115,8 @@ spec:
                                 a response.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -1117,9 +1126,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -1135,9 +1145,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -1149,8 +1160,8 @@ spec:
                                 the price of a call. Needs gateway 2026.10.0.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -1160,9 +1171,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -1178,9 +1190,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -1192,8 +1205,8 @@ spec:
                                 that a call used.
                               properties:
                                 fallbackIdentifiers:
-                                  description: |-
-                                    Further identifiers, which the gateway tries in list order if identifier finds no value.
+                                  description: Further identifiers, which the gateway
+                                    tries in list order if identifier finds no value.
                                     Needs gateway 2026.10.0.
                                   items:
                                     maxLength: 1024
@@ -1203,9 +1216,10 @@ spec:
                                   type: array
                                   x-kubernetes-list-type: atomic
                                 identifier:
-                                  description: |-
-                                    How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                                    payload, a name for header and queryParam, or a regular expression for pathParam.
+                                  description: 'How to find the value in that part:
+                                    a JSONPath such as $.usage.total_tokens for payload,
+                                    a name for header and queryParam, or a regular
+                                    expression for pathParam.'
                                   maxLength: 1024
                                   minLength: 1
                                   type: string
@@ -1221,9 +1235,10 @@ spec:
                                 valueMap:
                                   additionalProperties:
                                     type: string
-                                  description: |-
-                                    Translates the vendor's values into the gateway's, for example the names of service
-                                    tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                                  description: Translates the vendor's values into
+                                    the gateway's, for example the names of service
+                                    tiers. The gateway refuses an empty key. Needs
+                                    gateway 2026.10.0.
                                   maxProperties: 64
                                   type: object
                               required:
@@ -1244,9 +1259,9 @@ spec:
                     description: Where to find the name of the model in a response.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -1255,9 +1270,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -1273,9 +1288,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -1287,9 +1302,9 @@ spec:
                       of a call. Needs gateway 2026.10.0.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -1298,9 +1313,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -1316,9 +1331,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -1330,9 +1345,9 @@ spec:
                       used.
                     properties:
                       fallbackIdentifiers:
-                        description: |-
-                          Further identifiers, which the gateway tries in list order if identifier finds no value.
-                          Needs gateway 2026.10.0.
+                        description: Further identifiers, which the gateway tries
+                          in list order if identifier finds no value. Needs gateway
+                          2026.10.0.
                         items:
                           maxLength: 1024
                           minLength: 1
@@ -1341,9 +1356,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       identifier:
-                        description: |-
-                          How to find the value in that part: a JSONPath such as $.usage.total_tokens for
-                          payload, a name for header and queryParam, or a regular expression for pathParam.
+                        description: 'How to find the value in that part: a JSONPath
+                          such as $.usage.total_tokens for payload, a name for header
+                          and queryParam, or a regular expression for pathParam.'
                         maxLength: 1024
                         minLength: 1
                         type: string
@@ -1359,9 +1374,9 @@ spec:
                       valueMap:
                         additionalProperties:
                           type: string
-                        description: |-
-                          Translates the vendor's values into the gateway's, for example the names of service
-                          tiers. The gateway refuses an empty key. Needs gateway 2026.10.0.
+                        description: Translates the vendor's values into the gateway's,
+                          for example the names of service tiers. The gateway refuses
+                          an empty key. Needs gateway 2026.10.0.
                         maxProperties: 64
                         type: object
                     required:
@@ -1369,10 +1384,9 @@ spec:
                     - location
                     type: object
                   version:
-                    description: |-
-                      Version of the template within its group. The gateway cannot change it later. If
-                      unset, a new template gets v1.0, and an existing template keeps its value. Needs
-                      gateway 1.2.0.
+                    description: Version of the template within its group. The gateway
+                      cannot change it later. If unset, a new template gets v1.0,
+                      and an existing template keeps its value. Needs gateway 1.2.0.
                     maxLength: 253
                     pattern: ^\S(.*\S)?$
                     type: string
@@ -1382,17 +1396,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -1406,10 +1418,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -1422,20 +1433,21 @@ spec:
                 - name
                 type: object
               unknownFields:
-                description: |-
-                  What to do before the first update of a template that has fields which this provider
-                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
-                  allows the update, which removes them. Later updates remove such fields in either case.
+                description: What to do before the first update of a template that
+                  has fields which this provider does not know. Refuse, which applies
+                  if unset, names the fields and writes nothing. Erase allows the
+                  update, which removes them. Later updates remove such fields in
+                  either case.
                 enum:
                 - Refuse
                 - Erase
                 type: string
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -1467,10 +1479,10 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish
-                      this template from an earlier or later template with the same handle, and from a
-                      template on another gateway.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this template from an earlier or later
+                      template with the same handle, and from a template on another
+                      gateway.
                     format: date-time
                     type: string
                   displayName:
@@ -1481,9 +1493,8 @@ spec:
                       template.
                     type: string
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan
-                      or a subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   groupId:
                     description: Group of the template on the gateway. Unset on gateway
@@ -1498,15 +1509,14 @@ spec:
                       Unset on gateway 1.1.0.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the template: Created, Adopted (under
-                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
-                      annotation).
+                    description: 'How this resource came to own the template: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   revision:
-                    description: |-
-                      Digest of the settings that the gateway copies into LLM providers and proxies. When it
-                      changes, the provider updates the LlmProviders that use this template.
+                    description: Digest of the settings that the gateway copies into
+                      LLM providers and proxies. When it changes, the provider updates
+                      the LlmProviders that use this template.
                     type: string
                   unknownFields:
                     description: Paths of the fields on the gateway that this provider
@@ -1531,21 +1541,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -1557,9 +1566,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -1572,40 +1580,37 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -1616,15 +1621,13 @@ spec:
                   resource owns it.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

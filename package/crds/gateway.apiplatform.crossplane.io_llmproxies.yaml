@@ -57,26 +57,21 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          An LlmProxy gives an application its own path, policies and API keys in front of LLM
-          providers. Its handle, its unique name on the gateway, is the crossplane.io/external-name
-          annotation or, if that is unset, metadata.name. The handle is a lower-case DNS name and
-          cannot be changed. The proxy's API keys are deleted with it.
+        description: An LlmProxy gives an application its own path, policies and API
+          keys in front of LLM providers. Its handle, its unique name on the gateway,
+          is the crossplane.io/external-name annotation or, if that is unset, metadata.name.
+          The handle is a lower-case DNS name and cannot be changed. The proxy's API
+          keys are deleted with it.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -85,48 +80,48 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has an LLM proxy with this handle. Never, the default,
-                  reports a conflict and leaves the LLM proxy unchanged. Never still imports an LLM proxy
-                  that has no owner if you set crossplane.io/external-name to its handle. Takeover adopts
-                  the LLM proxy, even from another cluster, and replaces it. No policy adopts an LLM proxy
-                  that another LlmProxy in this cluster owns.
+                description: What to do if the gateway already has an LLM proxy with
+                  this handle. Never, the default, reports a conflict and leaves the
+                  LLM proxy unchanged. Never still imports an LLM proxy that has no
+                  owner if you set crossplane.io/external-name to its handle. Takeover
+                  adopts the LLM proxy, even from another cluster, and replaces it.
+                  No policy adopts an LLM proxy that another LlmProxy in this cluster
+                  owns.
                 enum:
                 - Never
                 - Takeover
                 type: string
               forProvider:
-                description: |-
-                  Complete definition of the LLM proxy on the gateway. An update replaces the whole
-                  LLM proxy, so settings that are missing here are removed, also after an adoption. Strings
-                  may contain template expressions such as {{ env "NAME" }}, which the gateway evaluates,
+                description: Complete definition of the LLM proxy on the gateway.
+                  An update replaces the whole LLM proxy, so settings that are missing
+                  here are removed, also after an adoption. Strings may contain template
+                  expressions such as {{ env "NAME" }}, which the gateway evaluates,
                   unless the provider config sets templateExpressions to Deny.
                 properties:
                   additionalProviders:
-                    description: |-
-                      Further LLM providers, which policies such as llm-header-router can select. Needs
-                      gateway 1.2.0.
+                    description: Further LLM providers, which policies such as llm-header-router
+                      can select. Needs gateway 1.2.0.
                     items:
                       description: An AdditionalProvider is an LLM provider that a
                         proxy's policies can route requests to.
                       properties:
                         as:
-                          description: |-
-                            Name by which policies select this LLM provider, unique within the proxy. If unset, the
-                            handle is used.
+                          description: Name by which policies select this LLM provider,
+                            unique within the proxy. If unset, the handle is used.
                           maxLength: 100
                           pattern: ^[a-zA-Z0-9\-_]+$
                           type: string
                         auth:
-                          description: |-
-                            API key of the LLM provider, which the proxy sends to it. This is not the vendor's key.
-                            The gateway itself adds the valuePrefix of the LLM provider's global api-key-auth policy.
-                            If unset, the proxy sends no key.
+                          description: API key of the LLM provider, which the proxy
+                            sends to it. This is not the vendor's key. The gateway
+                            itself adds the valuePrefix of the LLM provider's global
+                            api-key-auth policy. If unset, the proxy sends no key.
                           properties:
                             apiKeyRef:
-                              description: |-
-                                ApiKey of the LLM provider, in the same namespace. The provider reads the key from the
-                                ApiKey's connection Secret, or else from the Secret of its apiKeySecretRef.
+                              description: ApiKey of the LLM provider, in the same
+                                namespace. The provider reads the key from the ApiKey's
+                                connection Secret, or else from the Secret of its
+                                apiKeySecretRef.
                               properties:
                                 name:
                                   description: Name of the managed resource, in the
@@ -138,40 +133,42 @@ spec:
                               - name
                               type: object
                             header:
-                              description: |-
-                                Name of the header that carries the credential, for example Authorization. Required
-                                for the type api-key without policyParams.
+                              description: Name of the header that carries the credential,
+                                for example Authorization. Required for the type api-key
+                                without policyParams.
                               maxLength: 256
                               pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                               type: string
                             policyName:
-                              description: |-
-                                Policy that authenticates. If unset, the gateway uses set-headers for api-key, and
-                                oauth2-generator for oauth2. Needs gateway 2026.09.24.
+                              description: Policy that authenticates. If unset, the
+                                gateway uses set-headers for api-key, and oauth2-generator
+                                for oauth2. Needs gateway 2026.09.24.
                               maxLength: 255
                               minLength: 1
                               type: string
                             policyParams:
-                              description: |-
-                                Parameters of that policy, for example tokenEndpoint, clientId and clientSecret. In place
-                                of any string, {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
-                                A secret in clear text is refused. Needs gateway 2026.09.24.
+                              description: 'Parameters of that policy, for example
+                                tokenEndpoint, clientId and clientSecret. In place
+                                of any string, {valueFrom: {secretKeyRef: {name, key}}}
+                                takes the value from a Secret. A secret in clear text
+                                is refused. Needs gateway 2026.09.24.'
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             policyVersion:
-                              description: |-
-                                Major version of that policy, for example v1. If unset, the gateway uses the latest
-                                version in its image. Needs gateway 2026.09.24.
+                              description: Major version of that policy, for example
+                                v1. If unset, the gateway uses the latest version
+                                in its image. Needs gateway 2026.09.24.
                               maxLength: 64
                               pattern: ^v\d+$
                               type: string
                             type:
                               default: api-key
-                              description: |-
-                                With api-key, the gateway sends a credential in a header. With oauth2, it gets a token
-                                as policyParams say. With other, the policy in policyName authenticates; without
-                                policyName, other means none. With none, the gateway sends no credential, but a policy
-                                such as aws-authentication may.
+                              description: With api-key, the gateway sends a credential
+                                in a header. With oauth2, it gets a token as policyParams
+                                say. With other, the policy in policyName authenticates;
+                                without policyName, other means none. With none, the
+                                gateway sends no credential, but a policy such as
+                                aws-authentication may.
                               enum:
                               - api-key
                               - oauth2
@@ -179,9 +176,8 @@ spec:
                               - none
                               type: string
                             valueManagedSecretRef:
-                              description: |-
-                                ManagedSecret that contains the credential, in the same namespace and on the same
-                                gateway.
+                              description: ManagedSecret that contains the credential,
+                                in the same namespace and on the same gateway.
                               properties:
                                 name:
                                   description: Name of the managed resource, in the
@@ -193,16 +189,16 @@ spec:
                               - name
                               type: object
                             valuePrefix:
-                              description: |-
-                                Text that precedes the credential in the header, for example "Bearer " with its
-                                trailing space. Printable ASCII without braces.
+                              description: Text that precedes the credential in the
+                                header, for example "Bearer " with its trailing space.
+                                Printable ASCII without braces.
                               maxLength: 256
                               pattern: ^[ -z|~]*$
                               type: string
                             valueSecretRef:
-                              description: |-
-                                Secret that contains the credential. The provider stores the value as an encrypted
-                                secret on the gateway, and applies every edit of the Secret.
+                              description: Secret that contains the credential. The
+                                provider stores the value as an encrypted secret on
+                                the gateway, and applies every edit of the Secret.
                               properties:
                                 key:
                                   description: Key of the Secret that contains the
@@ -264,9 +260,9 @@ spec:
                             LLM provider, and its responses.
                           properties:
                             params:
-                              description: |-
-                                Parameters of the policy, for example model. In place of any string,
-                                {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                              description: 'Parameters of the policy, for example
+                                model. In place of any string, {valueFrom: {secretKeyRef:
+                                {name, key}}} takes the value from a Secret.'
                               type: object
                               x-kubernetes-preserve-unknown-fields: true
                             type:
@@ -294,10 +290,10 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations to set on the object on the gateway. The provider does not send
-                      metadata.annotations. Keys that begin with apiplatform.crossplane.io/ are the provider's,
-                      and gateway.api-platform.wso2.com/artifact-id is the gateway's.
+                    description: Annotations to set on the object on the gateway.
+                      The provider does not send metadata.annotations. Keys that begin
+                      with apiplatform.crossplane.io/ are the provider's, and gateway.api-platform.wso2.com/artifact-id
+                      is the gateway's.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -308,9 +304,8 @@ spec:
                         is set by the gateway
                       rule: '!(''gateway.api-platform.wso2.com/artifact-id'' in self)'
                   context:
-                    description: |-
-                      Base path under which the gateway serves the object, for example /chat. If unset, the
-                      object is served at the root.
+                    description: Base path under which the gateway serves the object,
+                      for example /chat. If unset, the object is served at the root.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
@@ -319,54 +314,53 @@ spec:
                         /chat
                       rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                   deploymentState:
-                    description: |-
-                      Whether the gateway serves the object. With undeployed, the gateway keeps the object and
-                      its API keys under a private host, and routes no requests to it. If unset, the object is deployed.
+                    description: Whether the gateway serves the object. With undeployed,
+                      the gateway keeps the object and its API keys under a private
+                      host, and routes no requests to it. If unset, the object is
+                      deployed.
                     enum:
                     - deployed
                     - undeployed
                     type: string
                   displayName:
-                    description: |-
-                      Name for people to read. The combination of displayName and version must be unique
-                      among the gateway's objects of this kind.
+                    description: Name for people to read. The combination of displayName
+                      and version must be unique among the gateway's objects of this
+                      kind.
                     maxLength: 253
                     minLength: 1
                     type: string
                   globalFaultPolicies:
-                    description: |-
-                      Policies that run in list order when any request fails, for example log-message. The
-                      gateway skips a policy that cannot handle faults. Needs gateway 2026.10.0.
+                    description: Policies that run in list order when any request
+                      fails, for example log-message. The gateway skips a policy that
+                      cannot handle faults. Needs gateway 2026.10.0.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -377,39 +371,37 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   globalPolicies:
-                    description: |-
-                      Policies for all requests, applied in list order before operationPolicies. A rate limit
-                      here counts all paths together. Needs gateway 1.2.0.
+                    description: Policies for all requests, applied in list order
+                      before operationPolicies. A rate limit here counts all paths
+                      together. Needs gateway 1.2.0.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -430,23 +422,21 @@ spec:
                     - message: a label's key must not be empty or contain white space
                       rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
                   operationFaultPolicies:
-                    description: |-
-                      Policies that run when a request to some paths and methods fails, before
-                      globalFaultPolicies. Needs gateway 2026.10.0.
+                    description: Policies that run when a request to some paths and
+                      methods fails, before globalFaultPolicies. Needs gateway 2026.10.0.
                     items:
                       description: An OperationPolicy is a PathPolicy that may have
                         a condition.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to. If unset, the policy applies
-                            to all requests on its paths.
+                          description: Expression that selects the requests the policy
+                            applies to. If unset, the policy applies to all requests
+                            on its paths.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example token-based-ratelimit.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -476,15 +466,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               params:
-                                description: |-
-                                  Parameters of the policy for these requests. In place of any string,
-                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                description: 'Parameters of the policy for these requests.
+                                  In place of any string, {valueFrom: {secretKeyRef:
+                                  {name, key}}} takes the value from a Secret.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
-                                description: |-
-                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                  matches the rest of a path, so /* matches all paths.
+                                description: Path relative to the context, for example
+                                  /chat/completions or /models/{id}. A final * matches
+                                  the rest of a path, so /* matches all paths.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -500,9 +490,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the latest
-                            version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -521,15 +510,14 @@ spec:
                         a condition.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to. If unset, the policy applies
-                            to all requests on its paths.
+                          description: Expression that selects the requests the policy
+                            applies to. If unset, the policy applies to all requests
+                            on its paths.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example token-based-ratelimit.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -559,15 +547,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               params:
-                                description: |-
-                                  Parameters of the policy for these requests. In place of any string,
-                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                description: 'Parameters of the policy for these requests.
+                                  In place of any string, {valueFrom: {secretKeyRef:
+                                  {name, key}}} takes the value from a Secret.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
-                                description: |-
-                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                  matches the rest of a path, so /* matches all paths.
+                                description: Path relative to the context, for example
+                                  /chat/completions or /models/{id}. A final * matches
+                                  the rest of a path, so /* matches all paths.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -583,9 +571,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the latest
-                            version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -604,9 +591,8 @@ spec:
                         provider or proxy.
                       properties:
                         name:
-                          description: |-
-                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example token-based-ratelimit.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -636,15 +622,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               params:
-                                description: |-
-                                  Parameters of the policy for these requests. In place of any string,
-                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                description: 'Parameters of the policy for these requests.
+                                  In place of any string, {valueFrom: {secretKeyRef:
+                                  {name, key}}} takes the value from a Secret.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
-                                description: |-
-                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                  matches the rest of a path, so /* matches all paths.
+                                description: Path relative to the context, for example
+                                  /chat/completions or /models/{id}. A final * matches
+                                  the rest of a path, so /* matches all paths.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -660,9 +646,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the latest
-                            version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -678,22 +663,22 @@ spec:
                       policy selects another.
                     properties:
                       as:
-                        description: |-
-                          Name by which policies select this LLM provider, unique within the proxy. If unset, the
-                          handle is used. Needs gateway 2026.09.24.
+                        description: Name by which policies select this LLM provider,
+                          unique within the proxy. If unset, the handle is used. Needs
+                          gateway 2026.09.24.
                         maxLength: 100
                         pattern: ^[a-zA-Z0-9\-_]+$
                         type: string
                       auth:
-                        description: |-
-                          API key of the LLM provider, which the proxy sends to it. This is not the vendor's key.
-                          The gateway itself adds the valuePrefix of the LLM provider's global api-key-auth policy.
-                          If unset, the proxy sends no key.
+                        description: API key of the LLM provider, which the proxy
+                          sends to it. This is not the vendor's key. The gateway itself
+                          adds the valuePrefix of the LLM provider's global api-key-auth
+                          policy. If unset, the proxy sends no key.
                         properties:
                           apiKeyRef:
-                            description: |-
-                              ApiKey of the LLM provider, in the same namespace. The provider reads the key from the
-                              ApiKey's connection Secret, or else from the Secret of its apiKeySecretRef.
+                            description: ApiKey of the LLM provider, in the same namespace.
+                              The provider reads the key from the ApiKey's connection
+                              Secret, or else from the Secret of its apiKeySecretRef.
                             properties:
                               name:
                                 description: Name of the managed resource, in the
@@ -705,40 +690,42 @@ spec:
                             - name
                             type: object
                           header:
-                            description: |-
-                              Name of the header that carries the credential, for example Authorization. Required
-                              for the type api-key without policyParams.
+                            description: Name of the header that carries the credential,
+                              for example Authorization. Required for the type api-key
+                              without policyParams.
                             maxLength: 256
                             pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                             type: string
                           policyName:
-                            description: |-
-                              Policy that authenticates. If unset, the gateway uses set-headers for api-key, and
-                              oauth2-generator for oauth2. Needs gateway 2026.09.24.
+                            description: Policy that authenticates. If unset, the
+                              gateway uses set-headers for api-key, and oauth2-generator
+                              for oauth2. Needs gateway 2026.09.24.
                             maxLength: 255
                             minLength: 1
                             type: string
                           policyParams:
-                            description: |-
-                              Parameters of that policy, for example tokenEndpoint, clientId and clientSecret. In place
-                              of any string, {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
-                              A secret in clear text is refused. Needs gateway 2026.09.24.
+                            description: 'Parameters of that policy, for example tokenEndpoint,
+                              clientId and clientSecret. In place of any string, {valueFrom:
+                              {secretKeyRef: {name, key}}} takes the value from a
+                              Secret. A secret in clear text is refused. Needs gateway
+                              2026.09.24.'
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                           policyVersion:
-                            description: |-
-                              Major version of that policy, for example v1. If unset, the gateway uses the latest
-                              version in its image. Needs gateway 2026.09.24.
+                            description: Major version of that policy, for example
+                              v1. If unset, the gateway uses the latest version in
+                              its image. Needs gateway 2026.09.24.
                             maxLength: 64
                             pattern: ^v\d+$
                             type: string
                           type:
                             default: api-key
-                            description: |-
-                              With api-key, the gateway sends a credential in a header. With oauth2, it gets a token
-                              as policyParams say. With other, the policy in policyName authenticates; without
-                              policyName, other means none. With none, the gateway sends no credential, but a policy
-                              such as aws-authentication may.
+                            description: With api-key, the gateway sends a credential
+                              in a header. With oauth2, it gets a token as policyParams
+                              say. With other, the policy in policyName authenticates;
+                              without policyName, other means none. With none, the
+                              gateway sends no credential, but a policy such as aws-authentication
+                              may.
                             enum:
                             - api-key
                             - oauth2
@@ -746,9 +733,8 @@ spec:
                             - none
                             type: string
                           valueManagedSecretRef:
-                            description: |-
-                              ManagedSecret that contains the credential, in the same namespace and on the same
-                              gateway.
+                            description: ManagedSecret that contains the credential,
+                              in the same namespace and on the same gateway.
                             properties:
                               name:
                                 description: Name of the managed resource, in the
@@ -760,16 +746,16 @@ spec:
                             - name
                             type: object
                           valuePrefix:
-                            description: |-
-                              Text that precedes the credential in the header, for example "Bearer " with its
-                              trailing space. Printable ASCII without braces.
+                            description: Text that precedes the credential in the
+                              header, for example "Bearer " with its trailing space.
+                              Printable ASCII without braces.
                             maxLength: 256
                             pattern: ^[ -z|~]*$
                             type: string
                           valueSecretRef:
-                            description: |-
-                              Secret that contains the credential. The provider stores the value as an encrypted
-                              secret on the gateway, and applies every edit of the Secret.
+                            description: Secret that contains the credential. The
+                              provider stores the value as an encrypted secret on
+                              the gateway, and applies every edit of the Secret.
                             properties:
                               key:
                                 description: Key of the Secret that contains the value.
@@ -829,10 +815,10 @@ spec:
                         description: Selects the LlmProvider to use.
                         properties:
                           matchControllerRef:
-                            description: |-
-                              If true, the selected resource must have the same controller reference as this
-                              resource, which means that one composite resource composes both. Defaults to
-                              false.
+                            description: If true, the selected resource must have
+                              the same controller reference as this resource, which
+                              means that one composite resource composes both. Defaults
+                              to false.
                             type: boolean
                           matchLabels:
                             additionalProperties:
@@ -847,14 +833,13 @@ spec:
                           rule: has(self.matchLabels) && size(self.matchLabels) >
                             0 || has(self.matchControllerRef) && self.matchControllerRef
                       transformer:
-                        description: |-
-                          Policy that translates the requests to this LLM provider, and its responses. Needs
-                          gateway 2026.09.24.
+                        description: Policy that translates the requests to this LLM
+                          provider, and its responses. Needs gateway 2026.09.24.
                         properties:
                           params:
-                            description: |-
-                              Parameters of the policy, for example model. In place of any string,
-                              {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                            description: 'Parameters of the policy, for example model.
+                              In place of any string, {valueFrom: {secretKeyRef: {name,
+                              key}}} takes the value from a Secret.'
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                           type:
@@ -882,17 +867,16 @@ spec:
                       defaults apply. Needs gateway 1.2.0.
                     properties:
                       idleTimeout:
-                        description: |-
-                          Maximum time that a request may go without traffic, as a number with the unit
-                          ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
-                          default applies.
+                        description: Maximum time that a request may go without traffic,
+                          as a number with the unit ms, s, m or h, for example 30s.
+                          0s means no limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                       timeout:
-                        description: |-
-                          Maximum duration of a whole request, as a number with the unit ms, s, m or h,
-                          for example 15s. 0s means no limit. If unset, the gateway's default applies.
+                        description: Maximum duration of a whole request, as a number
+                          with the unit ms, s, m or h, for example 15s. 0s means no
+                          limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
@@ -905,9 +889,9 @@ spec:
                     - message: version must look like v1, v1.0 or 1.0.1
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhost:
-                    description: |-
-                      Host name under which the gateway serves the object, for example ai.example.com or
-                      *.example.com. If unset, the gateway uses its default host.
+                    description: Host name under which the gateway serves the object,
+                      for example ai.example.com or *.example.com. If unset, the gateway
+                      uses its default host.
                     maxLength: 512
                     pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                     type: string
@@ -925,17 +909,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -949,10 +931,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -965,20 +946,21 @@ spec:
                 - name
                 type: object
               unknownFields:
-                description: |-
-                  What to do before the first update of an LLM proxy that has fields which this provider
-                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
-                  allows the update, which removes them. Later updates remove such fields in either case.
+                description: What to do before the first update of an LLM proxy that
+                  has fields which this provider does not know. Refuse, which applies
+                  if unset, names the fields and writes nothing. Erase allows the
+                  update, which removes them. Later updates remove such fields in
+                  either case.
                 enum:
                 - Refuse
                 - Erase
                 type: string
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -1010,9 +992,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish this
-                      object from other objects that have or had the same handle.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this object from other objects that have
+                      or had the same handle.
                     format: date-time
                     type: string
                   deployedAt:
@@ -1028,27 +1010,26 @@ spec:
                       object.
                     type: string
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan or a
-                      subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   id:
                     description: Handle of the object, which is its unique name on
                       the gateway.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the object: Created, Adopted (under spec.adoptionPolicy)
-                      or Imported (by the crossplane.io/external-name annotation).
+                    description: 'How this resource came to own the object: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   provider:
                     description: Handle of the LLM provider that the proxy has on
                       the gateway.
                     type: string
                   state:
-                    description: |-
-                      Deployment state that the gateway has stored: deployed or undeployed. The gateway's
-                      routers apply a change a few seconds later.
+                    description: 'Deployment state that the gateway has stored: deployed
+                      or undeployed. The gateway''s routers apply a change a few seconds
+                      later.'
                     type: string
                   unknownFields:
                     description: Paths of the fields on the gateway that this provider
@@ -1072,21 +1053,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -1098,9 +1078,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -1113,40 +1092,37 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -1157,15 +1133,13 @@ spec:
                   resource owns it.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

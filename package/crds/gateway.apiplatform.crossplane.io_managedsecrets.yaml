@@ -54,26 +54,20 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          A ManagedSecret stores a value from a Kubernetes Secret as an encrypted secret on a
-          gateway. The secret's handle, its unique name on the gateway, is the
-          crossplane.io/external-name annotation or, if that is unset, metadata.name. The handle
-          cannot be changed.
+        description: A ManagedSecret stores a value from a Kubernetes Secret as an
+          encrypted secret on a gateway. The secret's handle, its unique name on the
+          gateway, is the crossplane.io/external-name annotation or, if that is unset,
+          metadata.name. The handle cannot be changed.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -82,12 +76,12 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has a secret with this handle. Never, the default,
-                  reports a conflict and leaves the secret unchanged. Never still imports a secret
-                  that has no owner if you set crossplane.io/external-name to its handle. Takeover adopts
-                  the secret, even from another cluster, and replaces it. No policy adopts a secret
-                  that another ManagedSecret in this cluster owns.
+                description: What to do if the gateway already has a secret with this
+                  handle. Never, the default, reports a conflict and leaves the secret
+                  unchanged. Never still imports a secret that has no owner if you
+                  set crossplane.io/external-name to its handle. Takeover adopts the
+                  secret, even from another cluster, and replaces it. No policy adopts
+                  a secret that another ManagedSecret in this cluster owns.
                 enum:
                 - Never
                 - Takeover
@@ -96,22 +90,22 @@ spec:
                 description: Definition of the secret on the gateway.
                 properties:
                   description:
-                    description: |-
-                      Description of the secret. The gateway keeps no annotations on a secret, so the provider
-                      appends the secret's owner to this text.
+                    description: Description of the secret. The gateway keeps no annotations
+                      on a secret, so the provider appends the secret's owner to this
+                      text.
                     maxLength: 512
                     type: string
                   displayName:
-                    description: |-
-                      Name of the secret for people to read: letters, digits, spaces, hyphens, underscores and
-                      dots. It need not be unique. If unset, the handle is used.
+                    description: 'Name of the secret for people to read: letters,
+                      digits, spaces, hyphens, underscores and dots. It need not be
+                      unique. If unset, the handle is used.'
                     maxLength: 253
                     pattern: ^[a-zA-Z0-9\-_. ]+$
                     type: string
                   valueSecretRef:
-                    description: |-
-                      Secret that contains the value, of at most 10 KiB. The provider applies every edit of the
-                      Secret. Required unless the management policies allow neither Create nor Update.
+                    description: Secret that contains the value, of at most 10 KiB.
+                      The provider applies every edit of the Secret. Required unless
+                      the management policies allow neither Create nor Update.
                     properties:
                       key:
                         description: Key of the Secret that contains the value.
@@ -131,17 +125,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -155,10 +147,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -171,11 +162,11 @@ spec:
                 - name
                 type: object
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -208,9 +199,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish this
-                      secret from other secrets that have or had the same handle.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this secret from other secrets that have
+                      or had the same handle.
                     format: date-time
                     type: string
                   displayName:
@@ -221,18 +212,17 @@ spec:
                       secret.
                     type: string
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan or a
-                      subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   id:
                     description: Handle of the secret, by which {{ secret "handle"
                       }} names it.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the secret: Created, Adopted (under spec.adoptionPolicy)
-                      or Imported (by the crossplane.io/external-name annotation).
+                    description: 'How this resource came to own the secret: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   updateStamp:
                     description: Update time with microsecond precision, which identifies
@@ -251,21 +241,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -277,9 +266,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -292,40 +280,37 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -336,15 +321,13 @@ spec:
                   owns it.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

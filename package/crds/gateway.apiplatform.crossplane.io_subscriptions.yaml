@@ -62,26 +62,21 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          A Subscription gives an application access to an API, with a token and an
-          optional plan. The gateway enforces subscriptions only on APIs that have the
-          policy subscription-validation. Gateways before 2026.10.0 can change only the
-          status of a subscription; spec.replacementPolicy allows a new plan or token there.
+        description: A Subscription gives an application access to an API, with a
+          token and an optional plan. The gateway enforces subscriptions only on APIs
+          that have the policy subscription-validation. Gateways before 2026.10.0
+          can change only the status of a subscription; spec.replacementPolicy allows
+          a new plan or token there.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -90,24 +85,27 @@ spec:
             properties:
               adoptionPolicy:
                 default: IfUnique
-                description: |-
-                  What to do if the gateway rejects the create because the ID or the token is
-                  already in use. IfUnique, the default, adopts the application's subscription to
-                  this API that has the requested ID or, failing that, the application's only
-                  subscription to this API. On an in-place gateway (2026.10.0 or later), the second
-                  case requires that externalRefId is unset and that the gateway accepts the token
-                  for that subscription. Gateways before 2026.10.0 cannot verify the token, so on
-                  them IfProven limits the second case to an API with exactly one subscription;
-                  otherwise IfProven equals IfUnique. Never adopts nothing. Use Never if several
-                  clusters share a gateway. If the provider config's spec.ownership is Exclusive,
-                  every policy but Never takes over a subscription that is certain to be this
-                  Subscription's. IfExclusive does only that, and otherwise equals Never. No policy
-                  adopts a subscription that another Subscription in this cluster owns. Under every
-                  policy, a Subscription recovers a subscription that it created itself. The field
-                  has no effect while the Subscription owns a subscription, except in this case:
-                  IfExclusive also takes over if spec.managementPolicies has Update and lacks Create,
-                  but then only a subscription on the spec's plan. That subscription gets the spec's
-                  status at once, and keeps its token until Create is added.
+                description: 'What to do if the gateway rejects the create because
+                  the ID or the token is already in use. IfUnique, the default, adopts
+                  the application''s subscription to this API that has the requested
+                  ID or, failing that, the application''s only subscription to this
+                  API. On an in-place gateway (2026.10.0 or later), the second case
+                  requires that externalRefId is unset and that the gateway accepts
+                  the token for that subscription. Gateways before 2026.10.0 cannot
+                  verify the token, so on them IfProven limits the second case to
+                  an API with exactly one subscription; otherwise IfProven equals
+                  IfUnique. Never adopts nothing. Use Never if several clusters share
+                  a gateway. If the provider config''s spec.ownership is Exclusive,
+                  every policy but Never takes over a subscription that is certain
+                  to be this Subscription''s. IfExclusive does only that, and otherwise
+                  equals Never. No policy adopts a subscription that another Subscription
+                  in this cluster owns. Under every policy, a Subscription recovers
+                  a subscription that it created itself. The field has no effect while
+                  the Subscription owns a subscription, except in this case: IfExclusive
+                  also takes over if spec.managementPolicies has Update and lacks
+                  Create, but then only a subscription on the spec''s plan. That subscription
+                  gets the spec''s status at once, and keeps its token until Create
+                  is added.'
                 enum:
                 - IfUnique
                 - IfProven
@@ -120,9 +118,8 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/ is reserved
-                      for the provider.
+                    description: Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/
+                      is reserved for the provider.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -137,11 +134,11 @@ spec:
                     type: object
                 type: object
               expiresAt:
-                description: |-
-                  Time from which the subscription is INACTIVE, as in RFC 3339, for example
-                  2027-06-30T00:00:00Z. The condition Applied then has the reason Expired. The
-                  provider suspends the subscription, so it must be running. A later time, or
-                  removing the field, restores forProvider.status.
+                description: Time from which the subscription is INACTIVE, as in RFC
+                  3339, for example 2027-06-30T00:00:00Z. The condition Applied then
+                  has the reason Expired. The provider suspends the subscription,
+                  so it must be running. A later time, or removing the field, restores
+                  forProvider.status.
                 format: date-time
                 pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                 type: string
@@ -153,9 +150,9 @@ spec:
                 description: Desired settings of the subscription on the gateway.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API to subscribe to, which is the API's unique name on the
-                      gateway. Cannot be changed once the subscription exists.
+                    description: Handle of the API to subscribe to, which is the API's
+                      unique name on the gateway. Cannot be changed once the subscription
+                      exists.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -164,9 +161,9 @@ spec:
                         and slashes
                       rule: '!self.matches(''[\\s\\v\\p{Z}\\x{85}/]'')'
                   apiIdRef:
-                    description: |-
-                      Reference to the RestApi to subscribe to, which must be on the same gateway.
-                      Once the subscription exists, the reference must keep resolving to the same API.
+                    description: Reference to the RestApi to subscribe to, which must
+                      be on the same gateway. Once the subscription exists, the reference
+                      must keep resolving to the same API.
                     properties:
                       name:
                         description: Name of the managed resource, in the same namespace.
@@ -177,17 +174,16 @@ spec:
                     - name
                     type: object
                   apiIdSelector:
-                    description: |-
-                      Selector for the RestApi to subscribe to, in the same namespace. If several
-                      RestApis match, the provider selects the first by name and keeps it as long as
-                      it matches. Once the subscription exists, the selector must keep resolving to
-                      the same API.
+                    description: Selector for the RestApi to subscribe to, in the
+                      same namespace. If several RestApis match, the provider selects
+                      the first by name and keeps it as long as it matches. Once the
+                      subscription exists, the selector must keep resolving to the
+                      same API.
                     properties:
                       matchControllerRef:
-                        description: |-
-                          If true, the selected resource must have the same controller reference as this
-                          resource, which means that one composite resource composes both. Defaults to
-                          false.
+                        description: If true, the selected resource must have the
+                          same controller reference as this resource, which means
+                          that one composite resource composes both. Defaults to false.
                         type: boolean
                       matchLabels:
                         additionalProperties:
@@ -202,12 +198,12 @@ spec:
                       rule: has(self.matchLabels) && size(self.matchLabels) > 0 ||
                         has(self.matchControllerRef) && self.matchControllerRef
                   applicationId:
-                    description: |-
-                      ID of the subscribing application, as other clients of the gateway know it. The
-                      provider ignores surrounding white space when it compares IDs. If a policy that
-                      runs before subscription-validation identifies the application by this ID, the
-                      gateway accepts its calls without a token. Cannot be changed once the
-                      subscription exists.
+                    description: ID of the subscribing application, as other clients
+                      of the gateway know it. The provider ignores surrounding white
+                      space when it compares IDs. If a policy that runs before subscription-validation
+                      identifies the application by this ID, the gateway accepts its
+                      calls without a token. Cannot be changed once the subscription
+                      exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -215,9 +211,8 @@ spec:
                         which the gateway would keep
                       rule: self.trim() == self
                   billingCustomerId:
-                    description: |-
-                      ID of the customer in your billing system. Cannot be changed once the
-                      subscription exists.
+                    description: ID of the customer in your billing system. Cannot
+                      be changed once the subscription exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -225,9 +220,8 @@ spec:
                         space, which the gateway would keep
                       rule: self.trim() == self
                   billingSubscriptionId:
-                    description: |-
-                      ID of the subscription in your billing system. Cannot be changed once the
-                      subscription exists.
+                    description: ID of the subscription in your billing system. Cannot
+                      be changed once the subscription exists.
                     maxLength: 255
                     type: string
                     x-kubernetes-validations:
@@ -235,12 +229,12 @@ spec:
                         space, which the gateway would keep
                       rule: self.trim() == self
                   externalRefId:
-                    description: |-
-                      ID to request for the subscription. Must be unique across all APIs on the
-                      gateway. If unset, the provider requests the Subscription's
-                      crossplane.io/external-name annotation or, without that, the Subscription's UID.
-                      Gateways before 2026.10.0 ignore the request and assign their own ID. Cannot be
-                      changed once the subscription exists.
+                    description: ID to request for the subscription. Must be unique
+                      across all APIs on the gateway. If unset, the provider requests
+                      the Subscription's crossplane.io/external-name annotation or,
+                      without that, the Subscription's UID. Gateways before 2026.10.0
+                      ignore the request and assign their own ID. Cannot be changed
+                      once the subscription exists.
                     maxLength: 64
                     minLength: 1
                     type: string
@@ -249,23 +243,24 @@ spec:
                         underscores and hyphens, and begin with a letter or digit
                       rule: self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')
                   status:
-                    description: |-
-                      Whether the gateway accepts calls under this subscription. ACTIVE allows calls.
-                      INACTIVE and REVOKED both block calls, and both can be changed back to ACTIVE.
-                      If unset, an imported subscription keeps its status and any other subscription
-                      is ACTIVE. Every gateway version can change the status. The provider applies a
-                      status change even while a plan or token change is failing.
+                    description: Whether the gateway accepts calls under this subscription.
+                      ACTIVE allows calls. INACTIVE and REVOKED both block calls,
+                      and both can be changed back to ACTIVE. If unset, an imported
+                      subscription keeps its status and any other subscription is
+                      ACTIVE. Every gateway version can change the status. The provider
+                      applies a status change even while a plan or token change is
+                      failing.
                     enum:
                     - ACTIVE
                     - INACTIVE
                     - REVOKED
                     type: string
                   subscriptionPlanId:
-                    description: |-
-                      ID of the plan on the gateway. The plan must exist and be ACTIVE. If the API
-                      lists plans, the plan must be one of them. A subscription that sets none of the
-                      four plan fields has no rate limit. On gateways before 2026.10.0, changing the plan
-                      needs spec.replacementPolicy.
+                    description: ID of the plan on the gateway. The plan must exist
+                      and be ACTIVE. If the API lists plans, the plan must be one
+                      of them. A subscription that sets none of the four plan fields
+                      has no rate limit. On gateways before 2026.10.0, changing the
+                      plan needs spec.replacementPolicy.
                     maxLength: 128
                     minLength: 1
                     type: string
@@ -274,10 +269,10 @@ spec:
                         gateway, without white space; to name a plan use subscriptionPlanName
                       rule: '!self.matches(''[\\s\\v\\p{Z}\\x{85}]'')'
                   subscriptionPlanIdRef:
-                    description: |-
-                      Reference to the SubscriptionPlan to use, which must be on the same gateway.
-                      Changing the reference changes the subscription's plan, and removing it removes
-                      the plan. On gateways before 2026.10.0, both need spec.replacementPolicy.
+                    description: Reference to the SubscriptionPlan to use, which must
+                      be on the same gateway. Changing the reference changes the subscription's
+                      plan, and removing it removes the plan. On gateways before 2026.10.0,
+                      both need spec.replacementPolicy.
                     properties:
                       name:
                         description: Name of the managed resource, in the same namespace.
@@ -288,16 +283,14 @@ spec:
                     - name
                     type: object
                   subscriptionPlanIdSelector:
-                    description: |-
-                      Selector for the SubscriptionPlan to use, in the same namespace. If several
-                      plans match, the provider selects the first by name and keeps it as long as it
-                      matches.
+                    description: Selector for the SubscriptionPlan to use, in the
+                      same namespace. If several plans match, the provider selects
+                      the first by name and keeps it as long as it matches.
                     properties:
                       matchControllerRef:
-                        description: |-
-                          If true, the selected resource must have the same controller reference as this
-                          resource, which means that one composite resource composes both. Defaults to
-                          false.
+                        description: If true, the selected resource must have the
+                          same controller reference as this resource, which means
+                          that one composite resource composes both. Defaults to false.
                         type: boolean
                       matchLabels:
                         additionalProperties:
@@ -312,9 +305,8 @@ spec:
                       rule: has(self.matchLabels) && size(self.matchLabels) > 0 ||
                         has(self.matchControllerRef) && self.matchControllerRef
                   subscriptionPlanName:
-                    description: |-
-                      Name of the plan on the gateway. Use this field for a plan that has no
-                      SubscriptionPlan in this namespace.
+                    description: Name of the plan on the gateway. Use this field for
+                      a plan that has no SubscriptionPlan in this namespace.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -323,12 +315,13 @@ spec:
                         space, which the gateway would keep
                       rule: self.trim() == self
                   subscriptionTokenSecretRef:
-                    description: |-
-                      Secret that contains the token that API consumers send. White space around the
-                      token is ignored. Editing the Secret rotates the token, which on gateways before
-                      2026.10.0 needs spec.replacementPolicy. If unset, the provider generates a
-                      token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
-                      unset on an imported subscription, the subscription keeps its token.
+                    description: Secret that contains the token that API consumers
+                      send. White space around the token is ignored. Editing the Secret
+                      rotates the token, which on gateways before 2026.10.0 needs
+                      spec.replacementPolicy. If unset, the provider generates a token
+                      and writes it to the Secret named in spec.writeConnectionSecretToRef.
+                      If unset on an imported subscription, the subscription keeps
+                      its token.
                     properties:
                       key:
                         description: Key of the Secret that contains the token. Defaults
@@ -364,37 +357,34 @@ spec:
                     has(self.subscriptionPlanIdSelector), has(self.subscriptionPlanName)].filter(x,
                     x).size() <= 1'
               invocation:
-                description: |-
-                  How consumers call the API. The provider only writes these values to the connection
-                  Secret, and sends nothing of them to the gateway.
+                description: How consumers call the API. The provider only writes
+                  these values to the connection Secret, and sends nothing of them
+                  to the gateway.
                 properties:
                   header:
-                    description: |-
-                      Header in which consumers send the token, for example Subscription-Key. The
-                      connection Secret has it in the key header.
+                    description: Header in which consumers send the token, for example
+                      Subscription-Key. The connection Secret has it in the key header.
                     pattern: ^[-A-Za-z0-9_.]{1,255}$
                     type: string
                   path:
-                    description: |-
-                      Base path of the API, for example /books/v1. If the provider config sets
-                      gateway.invocationURL, the connection Secret's key apiUrl has that URL with this path.
+                    description: Base path of the API, for example /books/v1. If the
+                      provider config sets gateway.invocationURL, the connection Secret's
+                      key apiUrl has that URL with this path.
                     maxLength: 2048
                     type: string
                 type: object
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -408,10 +398,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -425,15 +414,15 @@ spec:
                 type: object
               replacementPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway cannot change the plan or token of a subscription, as
-                  gateways before 2026.10.0 cannot. Never, the default, reports LegacyGateway.
-                  ZeroDowntime applies a new token, with or without a new plan: it creates a new
-                  subscription and then deletes the old subscription, so no call is refused.
-                  AllowDowntime also applies a new plan with the same token: it deletes the
-                  subscription and creates it again, so calls can be refused for a few seconds.
-                  Either way the subscription gets a new ID. A replacement needs the management
-                  policies Create, Update and Delete.
+                description: 'What to do if the gateway cannot change the plan or
+                  token of a subscription, as gateways before 2026.10.0 cannot. Never,
+                  the default, reports LegacyGateway. ZeroDowntime applies a new token,
+                  with or without a new plan: it creates a new subscription and then
+                  deletes the old subscription, so no call is refused. AllowDowntime
+                  also applies a new plan with the same token: it deletes the subscription
+                  and creates it again, so calls can be refused for a few seconds.
+                  Either way the subscription gets a new ID. A replacement needs the
+                  management policies Create, Update and Delete.'
                 enum:
                 - Never
                 - ZeroDowntime
@@ -443,11 +432,11 @@ spec:
                 description: Overlap and schedule of token rotations.
                 properties:
                   every:
-                    description: |-
-                      Age at which a generated token is rotated, as a duration from 1m to 87600h, for
-                      example 720h for 30 days. A token is not rotated while its subscription denies
-                      access. Gateways before 2026.10.0 also need a replacementPolicy. If unset, a token
-                      is rotated only on request.
+                    description: Age at which a generated token is rotated, as a duration
+                      from 1m to 87600h, for example 720h for 30 days. A token is
+                      not rotated while its subscription denies access. Gateways before
+                      2026.10.0 also need a replacementPolicy. If unset, a token is
+                      rotated only on request.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -456,12 +445,12 @@ spec:
                       rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
                         && duration(self) >= duration('1m') && duration(self) <= duration('87600h')
                   overlap:
-                    description: |-
-                      How long the old token keeps working after a rotation, as a duration from 0s to
-                      8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
-                      Another rotation ends it too. The gateway counts each token's quota separately.
-                      Gateways before 2026.10.0 also need a replacementPolicy. If unset, the old token
-                      stops working within seconds.
+                    description: How long the old token keeps working after a rotation,
+                      as a duration from 0s to 8760h. An edit also applies to an overlap
+                      in progress, so 0s ends it at once. Another rotation ends it
+                      too. The gateway counts each token's quota separately. Gateways
+                      before 2026.10.0 also need a replacementPolicy. If unset, the
+                      old token stops working within seconds.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -478,11 +467,11 @@ spec:
                     || !self.every.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
                     || duration(self.overlap) <= duration(self.every)'
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -518,9 +507,8 @@ spec:
                 description: State of the subscription as observed on the gateway.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the subscribed API, taken from spec.forProvider.apiId or resolved from
-                      the reference or selector.
+                    description: Handle of the subscribed API, taken from spec.forProvider.apiId
+                      or resolved from the reference or selector.
                     type: string
                   apiInternalId:
                     description: Internal ID that the gateway assigned to the API.
@@ -540,10 +528,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish
-                      this subscription from any other, and as proof that this resource has observed
-                      the subscription.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this subscription from any other, and
+                      as proof that this resource has observed the subscription.
                     format: date-time
                     type: string
                   endpoint:
@@ -551,25 +538,23 @@ spec:
                       subscription.
                     type: string
                   externalRefId:
-                    description: |-
-                      External reference ID that the gateway reports. Gateways before 2026.10.0 report
-                      none.
+                    description: External reference ID that the gateway reports. Gateways
+                      before 2026.10.0 report none.
                     type: string
                   gatewayId:
                     description: ID that the gateway reports for itself.
                     type: string
                   handledRotation:
-                    description: |-
-                      Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that
-                      the provider handled.
+                    description: Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token
+                      that the provider handled.
                     type: string
                   id:
                     description: ID of the subscription on the gateway.
                     type: string
                   ignoredUpdate:
-                    description: |-
-                      Last plan or token change that the gateway acknowledged but did not apply, as
-                      gateways before 2026.10.0 do. The provider does not send this change again.
+                    description: Last plan or token change that the gateway acknowledged
+                      but did not apply, as gateways before 2026.10.0 do. The provider
+                      does not send this change again.
                     properties:
                       observedGeneration:
                         description: Value of metadata.generation when the change
@@ -581,9 +566,8 @@ spec:
                           plan.
                         type: string
                       token:
-                        description: |-
-                          Version of the Secret whose token the provider sent. Set only if the token had
-                          changed.
+                        description: Version of the Secret whose token the provider
+                          sent. Set only if the token had changed.
                         properties:
                           key:
                             description: Key of the Secret that contained the token.
@@ -598,30 +582,28 @@ spec:
                         type: object
                     type: object
                   missing:
-                    description: |-
-                      True while the gateway lacks the subscription, for example because its API was
-                      deleted. The other fields then describe the subscription as it last was.
+                    description: True while the gateway lacks the subscription, for
+                      example because its API was deleted. The other fields then describe
+                      the subscription as it last was.
                     type: boolean
                   nextRotationAt:
-                    description: |-
-                      Time when the token is due to be rotated under spec.rotation.every. Unset while
-                      the subscription denies access.
+                    description: Time when the token is due to be rotated under spec.rotation.every.
+                      Unset while the subscription denies access.
                     format: date-time
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the subscription: Created, Adopted (under
-                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
-                      annotation).
+                    description: 'How this resource came to own the subscription:
+                      Created, Adopted (under spec.adoptionPolicy) or Imported (by
+                      the crossplane.io/external-name annotation).'
                     type: string
                   retiring:
                     description: Set while the old token still works after a rotation.
                     properties:
                       id:
-                        description: |-
-                          ID of the subscription that the provider deletes when the overlap ends. On
-                          gateways before 2026.10.0 it has the old token. On an in-place gateway it may have
-                          the new token, which then moves to the permanent subscription.
+                        description: ID of the subscription that the provider deletes
+                          when the overlap ends. On gateways before 2026.10.0 it has
+                          the old token. On an in-place gateway it may have the new
+                          token, which then moves to the permanent subscription.
                         type: string
                       until:
                         description: Time when the old token stops working.
@@ -636,19 +618,17 @@ spec:
                       reports it.
                     type: string
                   subscriptionPlanId:
-                    description: |-
-                      ID of the subscription's plan on the gateway. Unset if the subscription has no
-                      plan.
+                    description: ID of the subscription's plan on the gateway. Unset
+                      if the subscription has no plan.
                     type: string
                   subscriptionPlanName:
-                    description: |-
-                      Name of the subscription's plan on the gateway. Set only if the plan has a
-                      SubscriptionPlan in this cluster or the spec gives the plan by name.
+                    description: Name of the subscription's plan on the gateway. Set
+                      only if the plan has a SubscriptionPlan in this cluster or the
+                      spec gives the plan by name.
                     type: string
                   token:
-                    description: |-
-                      Version of the Secret whose token the provider last applied. Status never
-                      contains the token or a hash of it.
+                    description: Version of the Secret whose token the provider last
+                      applied. Status never contains the token or a hash of it.
                     properties:
                       key:
                         description: Key of the Secret that contained the token.
@@ -666,10 +646,9 @@ spec:
                     format: date-time
                     type: string
                   updatedAt:
-                    description: |-
-                      Last update time of the subscription that the provider observed on the gateway.
-                      The value does not advance while the outcome of an update that may have replaced
-                      the token is unknown.
+                    description: Last update time of the subscription that the provider
+                      observed on the gateway. The value does not advance while the
+                      outcome of an update that may have replaced the token is unknown.
                     format: date-time
                     type: string
                 type: object
@@ -679,21 +658,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -705,9 +683,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -720,62 +697,57 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               connectionSecretName:
-                description: |-
-                  Name of the connection Secret that this resource wrote. If the Secret is
-                  deleted, the name stays reserved for this Subscription as long as it is deployed
-                  and spec.writeConnectionSecretToRef names the Secret.
+                description: Name of the connection Secret that this resource wrote.
+                  If the Secret is deleted, the name stays reserved for this Subscription
+                  as long as it is deployed and spec.writeConnectionSecretToRef names
+                  the Secret.
                 type: string
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
                 - endpoint
                 type: object
               deployed:
-                description: |-
-                  True once the subscription exists on the gateway and this resource owns it. From
-                  then on, externalRefId, the API, applicationId and the billing IDs cannot be
-                  changed.
+                description: True once the subscription exists on the gateway and
+                  this resource owns it. From then on, externalRefId, the API, applicationId
+                  and the billing IDs cannot be changed.
                 type: boolean
               formerIds:
-                description: |-
-                  IDs of subscriptions that the provider replaced, or deleted after an overlap: the
-                  first, and the latest. A manifest may keep any of them in the annotation
-                  crossplane.io/external-name.
+                description: 'IDs of subscriptions that the provider replaced, or
+                  deleted after an overlap: the first, and the latest. A manifest
+                  may keep any of them in the annotation crossplane.io/external-name.'
                 items:
                   type: string
                 type: array
@@ -785,9 +757,8 @@ spec:
                   this resource.
                 properties:
                   manualPlans:
-                    description: |-
-                      Plans of the access that need approval. They still need it after they are
-                      removed from the product.
+                    description: Plans of the access that need approval. They still
+                      need it after they are removed from the product.
                     items:
                       type: string
                     type: array
@@ -797,49 +768,48 @@ spec:
                       is removed from the product.
                     type: string
                   withdrawn:
-                    description: |-
-                      Why the product does not grant the access. While it is set, the provider keeps
-                      the resource suspended, whatever its spec says.
+                    description: Why the product does not grant the access. While
+                      it is set, the provider keeps the resource suspended, whatever
+                      its spec says.
                     type: string
                 type: object
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               leaks:
-                description: |-
-                  Leaked tokens, which the provider never applies again. They stay
-                  here when the annotation that reported them is removed. The latest 100 are kept.
+                description: Leaked tokens, which the provider never applies again.
+                  They stay here when the annotation that reported them is removed.
+                  The latest 100 are kept.
                 items:
                   description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
                     has reported.
                   properties:
                     confirmed:
-                      description: |-
-                        True if the gateway has shown that none of this resource's own subscriptions or keys
-                        has the value. Without this field, the next reconcile checks the state Removed again.
+                      description: True if the gateway has shown that none of this
+                        resource's own subscriptions or keys has the value. Without
+                        this field, the next reconcile checks the state Removed again.
                       type: boolean
                     located:
-                      description: |-
-                        True if the resource's own subscription had the token. A token is unique on its API,
-                        so no other subscription had it.
+                      description: True if the resource's own subscription had the
+                        token. A token is unique on its API, so no other subscription
+                        had it.
                       type: boolean
                     matched:
-                      description: |-
-                        True if the value was in one of this resource's Secrets when it was reported, or later.
-                        Otherwise the value may never have been this resource's.
+                      description: True if the value was in one of this resource's
+                        Secrets when it was reported, or later. Otherwise the value
+                        may never have been this resource's.
                       type: boolean
                     sha256:
                       description: SHA-256 of the value, in hex.
                       type: string
                     state:
-                      description: |-
-                        Reported while the gateway may still accept the value. Suspended while the
-                        gateway has the value, and refuses it. Removed once the gateway has shown that
-                        it no longer has the value.
+                      description: Reported while the gateway may still accept the
+                        value. Suspended while the gateway has the value, and refuses
+                        it. Removed once the gateway has shown that it no longer has
+                        the value.
                       enum:
                       - Reported
                       - Suspended
@@ -852,24 +822,22 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
               pastRotations:
-                description: |-
-                  Last five values of the annotation rotate-token that caused a rotation. They
-                  cause none when they come back, as after a revert in Git.
+                description: Last five values of the annotation rotate-token that
+                  caused a rotation. They cause none when they come back, as after
+                  a revert in Git.
                 items:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
               refusedId:
-                description: |-
-                  ID of a subscription that this resource's annotations name but another
-                  Subscription owns.
+                description: ID of a subscription that this resource's annotations
+                  name but another Subscription owns.
                 type: string
               replacement:
                 description: Record of a second subscription during a rotation, for
@@ -879,14 +847,13 @@ spec:
                     description: Propagating, Retiring, Bridging or Rotating.
                     type: string
                   rotation:
-                    description: |-
-                      Value of the annotation gateway.apiplatform.crossplane.io/rotate-token when the
-                      unpublished token was sent.
+                    description: Value of the annotation gateway.apiplatform.crossplane.io/rotate-token
+                      when the unpublished token was sent.
                     type: string
                   routerBacklog:
-                    description: |-
-                      How much longer than usual the unpublished token waits, because the gateway's router
-                      had yet to learn of the provider's earlier writes. Unset if there was no backlog.
+                    description: How much longer than usual the unpublished token
+                      waits, because the gateway's router had yet to learn of the
+                      provider's earlier writes. Unset if there was no backlog.
                     type: string
                   secondCreationStamp:
                     description: Creation time of the second subscription, with microsecond
@@ -901,9 +868,8 @@ spec:
                     format: date-time
                     type: string
                   token:
-                    description: |-
-                      Version of the Secret that contained the unpublished token. Unset for a generated
-                      token.
+                    description: Version of the Secret that contained the unpublished
+                      token. Unset for a generated token.
                     properties:
                       key:
                         description: Key of the Secret that contained the token.
@@ -922,10 +888,9 @@ spec:
                 - since
                 type: object
               unownedIds:
-                description: |-
-                  IDs of up to five ACTIVE subscriptions of the same application and API that no
-                  resource owns. Their tokens keep working when this Subscription is revoked or
-                  deleted.
+                description: IDs of up to five ACTIVE subscriptions of the same application
+                  and API that no resource owns. Their tokens keep working when this
+                  Subscription is revoked or deleted.
                 items:
                   type: string
                 type: array

@@ -60,11 +60,12 @@ spec:
             description: The APIs or the model, and the plans, that the product offers.
             properties:
               allowedNamespaces:
-                description: Label selector for the other namespaces whose accesses
-                  may use the product. If unset, only the product's own namespace
-                  may; if empty, all may. The accesses of a namespace that stops matching
-                  are suspended. For any label but kubernetes.io/metadata.name, Crossplane
-                  needs permission to read namespaces.
+                description: 'Label selector for the other namespaces whose accesses
+                  may use the product. If unset, only the product''s own namespace
+                  may; if empty, all may. Write {} for that: an empty matchLabels
+                  or matchExpressions gets a warning. The accesses of a namespace
+                  that stops matching are suspended. For any label but kubernetes.io/metadata.name,
+                  Crossplane needs permission to read namespaces.'
                 properties:
                   matchExpressions:
                     description: Requirements that a namespace's labels must all meet.
@@ -120,13 +121,14 @@ spec:
                 items:
                   properties:
                     adoptionPolicy:
-                      description: |-
-                        What to do if the gateway already has an API with this handle. Never, the
-                        default, reports a conflict and leaves the API unchanged. Never still imports an
-                        API that has no owner annotation if you set crossplane.io/external-name to its
-                        handle. Takeover adopts the API, even from another cluster, and replaces its
-                        definition. No policy adopts an API that another RestApi in this cluster owns.
-                        Under every policy, a RestApi recovers an API that it created itself.
+                      description: What to do if the gateway already has an API with
+                        this handle. Never, the default, reports a conflict and leaves
+                        the API unchanged. Never still imports an API that has no
+                        owner annotation if you set crossplane.io/external-name to
+                        its handle. Takeover adopts the API, even from another cluster,
+                        and replaces its definition. No policy adopts an API that
+                        another RestApi in this cluster owns. Under every policy,
+                        a RestApi recovers an API that it created itself.
                       enum:
                       - Never
                       - Takeover
@@ -161,22 +163,22 @@ spec:
                           type: string
                       type: object
                     forProvider:
-                      description: |-
-                        Complete definition of the API on the gateway. Every field can be changed. An
-                        update replaces the whole API, so settings that are missing here are removed,
-                        also from an adopted API. Strings may contain template expressions such as
-                        {{ secret "name" }} or {{ env "NAME" }}, which the gateway evaluates, unless the
-                        provider config sets templateExpressions to Deny.
+                      description: Complete definition of the API on the gateway.
+                        Every field can be changed. An update replaces the whole API,
+                        so settings that are missing here are removed, also from an
+                        adopted API. Strings may contain template expressions such
+                        as {{ secret "name" }} or {{ env "NAME" }}, which the gateway
+                        evaluates, unless the provider config sets templateExpressions
+                        to Deny.
                       properties:
                         annotations:
                           additionalProperties:
                             type: string
-                          description: |-
-                            Annotations to set on the API on the gateway. The provider does not send
-                            metadata.annotations. Two keys are rejected: apiplatform.crossplane.io/owner, in
-                            which the provider records the API's owner, and
-                            gateway.api-platform.wso2.com/artifact-id, which could make a create overwrite
-                            another API.
+                          description: 'Annotations to set on the API on the gateway.
+                            The provider does not send metadata.annotations. Two keys
+                            are rejected: apiplatform.crossplane.io/owner, in which
+                            the provider records the API''s owner, and gateway.api-platform.wso2.com/artifact-id,
+                            which could make a create overwrite another API.'
                           maxProperties: 64
                           type: object
                           x-kubernetes-validations:
@@ -189,11 +191,12 @@ spec:
                             rule: '!(''gateway.api-platform.wso2.com/artifact-id''
                               in self)'
                         context:
-                          description: |-
-                            Base path of all operations, for example /books or /books/$version. The gateway
-                            replaces $version with the API's version. The path has at most 200 characters,
-                            starts with a slash and, unless it is the root, does not end with one. Objects
-                            may share a context, but no route: a method, path and host.
+                          description: 'Base path of all operations, for example /books
+                            or /books/$version. The gateway replaces $version with
+                            the API''s version. The path has at most 200 characters,
+                            starts with a slash and, unless it is the root, does not
+                            end with one. Objects may share a context, but no route:
+                            a method, path and host.'
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -203,19 +206,19 @@ spec:
                               for example /books
                             rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                         deploymentState:
-                          description: |-
-                            Whether the gateway serves the API. With undeployed, the gateway stops routing
-                            requests but keeps the API, its subscriptions and its API keys, under a private
-                            host, so that another object can have its routes. If unset, the API is deployed.
+                          description: Whether the gateway serves the API. With undeployed,
+                            the gateway stops routing requests but keeps the API,
+                            its subscriptions and its API keys, under a private host,
+                            so that another object can have its routes. If unset,
+                            the API is deployed.
                           enum:
                           - deployed
                           - undeployed
                           type: string
                         displayName:
-                          description: |-
-                            Display name of the API: at most 100 letters, digits, spaces, hyphens,
-                            underscores and dots. The combination of displayName and version must be unique
-                            on the gateway.
+                          description: 'Display name of the API: at most 100 letters,
+                            digits, spaces, hyphens, underscores and dots. The combination
+                            of displayName and version must be unique on the gateway.'
                           maxLength: 512
                           minLength: 1
                           type: string
@@ -224,40 +227,40 @@ spec:
                               spaces, hyphens, underscores and dots
                             rule: self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
                         faultPolicies:
-                          description: |-
-                            Policies that run in list order when a request to any operation fails, for example
-                            log-message. The gateway skips a policy that cannot handle faults. Needs gateway
+                          description: Policies that run in list order when a request
+                            to any operation fails, for example log-message. The gateway
+                            skips a policy that cannot handle faults. Needs gateway
                             2026.10.0.
                           items:
                             description: A Policy is a processing step that the gateway
                               applies to requests or responses.
                             properties:
                               executionCondition:
-                                description: |-
-                                  Expression that selects the requests the policy applies to, for example
-                                  request.metadata[authenticated] != true. If unset, the policy applies to all
-                                  requests.
+                                description: Expression that selects the requests
+                                  the policy applies to, for example request.metadata[authenticated]
+                                  != true. If unset, the policy applies to all requests.
                                 maxLength: 4096
                                 type: string
                               name:
-                                description: |-
-                                  Name of the policy, for example set-headers. The gateway's image must include
-                                  the policy.
+                                description: Name of the policy, for example set-headers.
+                                  The gateway's image must include the policy.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               params:
-                                description: |-
-                                  Parameters of the policy. Each policy defines its own. The gateway validates
-                                  them, and its errors appear in the Applied condition. In place of any string, write
-                                  {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                                  same namespace. The gateway then stores the value encrypted.
+                                description: 'Parameters of the policy. Each policy
+                                  defines its own. The gateway validates them, and
+                                  its errors appear in the Applied condition. In place
+                                  of any string, write {valueFrom: {secretKeyRef:
+                                  {name, key}}} to take the value from a Secret in
+                                  the same namespace. The gateway then stores the
+                                  value encrypted.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
-                                description: |-
-                                  Major version of the policy, for example v1. If unset, the gateway uses the
-                                  latest version in its image.
+                                description: Major version of the policy, for example
+                                  v1. If unset, the gateway uses the latest version
+                                  in its image.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -270,9 +273,8 @@ spec:
                         labels:
                           additionalProperties:
                             type: string
-                          description: |-
-                            Labels to set on the API on the gateway. The provider does not send
-                            metadata.labels.
+                          description: Labels to set on the API on the gateway. The
+                            provider does not send metadata.labels.
                           maxProperties: 64
                           type: object
                           x-kubernetes-validations:
@@ -286,38 +288,40 @@ spec:
                             description: An Operation is one route of an API.
                             properties:
                               faultPolicies:
-                                description: |-
-                                  Policies that run in list order when a request to this operation fails, before the API's
+                                description: Policies that run in list order when
+                                  a request to this operation fails, before the API's
                                   faultPolicies. Needs gateway 2026.10.0.
                                 items:
                                   description: A Policy is a processing step that
                                     the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
-                                      description: |-
-                                        Expression that selects the requests the policy applies to, for example
-                                        request.metadata[authenticated] != true. If unset, the policy applies to all
+                                      description: Expression that selects the requests
+                                        the policy applies to, for example request.metadata[authenticated]
+                                        != true. If unset, the policy applies to all
                                         requests.
                                       maxLength: 4096
                                       type: string
                                     name:
-                                      description: |-
-                                        Name of the policy, for example set-headers. The gateway's image must include
+                                      description: Name of the policy, for example
+                                        set-headers. The gateway's image must include
                                         the policy.
                                       maxLength: 255
                                       minLength: 1
                                       type: string
                                     params:
-                                      description: |-
-                                        Parameters of the policy. Each policy defines its own. The gateway validates
-                                        them, and its errors appear in the Applied condition. In place of any string, write
-                                        {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                                        same namespace. The gateway then stores the value encrypted.
+                                      description: 'Parameters of the policy. Each
+                                        policy defines its own. The gateway validates
+                                        them, and its errors appear in the Applied
+                                        condition. In place of any string, write {valueFrom:
+                                        {secretKeyRef: {name, key}}} to take the value
+                                        from a Secret in the same namespace. The gateway
+                                        then stores the value encrypted.'
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
-                                      description: |-
-                                        Major version of the policy, for example v1. If unset, the gateway uses the
+                                      description: Major version of the policy, for
+                                        example v1. If unset, the gateway uses the
                                         latest version in its image.
                                       maxLength: 64
                                       pattern: ^v\d+$
@@ -329,13 +333,13 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               match:
-                                description: |-
-                                  Alternative to method and path that can also match a path prefix and headers.
-                                  Gateway 1.1.0 does not support this field.
+                                description: Alternative to method and path that can
+                                  also match a path prefix and headers. Gateway 1.1.0
+                                  does not support this field.
                                 properties:
                                   headers:
-                                    description: |-
-                                      Headers to match. A request must match all of them. If unset, headers are not
+                                    description: Headers to match. A request must
+                                      match all of them. If unset, headers are not
                                       checked.
                                     items:
                                       description: A HeaderMatch is a header that
@@ -348,17 +352,17 @@ spec:
                                           pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                                           type: string
                                         type:
-                                          description: |-
-                                            Whether value is an exact string or a regular expression. If unset, the gateway
-                                            uses Exact.
+                                          description: Whether value is an exact string
+                                            or a regular expression. If unset, the
+                                            gateway uses Exact.
                                           enum:
                                           - Exact
                                           - RegularExpression
                                           type: string
                                         value:
-                                          description: |-
-                                            Value that the header must have, or a regular expression if type is
-                                            RegularExpression.
+                                          description: Value that the header must
+                                            have, or a regular expression if type
+                                            is RegularExpression.
                                           maxLength: 4096
                                           type: string
                                       required:
@@ -383,9 +387,10 @@ spec:
                                     description: Request path to match.
                                     properties:
                                       type:
-                                        description: |-
-                                          Exact matches only the path itself. PathPrefix is meant to match every path
-                                          below it too, but gateway 1.2.0 treats it like Exact; end the path with /* there.
+                                        description: Exact matches only the path itself.
+                                          PathPrefix is meant to match every path
+                                          below it too, but gateway 1.2.0 treats it
+                                          like Exact; end the path with /* there.
                                           If unset, the gateway uses Exact.
                                         enum:
                                         - Exact
@@ -418,46 +423,47 @@ spec:
                                 - OPTIONS
                                 type: string
                               path:
-                                description: |-
-                                  Path of the operation relative to the API's context, with optional parameters,
-                                  for example /books/{id}. Set either method and path, or match.
+                                description: Path of the operation relative to the
+                                  API's context, with optional parameters, for example
+                                  /books/{id}. Set either method and path, or match.
                                 maxLength: 2048
                                 minLength: 1
                                 pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
                                 type: string
                               policies:
-                                description: |-
-                                  Policies for this operation, applied in list order, in addition to the API's
-                                  policies.
+                                description: Policies for this operation, applied
+                                  in list order, in addition to the API's policies.
                                 items:
                                   description: A Policy is a processing step that
                                     the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
-                                      description: |-
-                                        Expression that selects the requests the policy applies to, for example
-                                        request.metadata[authenticated] != true. If unset, the policy applies to all
+                                      description: Expression that selects the requests
+                                        the policy applies to, for example request.metadata[authenticated]
+                                        != true. If unset, the policy applies to all
                                         requests.
                                       maxLength: 4096
                                       type: string
                                     name:
-                                      description: |-
-                                        Name of the policy, for example set-headers. The gateway's image must include
+                                      description: Name of the policy, for example
+                                        set-headers. The gateway's image must include
                                         the policy.
                                       maxLength: 255
                                       minLength: 1
                                       type: string
                                     params:
-                                      description: |-
-                                        Parameters of the policy. Each policy defines its own. The gateway validates
-                                        them, and its errors appear in the Applied condition. In place of any string, write
-                                        {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                                        same namespace. The gateway then stores the value encrypted.
+                                      description: 'Parameters of the policy. Each
+                                        policy defines its own. The gateway validates
+                                        them, and its errors appear in the Applied
+                                        condition. In place of any string, write {valueFrom:
+                                        {secretKeyRef: {name, key}}} to take the value
+                                        from a Secret in the same namespace. The gateway
+                                        then stores the value encrypted.'
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
-                                      description: |-
-                                        Major version of the policy, for example v1. If unset, the gateway uses the
+                                      description: Major version of the policy, for
+                                        example v1. If unset, the gateway uses the
                                         latest version in its image.
                                       maxLength: 64
                                       pattern: ^v\d+$
@@ -469,22 +475,23 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               resilience:
-                                description: |-
-                                  Timeouts for this operation. If unset, the API's resilience applies. Gateway
-                                  1.1.0 does not support this field.
+                                description: Timeouts for this operation. If unset,
+                                  the API's resilience applies. Gateway 1.1.0 does
+                                  not support this field.
                                 properties:
                                   idleTimeout:
-                                    description: |-
-                                      Maximum time that a request may go without traffic, as a number with the unit
-                                      ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
-                                      default applies.
+                                    description: Maximum time that a request may go
+                                      without traffic, as a number with the unit ms,
+                                      s, m or h, for example 30s. 0s means no limit.
+                                      If unset, the gateway's default applies.
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
                                   timeout:
-                                    description: |-
-                                      Maximum duration of a whole request, as a number with the unit ms, s, m or h,
-                                      for example 15s. 0s means no limit. If unset, the gateway's default applies.
+                                    description: Maximum duration of a whole request,
+                                      as a number with the unit ms, s, m or h, for
+                                      example 15s. 0s means no limit. If unset, the
+                                      gateway's default applies.
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
@@ -500,40 +507,40 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         policies:
-                          description: |-
-                            Policies for all operations, applied in list order. The gateway checks
-                            subscription tokens and rate limits only if the API or the operation has the
-                            policy subscription-validation.
+                          description: Policies for all operations, applied in list
+                            order. The gateway checks subscription tokens and rate
+                            limits only if the API or the operation has the policy
+                            subscription-validation.
                           items:
                             description: A Policy is a processing step that the gateway
                               applies to requests or responses.
                             properties:
                               executionCondition:
-                                description: |-
-                                  Expression that selects the requests the policy applies to, for example
-                                  request.metadata[authenticated] != true. If unset, the policy applies to all
-                                  requests.
+                                description: Expression that selects the requests
+                                  the policy applies to, for example request.metadata[authenticated]
+                                  != true. If unset, the policy applies to all requests.
                                 maxLength: 4096
                                 type: string
                               name:
-                                description: |-
-                                  Name of the policy, for example set-headers. The gateway's image must include
-                                  the policy.
+                                description: Name of the policy, for example set-headers.
+                                  The gateway's image must include the policy.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               params:
-                                description: |-
-                                  Parameters of the policy. Each policy defines its own. The gateway validates
-                                  them, and its errors appear in the Applied condition. In place of any string, write
-                                  {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                                  same namespace. The gateway then stores the value encrypted.
+                                description: 'Parameters of the policy. Each policy
+                                  defines its own. The gateway validates them, and
+                                  its errors appear in the Applied condition. In place
+                                  of any string, write {valueFrom: {secretKeyRef:
+                                  {name, key}}} to take the value from a Secret in
+                                  the same namespace. The gateway then stores the
+                                  value encrypted.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
-                                description: |-
-                                  Major version of the policy, for example v1. If unset, the gateway uses the
-                                  latest version in its image.
+                                description: Major version of the policy, for example
+                                  v1. If unset, the gateway uses the latest version
+                                  in its image.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -544,22 +551,23 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         resilience:
-                          description: |-
-                            Timeouts for operations that do not set their own. If unset, the gateway's
-                            defaults apply. Gateway 1.1.0 does not support this field.
+                          description: Timeouts for operations that do not set their
+                            own. If unset, the gateway's defaults apply. Gateway 1.1.0
+                            does not support this field.
                           properties:
                             idleTimeout:
-                              description: |-
-                                Maximum time that a request may go without traffic, as a number with the unit
-                                ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
-                                default applies.
+                              description: Maximum time that a request may go without
+                                traffic, as a number with the unit ms, s, m or h,
+                                for example 30s. 0s means no limit. If unset, the
+                                gateway's default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                             timeout:
-                              description: |-
-                                Maximum duration of a whole request, as a number with the unit ms, s, m or h,
-                                for example 15s. 0s means no limit. If unset, the gateway's default applies.
+                              description: Maximum duration of a whole request, as
+                                a number with the unit ms, s, m or h, for example
+                                15s. 0s means no limit. If unset, the gateway's default
+                                applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
@@ -572,27 +580,27 @@ spec:
                               description: Backend for production traffic.
                               properties:
                                 hostRewrite:
-                                  description: |-
-                                    How the gateway treats the Host header: auto replaces the header with the
-                                    backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                                    auto.
+                                  description: 'How the gateway treats the Host header:
+                                    auto replaces the header with the backend''s host
+                                    name, and manual leaves it unchanged. If unset,
+                                    the gateway uses auto.'
                                   enum:
                                   - auto
                                   - manual
                                   type: string
                                 ref:
-                                  description: |-
-                                    Name of an entry in upstreamDefinitions. All requests go to the first URL of
-                                    that entry. Set either url or ref.
+                                  description: Name of an entry in upstreamDefinitions.
+                                    All requests go to the first URL of that entry.
+                                    Set either url or ref.
                                   maxLength: 100
                                   minLength: 1
                                   pattern: ^[a-zA-Z0-9\-_]+$
                                   type: string
                                 url:
-                                  description: |-
-                                    URL of the backend, http or https, with an optional base path, for example
-                                    http://books.default.svc:8080/v2. May contain template expressions, which the
-                                    gateway evaluates. Set either url or ref.
+                                  description: URL of the backend, http or https,
+                                    with an optional base path, for example http://books.default.svc:8080/v2.
+                                    May contain template expressions, which the gateway
+                                    evaluates. Set either url or ref.
                                   maxLength: 2048
                                   type: string
                                   x-kubernetes-validations:
@@ -608,27 +616,27 @@ spec:
                                 the API has no sandbox backend.
                               properties:
                                 hostRewrite:
-                                  description: |-
-                                    How the gateway treats the Host header: auto replaces the header with the
-                                    backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                                    auto.
+                                  description: 'How the gateway treats the Host header:
+                                    auto replaces the header with the backend''s host
+                                    name, and manual leaves it unchanged. If unset,
+                                    the gateway uses auto.'
                                   enum:
                                   - auto
                                   - manual
                                   type: string
                                 ref:
-                                  description: |-
-                                    Name of an entry in upstreamDefinitions. All requests go to the first URL of
-                                    that entry. Set either url or ref.
+                                  description: Name of an entry in upstreamDefinitions.
+                                    All requests go to the first URL of that entry.
+                                    Set either url or ref.
                                   maxLength: 100
                                   minLength: 1
                                   pattern: ^[a-zA-Z0-9\-_]+$
                                   type: string
                                 url:
-                                  description: |-
-                                    URL of the backend, http or https, with an optional base path, for example
-                                    http://books.default.svc:8080/v2. May contain template expressions, which the
-                                    gateway evaluates. Set either url or ref.
+                                  description: URL of the backend, http or https,
+                                    with an optional base path, for example http://books.default.svc:8080/v2.
+                                    May contain template expressions, which the gateway
+                                    evaluates. Set either url or ref.
                                   maxLength: 2048
                                   type: string
                                   x-kubernetes-validations:
@@ -646,22 +654,21 @@ spec:
                           description: Named backends that upstream and policies can
                             refer to.
                           items:
-                            description: |-
-                              An UpstreamDefinition is a named backend that upstreams and policies can refer
-                              to.
+                            description: An UpstreamDefinition is a named backend
+                              that upstreams and policies can refer to.
                             properties:
                               basePath:
-                                description: |-
-                                  Prefix that the gateway adds to the path of every request to this backend, for
-                                  example /api/v2. Must start with a slash and must not end with one. If unset, no
-                                  prefix is added.
+                                description: Prefix that the gateway adds to the path
+                                  of every request to this backend, for example /api/v2.
+                                  Must start with a slash and must not end with one.
+                                  If unset, no prefix is added.
                                 maxLength: 1024
                                 pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                                 type: string
                               name:
-                                description: |-
-                                  Name by which upstreams and policies refer to this backend. May contain letters,
-                                  digits, hyphens and underscores.
+                                description: Name by which upstreams and policies
+                                  refer to this backend. May contain letters, digits,
+                                  hyphens and underscores.
                                 maxLength: 100
                                 minLength: 1
                                 pattern: ^[a-zA-Z0-9\-_]+$
@@ -671,32 +678,32 @@ spec:
                                   the gateway's defaults apply.
                                 properties:
                                   connect:
-                                    description: |-
-                                      Maximum time to open a connection to the backend, as a number with the unit ms,
-                                      s, m or h, for example 5s. Must be greater than zero. If unset, the gateway's
-                                      default applies.
+                                    description: Maximum time to open a connection
+                                      to the backend, as a number with the unit ms,
+                                      s, m or h, for example 5s. Must be greater than
+                                      zero. If unset, the gateway's default applies.
                                     maxLength: 256
                                     pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                                     type: string
                                 type: object
                               tls:
-                                description: |-
-                                  TLS settings for connections to this backend, whose URLs must be https. Only a RestApi
+                                description: TLS settings for connections to this
+                                  backend, whose URLs must be https. Only a RestApi
                                   or an Agent can have them. Needs gateway 2026.10.0.
                                 properties:
                                   identity:
-                                    description: |-
-                                      Name of a Certificate in the same namespace, with the usage identity. The gateway
-                                      presents this certificate to the backend. If unset, the gateway presents its default
-                                      identity.
+                                    description: Name of a Certificate in the same
+                                      namespace, with the usage identity. The gateway
+                                      presents this certificate to the backend. If
+                                      unset, the gateway presents its default identity.
                                     maxLength: 253
                                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                                     type: string
                                   trustedCAs:
-                                    description: |-
-                                      Names of Certificates in the same namespace, with the usage upstream. For this backend,
-                                      the gateway trusts only these certificates. If unset, the gateway's whole trust store
-                                      applies.
+                                    description: Names of Certificates in the same
+                                      namespace, with the usage upstream. For this
+                                      backend, the gateway trusts only these certificates.
+                                      If unset, the gateway's whole trust store applies.
                                     items:
                                       maxLength: 253
                                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -706,9 +713,9 @@ spec:
                                     type: array
                                     x-kubernetes-list-type: set
                                   verifyHostName:
-                                    description: |-
-                                      Whether the backend's certificate must match the host name in the URL. If unset, the
-                                      gateway checks the host name.
+                                    description: Whether the backend's certificate
+                                      must match the host name in the URL. If unset,
+                                      the gateway checks the host name.
                                     type: boolean
                                 type: object
                                 x-kubernetes-validations:
@@ -724,18 +731,21 @@ spec:
                                     a backend.
                                   properties:
                                     url:
-                                      description: |-
-                                        URL of the backend, http or https, with host and port but no path. Put the path
-                                        in the definition's basePath. May contain template expressions.
+                                      description: URL of the backend, http or https,
+                                        with host and port but no path. Put the path
+                                        in the definition's basePath. May contain
+                                        template expressions.
                                       maxLength: 2048
                                       pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                       type: string
                                     weight:
-                                      description: |-
-                                        Share of requests for this URL relative to the other URLs, from 0 to 100.
-                                        Weights apply only when a policy selects the upstream definition, and a URL with
-                                        weight 0 still receives requests. upstream.main.ref and upstream.sandbox.ref
-                                        ignore weights and send all requests to the first URL.
+                                      description: Share of requests for this URL
+                                        relative to the other URLs, from 0 to 100.
+                                        Weights apply only when a policy selects the
+                                        upstream definition, and a URL with weight
+                                        0 still receives requests. upstream.main.ref
+                                        and upstream.sandbox.ref ignore weights and
+                                        send all requests to the first URL.
                                       format: int64
                                       maximum: 100
                                       minimum: 0
@@ -765,25 +775,25 @@ spec:
                           - message: version must look like v1, v1.0 or 1.0.1
                             rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                         vhosts:
-                          description: |-
-                            Host names that the API is served on. If unset, the gateway uses its default
-                            host names.
+                          description: Host names that the API is served on. If unset,
+                            the gateway uses its default host names.
                           properties:
                             main:
-                              description: |-
-                                Host names for production traffic, separated by semicolons, for example
-                                api.example.com;*.example.org. The first name is the primary host, and * is a
-                                wildcard. The value _gateway_default_, used alone, means the gateway's default
-                                host. Gateway 1.1.0 supports only one host name.
+                              description: Host names for production traffic, separated
+                                by semicolons, for example api.example.com;*.example.org.
+                                The first name is the primary host, and * is a wildcard.
+                                The value _gateway_default_, used alone, means the
+                                gateway's default host. Gateway 1.1.0 supports only
+                                one host name.
                               maxLength: 2048
                               minLength: 1
                               pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
                               type: string
                             sandbox:
-                              description: |-
-                                Host name for traffic to upstream.sandbox. Must differ from every host name in
-                                main. If unset or _gateway_default_, the gateway uses its default sandbox host,
-                                usually sandbox-*.
+                              description: Host name for traffic to upstream.sandbox.
+                                Must differ from every host name in main. If unset
+                                or _gateway_default_, the gateway uses its default
+                                sandbox host, usually sandbox-*.
                               maxLength: 512
                               minLength: 1
                               pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
@@ -965,14 +975,16 @@ spec:
                 items:
                   properties:
                     adoptionPolicy:
-                      description: |-
-                        What to do if the gateway already has a plan with this name. Never, the default,
-                        reports a conflict and leaves the plan unchanged. IfUnique adopts the plan and
-                        applies the spec to it, unless another SubscriptionPlan owns the plan. Under
-                        every policy, a SubscriptionPlan recovers a plan that it created itself, even if
-                        the gateway's response was lost. Under every policy, it also adopts a plan that
-                        is still in use from a SubscriptionPlan in the same namespace that is being
-                        deleted. The field has no effect once the SubscriptionPlan owns a plan.
+                      description: What to do if the gateway already has a plan with
+                        this name. Never, the default, reports a conflict and leaves
+                        the plan unchanged. IfUnique adopts the plan and applies the
+                        spec to it, unless another SubscriptionPlan owns the plan.
+                        Under every policy, a SubscriptionPlan recovers a plan that
+                        it created itself, even if the gateway's response was lost.
+                        Under every policy, it also adopts a plan that is still in
+                        use from a SubscriptionPlan in the same namespace that is
+                        being deleted. The field has no effect once the SubscriptionPlan
+                        owns a plan.
                       enum:
                       - Never
                       - IfUnique
@@ -1101,26 +1113,26 @@ spec:
                           the gateway has no price for costs nothing
                         rule: '!has(self.usd) || has(self.tokens)'
                     forProvider:
-                      description: |-
-                        Desired settings of the plan on the gateway. Every field can be changed. For an
-                        unset field, a new plan gets the gateway's default and an imported plan keeps
-                        its value.
+                      description: Desired settings of the plan on the gateway. Every
+                        field can be changed. For an unset field, a new plan gets
+                        the gateway's default and an imported plan keeps its value.
                       properties:
                         billingPlan:
-                          description: |-
-                            Name of the plan in your billing system, for example COMMERCIAL. The gateway
-                            only stores the value. If unset, the value on the gateway stays unchanged. An
+                          description: Name of the plan in your billing system, for
+                            example COMMERCIAL. The gateway only stores the value.
+                            If unset, the value on the gateway stays unchanged. An
                             empty string removes the value.
                           maxLength: 255
                           pattern: ^([^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?)?$
                           type: string
                         expiryTime:
-                          description: |-
-                            Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
-                            The gateway stores the time but does not enforce it: an expired plan keeps
-                            working and accepts new subscriptions. If unset, a new plan has no expiry time.
-                            Removing the field clears the time, except on gateways before 2026.10.0: they
-                            keep the time, and the Applied condition reports LegacyGateway.
+                          description: 'Expiry time of the plan in RFC 3339 format,
+                            for example 2026-12-31T23:59:59Z. The gateway stores the
+                            time but does not enforce it: an expired plan keeps working
+                            and accepts new subscriptions. If unset, a new plan has
+                            no expiry time. Removing the field clears the time, except
+                            on gateways before 2026.10.0: they keep the time, and
+                            the Applied condition reports LegacyGateway.'
                           format: date-time
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
@@ -1140,36 +1152,36 @@ spec:
                               nor contain line breaks
                             rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                         status:
-                          description: |-
-                            Whether the plan accepts new subscriptions. An INACTIVE plan rejects new
-                            subscriptions, and its existing subscriptions keep working. If unset, an
-                            imported plan keeps its status and any other plan is ACTIVE.
+                          description: Whether the plan accepts new subscriptions.
+                            An INACTIVE plan rejects new subscriptions, and its existing
+                            subscriptions keep working. If unset, an imported plan
+                            keeps its status and any other plan is ACTIVE.
                           enum:
                           - ACTIVE
                           - INACTIVE
                           type: string
                         stopOnQuotaReach:
-                          description: |-
-                            Whether the gateway rejects requests once the rate limit is reached. If unset,
-                            an imported plan keeps its value and any other plan uses true.
+                          description: Whether the gateway rejects requests once the
+                            rate limit is reached. If unset, an imported plan keeps
+                            its value and any other plan uses true.
                           type: boolean
                         throttleLimitCount:
-                          description: |-
-                            Rate limit: the number of requests that one token may make to one API per
-                            throttleLimitUnit. The range is 1 to 2^53, or 1 to 2147483647 on a gateway that
-                            uses Postgres or SQL Server. Each router of the gateway counts separately, in
-                            memory, and resets its count after a restart or two idle hours. If count and
-                            unit are unset, a new plan has no rate limit. Removing both fields clears the
-                            limit, except on gateways before 2026.10.0: they keep the limit, and the Applied
-                            condition reports LegacyGateway.
+                          description: 'Rate limit: the number of requests that one
+                            token may make to one API per throttleLimitUnit. The range
+                            is 1 to 2^53, or 1 to 2147483647 on a gateway that uses
+                            Postgres or SQL Server. Each router of the gateway counts
+                            separately, in memory, and resets its count after a restart
+                            or two idle hours. If count and unit are unset, a new
+                            plan has no rate limit. Removing both fields clears the
+                            limit, except on gateways before 2026.10.0: they keep
+                            the limit, and the Applied condition reports LegacyGateway.'
                           format: int64
                           maximum: 9007199254740992
                           minimum: 1
                           type: integer
                         throttleLimitUnit:
-                          description: |-
-                            Period that throttleLimitCount applies to. Min means one minute. Set both fields
-                            or neither.
+                          description: Period that throttleLimitCount applies to.
+                            Min means one minute. Set both fields or neither.
                           enum:
                           - Min
                           - Hour
@@ -1281,11 +1293,11 @@ spec:
                   own token.
                 properties:
                   every:
-                    description: |-
-                      Age at which a generated token is rotated, as a duration from 1m to 87600h, for
-                      example 720h for 30 days. A token is not rotated while its subscription denies
-                      access. Gateways before 2026.10.0 also need a replacementPolicy. If unset, a token
-                      is rotated only on request.
+                    description: Age at which a generated token is rotated, as a duration
+                      from 1m to 87600h, for example 720h for 30 days. A token is
+                      not rotated while its subscription denies access. Gateways before
+                      2026.10.0 also need a replacementPolicy. If unset, a token is
+                      rotated only on request.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1294,12 +1306,12 @@ spec:
                       rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
                         && duration(self) >= duration('1m') && duration(self) <= duration('87600h')
                   overlap:
-                    description: |-
-                      How long the old token keeps working after a rotation, as a duration from 0s to
-                      8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
-                      Another rotation ends it too. The gateway counts each token's quota separately.
-                      Gateways before 2026.10.0 also need a replacementPolicy. If unset, the old token
-                      stops working within seconds.
+                    description: How long the old token keeps working after a rotation,
+                      as a duration from 0s to 8760h. An edit also applies to an overlap
+                      in progress, so 0s ends it at once. Another rotation ends it
+                      too. The gateway counts each token's quota separately. Gateways
+                      before 2026.10.0 also need a replacementPolicy. If unset, the
+                      old token stops working within seconds.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

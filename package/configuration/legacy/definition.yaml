@@ -67,12 +67,11 @@ spec:
                 minLength: 1
                 type: string
               application:
-                description: |-
-                  ID of the subscribing application, as other clients of the gateway know it. The
-                  provider ignores surrounding white space when it compares IDs. If a policy that
-                  runs before subscription-validation identifies the application by this ID, the
-                  gateway accepts its calls without a token. Cannot be changed once the
-                  subscription exists.
+                description: ID of the subscribing application, as other clients of
+                  the gateway know it. The provider ignores surrounding white space
+                  when it compares IDs. If a policy that runs before subscription-validation
+                  identifies the application by this ID, the gateway accepts its calls
+                  without a token. Cannot be changed once the subscription exists.
                 maxLength: 255
                 minLength: 1
                 type: string
@@ -81,9 +80,8 @@ spec:
                     the gateway would keep
                   rule: self.trim() == self
               billingCustomerId:
-                description: |-
-                  ID of the customer in your billing system. Cannot be changed once the
-                  subscription exists.
+                description: ID of the customer in your billing system. Cannot be
+                  changed once the subscription exists.
                 maxLength: 255
                 type: string
                 x-kubernetes-validations:
@@ -91,9 +89,8 @@ spec:
                     which the gateway would keep
                   rule: self.trim() == self
               billingSubscriptionId:
-                description: |-
-                  ID of the subscription in your billing system. Cannot be changed once the
-                  subscription exists.
+                description: ID of the subscription in your billing system. Cannot
+                  be changed once the subscription exists.
                 maxLength: 255
                 type: string
                 x-kubernetes-validations:
@@ -114,12 +111,11 @@ spec:
                     2027-06-30T00:00:00Z
                   rule: self.getFullYear() >= 1970
               externalRefId:
-                description: |-
-                  ID to request for the subscription. Must be unique across all APIs on the
-                  gateway. If unset, the provider requests the Subscription's
-                  crossplane.io/external-name annotation or, without that, the Subscription's UID.
-                  Gateways before 2026.10.0 ignore the request and assign their own ID. Cannot be
-                  changed once the subscription exists.
+                description: ID to request for the subscription. Must be unique across
+                  all APIs on the gateway. If unset, the provider requests the Subscription's
+                  crossplane.io/external-name annotation or, without that, the Subscription's
+                  UID. Gateways before 2026.10.0 ignore the request and assign their
+                  own ID. Cannot be changed once the subscription exists.
                 maxLength: 64
                 minLength: 1
                 type: string

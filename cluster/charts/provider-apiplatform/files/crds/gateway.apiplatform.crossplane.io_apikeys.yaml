@@ -59,29 +59,24 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          An ApiKey gives access to an API, an LLM provider or an LLM proxy. The key's name on
-          the gateway is the crossplane.io/external-name annotation or, if that is unset,
-          metadata.name: 3 to 63 lower-case letters and digits, with single hyphens or
-          underscores between them. The connection Secret has the keys apiKey, name and
-          parentId; header, valuePrefix and apiUrl where they are known; and previousApiKey
-          during an overlap. A new value of the annotation gateway.apiplatform.crossplane.io/rotate-token
-          rotates a generated key.
+        description: 'An ApiKey gives access to an API, an LLM provider or an LLM
+          proxy. The key''s name on the gateway is the crossplane.io/external-name
+          annotation or, if that is unset, metadata.name: 3 to 63 lower-case letters
+          and digits, with single hyphens or underscores between them. The connection
+          Secret has the keys apiKey, name and parentId; header, valuePrefix and apiUrl
+          where they are known; and previousApiKey during an overlap. A new value
+          of the annotation gateway.apiplatform.crossplane.io/rotate-token rotates
+          a generated key.'
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -94,9 +89,8 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/ is reserved
-                      for the provider.
+                    description: Annotations of the Secret. The prefix gateway.apiplatform.crossplane.io/
+                      is reserved for the provider.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -111,16 +105,15 @@ spec:
                     type: object
                 type: object
               forProvider:
-                description: |-
-                  Definition of the key on the gateway. The provider records the key's owner in the
-                  gateway's field externalRefId, so that field cannot be set.
+                description: Definition of the key on the gateway. The provider records
+                  the key's owner in the gateway's field externalRefId, so that field
+                  cannot be set.
                 properties:
                   apiKeySecretRef:
-                    description: |-
-                      Secret that contains the key's value: 36 to 128 printable ASCII characters. White
-                      space around the value is ignored. Editing the Secret rotates the key. If unset, the
-                      provider generates a value and writes it to the Secret named in
-                      spec.writeConnectionSecretToRef.
+                    description: 'Secret that contains the key''s value: 36 to 128
+                      printable ASCII characters. White space around the value is
+                      ignored. Editing the Secret rotates the key. If unset, the provider
+                      generates a value and writes it to the Secret named in spec.writeConnectionSecretToRef.'
                     properties:
                       key:
                         description: Key of the Secret that contains the value. Defaults
@@ -145,10 +138,10 @@ spec:
                     - name
                     type: object
                   expiresAt:
-                    description: |-
-                      Time from which the gateway refuses the key. If you set a time in the past, the
-                      provider deletes the key on the gateway. A later time restores access with the same
-                      value. Without expiresAt and expiresIn, the key never expires.
+                    description: Time from which the gateway refuses the key. If you
+                      set a time in the past, the provider deletes the key on the
+                      gateway. A later time restores access with the same value. Without
+                      expiresAt and expiresIn, the key never expires.
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -157,9 +150,8 @@ spec:
                         example 2027-06-30T00:00:00Z
                       rule: self.getFullYear() >= 1970
                   expiresIn:
-                    description: |-
-                      Lifetime of each value, counted from status.atProvider.issuedAt. A rotation starts
-                      the lifetime again.
+                    description: Lifetime of each value, counted from status.atProvider.issuedAt.
+                      A rotation starts the lifetime again.
                     properties:
                       duration:
                         description: Number of units.
@@ -182,17 +174,16 @@ spec:
                     - unit
                     type: object
                   issuer:
-                    description: |-
-                      Portal that issued the key, which the policy api-key-auth can require. It cannot be
-                      changed while the key exists, and an imported key keeps the issuer that it has.
+                    description: Portal that issued the key, which the policy api-key-auth
+                      can require. It cannot be changed while the key exists, and
+                      an imported key keeps the issuer that it has.
                     maxLength: 255
                     pattern: ^\S(.*\S)?$
                     type: string
                   parent:
-                    description: |-
-                      API, LLM provider or LLM proxy that the key gives access to. The parent needs the
-                      policy api-key-auth, or it admits calls without a key. It cannot be changed while
-                      the key exists.
+                    description: API, LLM provider or LLM proxy that the key gives
+                      access to. The parent needs the policy api-key-auth, or it admits
+                      calls without a key. It cannot be changed while the key exists.
                     properties:
                       id:
                         description: Handle of the parent on the gateway. The parent
@@ -221,10 +212,10 @@ spec:
                           handle to use.
                         properties:
                           matchControllerRef:
-                            description: |-
-                              If true, the selected resource must have the same controller reference as this
-                              resource, which means that one composite resource composes both. Defaults to
-                              false.
+                            description: If true, the selected resource must have
+                              the same controller reference as this resource, which
+                              means that one composite resource composes both. Defaults
+                              to false.
                             type: boolean
                           matchLabels:
                             additionalProperties:
@@ -263,17 +254,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -287,10 +276,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -303,16 +291,16 @@ spec:
                 - name
                 type: object
               rotation:
-                description: |-
-                  Rotates without a refused call, through a second key under another name, which
-                  counts against the gateway's quota. If unset, a rotation deletes the key and creates
-                  it again, and calls are refused until the router and the consumers have the new value.
+                description: Rotates without a refused call, through a second key
+                  under another name, which counts against the gateway's quota. If
+                  unset, a rotation deletes the key and creates it again, and calls
+                  are refused until the router and the consumers have the new value.
                 properties:
                   every:
-                    description: |-
-                      Age at which a generated value is rotated, as a duration from 1m to 87600h, for
-                      example 720h for 30 days. A value that is suspended, or that expires before that age,
-                      is not rotated. If unset, a value is rotated only on request.
+                    description: Age at which a generated value is rotated, as a duration
+                      from 1m to 87600h, for example 720h for 30 days. A value that
+                      is suspended, or that expires before that age, is not rotated.
+                      If unset, a value is rotated only on request.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -321,11 +309,11 @@ spec:
                       rule: self.matches('^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$')
                         && duration(self) >= duration('1m') && duration(self) <= duration('87600h')
                   overlap:
-                    description: |-
-                      How long the old value keeps working after a rotation, as a duration from 0s to
-                      8760h. An edit also applies to an overlap in progress. Another rotation ends it too,
-                      but neither ends a value that an LlmProxy still sends. If unset, the old value stops
-                      working within seconds.
+                    description: How long the old value keeps working after a rotation,
+                      as a duration from 0s to 8760h. An edit also applies to an overlap
+                      in progress. Another rotation ends it too, but neither ends
+                      a value that an LlmProxy still sends. If unset, the old value
+                      stops working within seconds.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -342,17 +330,17 @@ spec:
                     || !self.every.matches(''^([0-9]{1,6}([.][0-9]+)?(ms|s|m|h))+$'')
                     || duration(self.overlap) <= duration(self.every)'
               suspended:
-                description: |-
-                  If true, the provider deletes the key on the gateway, and the condition Applied has
-                  the reason Suspended. Removing the field restores access with the same value. The
-                  lifetime goes on meanwhile.
+                description: If true, the provider deletes the key on the gateway,
+                  and the condition Applied has the reason Suspended. Removing the
+                  field restores access with the same value. The lifetime goes on
+                  meanwhile.
                 type: boolean
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -396,15 +384,15 @@ spec:
                       the key counts against.
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish this
-                      key from an earlier or later key with the same name.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this key from an earlier or later key
+                      with the same name.
                     format: date-time
                     type: string
                   currentId:
-                    description: |-
-                      Name under which the gateway has the published value, if that is not id. A new
-                      value gets a new name under spec.rotation, or if the former name is stale.
+                    description: Name under which the gateway has the published value,
+                      if that is not id. A new value gets a new name under spec.rotation,
+                      or if the former name is stale.
                     type: string
                   endpoint:
                     description: Management API endpoint of the gateway that has the
@@ -420,22 +408,19 @@ spec:
                       may not show yet.
                     type: boolean
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan
-                      or a subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   handledRotation:
-                    description: |-
-                      Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that the
-                      provider has finished handling.
+                    description: Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token
+                      that the provider has finished handling.
                     type: string
                   id:
                     description: Name of the key, which is unique within its parent.
                     type: string
                   issuedAt:
-                    description: |-
-                      Time when the key got its current value. For a value that the provider did not
-                      send, the time when the key was created.
+                    description: Time when the key got its current value. For a value
+                      that the provider did not send, the time when the key was created.
                     format: date-time
                     type: string
                   nextRotationAt:
@@ -491,9 +476,10 @@ spec:
                     description: Names of the key that were imported, or overwritten
                       by another client.
                     items:
-                      description: |-
-                        A StaleAPIKey is a name under which the gateway's router may ignore changes, because another
-                        client may have overwritten the key. That lasts until the gateway's controller restarts.
+                      description: A StaleAPIKey is a name under which the gateway's
+                        router may ignore changes, because another client may have
+                        overwritten the key. That lasts until the gateway's controller
+                        restarts.
                       properties:
                         ended:
                           description: True if the router has no usable value under
@@ -507,9 +493,8 @@ spec:
                           format: date-time
                           type: string
                         repairedStamp:
-                          description: |-
-                            Creation time of the key that the provider has sent to the router, by an update of the
-                            parent API.
+                          description: Creation time of the key that the provider
+                            has sent to the router, by an update of the parent API.
                           format: date-time
                           type: string
                         restartNeeded:
@@ -531,9 +516,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   valueChecksum:
-                    description: |-
-                      A 16-bit checksum of your own value, too short to help in guessing it. Under expiresIn,
-                      it tells a new value from an expired one while the gateway has no key.
+                    description: A 16-bit checksum of your own value, too short to
+                      help in guessing it. Under expiresIn, it tells a new value from
+                      an expired one while the gateway has no key.
                     type: string
                 type: object
               conditions:
@@ -542,21 +527,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -568,9 +552,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -591,9 +574,8 @@ spec:
                   this resource.
                 properties:
                   manualPlans:
-                    description: |-
-                      Plans of the access that need approval. They still need it after they are
-                      removed from the product.
+                    description: Plans of the access that need approval. They still
+                      need it after they are removed from the product.
                     items:
                       type: string
                     type: array
@@ -603,49 +585,48 @@ spec:
                       is removed from the product.
                     type: string
                   withdrawn:
-                    description: |-
-                      Why the product does not grant the access. While it is set, the provider keeps
-                      the resource suspended, whatever its spec says.
+                    description: Why the product does not grant the access. While
+                      it is set, the provider keeps the resource suspended, whatever
+                      its spec says.
                     type: string
                 type: object
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               leaks:
-                description: |-
-                  Leaked values, which the provider never sends to the gateway again. They stay
-                  here when the annotation that reported them is removed. The latest 100 are kept.
+                description: Leaked values, which the provider never sends to the
+                  gateway again. They stay here when the annotation that reported
+                  them is removed. The latest 100 are kept.
                 items:
                   description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
                     has reported.
                   properties:
                     confirmed:
-                      description: |-
-                        True if the gateway has shown that none of this resource's own subscriptions or keys
-                        has the value. Without this field, the next reconcile checks the state Removed again.
+                      description: True if the gateway has shown that none of this
+                        resource's own subscriptions or keys has the value. Without
+                        this field, the next reconcile checks the state Removed again.
                       type: boolean
                     located:
-                      description: |-
-                        True if the resource's own subscription had the token. A token is unique on its API,
-                        so no other subscription had it.
+                      description: True if the resource's own subscription had the
+                        token. A token is unique on its API, so no other subscription
+                        had it.
                       type: boolean
                     matched:
-                      description: |-
-                        True if the value was in one of this resource's Secrets when it was reported, or later.
-                        Otherwise the value may never have been this resource's.
+                      description: True if the value was in one of this resource's
+                        Secrets when it was reported, or later. Otherwise the value
+                        may never have been this resource's.
                       type: boolean
                     sha256:
                       description: SHA-256 of the value, in hex.
                       type: string
                     state:
-                      description: |-
-                        Reported while the gateway may still accept the value. Suspended while the
-                        gateway has the value, and refuses it. Removed once the gateway has shown that
-                        it no longer has the value.
+                      description: Reported while the gateway may still accept the
+                        value. Suspended while the gateway has the value, and refuses
+                        it. Removed once the gateway has shown that it no longer has
+                        the value.
                       enum:
                       - Reported
                       - Suspended
@@ -658,16 +639,15 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
               pastRotations:
-                description: |-
-                  Last five values of the annotation rotate-token that caused a rotation. They
-                  cause none when they come back, as after a revert in Git.
+                description: Last five values of the annotation rotate-token that
+                  caused a rotation. They cause none when they come back, as after
+                  a revert in Git.
                 items:
                   type: string
                 type: array

@@ -62,27 +62,22 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          A Certificate gives a gateway the CAs of backends, the CAs of callers, or an identity to
-          present to backends. A CA can affect every API on the gateway, so the provider
-          config must set certificates to Allow. The bundle's name on the gateway starts with
-          the base name: the crossplane.io/external-name annotation or, if that is unset,
-          metadata.name. A changed CA is uploaded before the former CA is deleted.
+        description: 'A Certificate gives a gateway the CAs of backends, the CAs of
+          callers, or an identity to present to backends. A CA can affect every API
+          on the gateway, so the provider config must set certificates to Allow. The
+          bundle''s name on the gateway starts with the base name: the crossplane.io/external-name
+          annotation or, if that is unset, metadata.name. A changed CA is uploaded
+          before the former CA is deleted.'
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -90,11 +85,11 @@ spec:
             description: Desired state of the bundle.
             properties:
               forProvider:
-                description: |-
-                  Usage and source of the certificates. Set exactly one source; a resource that only
-                  observes needs none. A private key is sent to the gateway only from tlsSecretRef.
-                  A source that is unreadable, or whose certificates have all expired, changes
-                  nothing on the gateway.
+                description: Usage and source of the certificates. Set exactly one
+                  source; a resource that only observes needs none. A private key
+                  is sent to the gateway only from tlsSecretRef. A source that is
+                  unreadable, or whose certificates have all expired, changes nothing
+                  on the gateway.
                 properties:
                   certificate:
                     description: One or more certificates in PEM format.
@@ -102,10 +97,9 @@ spec:
                     minLength: 1
                     type: string
                   certificateConfigMapRef:
-                    description: |-
-                      ConfigMap key that contains one or more certificates in PEM format, such as the
-                      target of a Bundle from trust-manager. The provider follows changes of the
-                      ConfigMap.
+                    description: ConfigMap key that contains one or more certificates
+                      in PEM format, such as the target of a Bundle from trust-manager.
+                      The provider follows changes of the ConfigMap.
                     properties:
                       key:
                         default: ca.crt
@@ -123,10 +117,9 @@ spec:
                     - name
                     type: object
                   certificateSecretRef:
-                    description: |-
-                      Secret key that contains one or more certificates in PEM format, such as ca.crt
-                      or tls.crt of a Secret from cert-manager. The provider follows changes of the
-                      Secret.
+                    description: Secret key that contains one or more certificates
+                      in PEM format, such as ca.crt or tls.crt of a Secret from cert-manager.
+                      The provider follows changes of the Secret.
                     properties:
                       key:
                         default: ca.crt
@@ -144,10 +137,10 @@ spec:
                     - name
                     type: object
                   tlsSecretRef:
-                    description: |-
-                      Secret of type kubernetes.io/tls, for the usage identity. Its key tls.crt contains the
-                      chain, leaf first, and tls.key contains the private key. The provider follows changes
-                      of the Secret.
+                    description: Secret of type kubernetes.io/tls, for the usage identity.
+                      Its key tls.crt contains the chain, leaf first, and tls.key
+                      contains the private key. The provider follows changes of the
+                      Secret.
                     properties:
                       name:
                         description: Name of the Secret, in the same namespace.
@@ -158,11 +151,11 @@ spec:
                     - name
                     type: object
                   usage:
-                    description: |-
-                      What the gateway uses the certificates for. With upstream, the default, it verifies
-                      backends. With downstream, it verifies callers of APIs that have the policy mtls-auth.
-                      With identity, it presents the certificate to backends. The last two need gateway
-                      2026.10.0. The usage cannot be changed.
+                    description: What the gateway uses the certificates for. With
+                      upstream, the default, it verifies backends. With downstream,
+                      it verifies callers of APIs that have the policy mtls-auth.
+                      With identity, it presents the certificate to backends. The
+                      last two need gateway 2026.10.0. The usage cannot be changed.
                     enum:
                     - upstream
                     - downstream
@@ -191,17 +184,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -215,10 +206,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -231,11 +221,11 @@ spec:
                 - name
                 type: object
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -267,13 +257,14 @@ spec:
                 description: State of the bundle as observed on the gateway.
                 properties:
                   authorities:
-                    description: |-
-                      The CAs in the source that the gateway has. The gateway trusts each CA, and all CAs
-                      that it has issued. The list is empty for an identity, and for a bundle that another client uploaded.
+                    description: The CAs in the source that the gateway has. The gateway
+                      trusts each CA, and all CAs that it has issued. The list is
+                      empty for an identity, and for a bundle that another client
+                      uploaded.
                     items:
-                      description: |-
-                        A CertificateAuthority is a CA that a Certificate makes the gateway trust. Certificates
-                        with the same subject and public key are renewals of one CA.
+                      description: A CertificateAuthority is a CA that a Certificate
+                        makes the gateway trust. Certificates with the same subject
+                        and public key are renewals of one CA.
                       properties:
                         issuer:
                           description: Issuer of the CA. It is absent for a root CA.
@@ -305,9 +296,9 @@ spec:
                       bundle.
                     type: string
                   entries:
-                    description: |-
-                      All entries on the gateway, if the source of a client CA has several chains. The fields
-                      id, name, subject and issuer then describe the first entry.
+                    description: All entries on the gateway, if the source of a client
+                      CA has several chains. The fields id, name, subject and issuer
+                      then describe the first entry.
                     items:
                       description: A CertificateEntry is one entry of the gateway's
                         list of certificates.
@@ -325,9 +316,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   fingerprint:
-                    description: |-
-                      SHA-256 of an identity's leaf certificate, in hex. It is set only if this resource
-                      uploaded the private key that the gateway has. APIs can use the identity only then.
+                    description: SHA-256 of an identity's leaf certificate, in hex.
+                      It is set only if this resource uploaded the private key that
+                      the gateway has. APIs can use the identity only then.
                     type: string
                   id:
                     description: ID that the gateway assigned to the bundle. Each
@@ -337,20 +328,19 @@ spec:
                     description: Issuer of the bundle's first certificate.
                     type: string
                   name:
-                    description: |-
-                      Name of the bundle on the gateway: the base name, a hash that identifies this
-                      resource, and a hash of the certificates. An identity keeps its name when it is renewed.
+                    description: 'Name of the bundle on the gateway: the base name,
+                      a hash that identifies this resource, and a hash of the certificates.
+                      An identity keeps its name when it is renewed.'
                     type: string
                   notAfter:
-                    description: |-
-                      Time of the next expiry that makes calls fail, and at the latest validUntil. For a
-                      bundle that another client uploaded, the gateway reports the expiry of only one certificate.
+                    description: Time of the next expiry that makes calls fail, and
+                      at the latest validUntil. For a bundle that another client uploaded,
+                      the gateway reports the expiry of only one certificate.
                     format: date-time
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own a bundle: Created, or Imported (by the
-                      crossplane.io/external-name annotation).
+                    description: 'How this resource came to own a bundle: Created,
+                      or Imported (by the crossplane.io/external-name annotation).'
                     type: string
                   removedAuthorities:
                     description: The CAs that have left the source in the last seven
@@ -371,9 +361,9 @@ spec:
                           format: date-time
                           type: string
                         pending:
-                          description: |-
-                            True until the gateway has deleted the bundle with this CA. Until then, calls can still
-                            pass with the CA.
+                          description: True until the gateway has deleted the bundle
+                            with this CA. Until then, calls can still pass with the
+                            CA.
                           type: boolean
                         removedAt:
                           description: Time when the provider noticed the removal.
@@ -398,10 +388,10 @@ spec:
                       downstream or identity.'
                     type: string
                   validUntil:
-                    description: |-
-                      Time from which the Certificate counts as expired: when the last CA of backends, the last
-                      issuing CA of callers, or any certificate in an identity's chain but the root expires.
-                      It is absent for a bundle that another client uploaded.
+                    description: 'Time from which the Certificate counts as expired:
+                      when the last CA of backends, the last issuing CA of callers,
+                      or any certificate in an identity''s chain but the root expires.
+                      It is absent for a bundle that another client uploaded.'
                     format: date-time
                     type: string
                 type: object
@@ -411,21 +401,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -437,9 +426,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -455,15 +443,13 @@ spec:
                 description: True once this resource has owned a bundle on the gateway.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

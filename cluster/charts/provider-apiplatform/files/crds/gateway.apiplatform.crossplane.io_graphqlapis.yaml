@@ -57,26 +57,21 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          A GraphQLApi is a GraphQL endpoint that a gateway serves. It needs gateway 2026.10.0. Callers can
-          have ApiKeys, but no Subscriptions. The API's handle, its unique name on the gateway, is the
-          crossplane.io/external-name annotation or, if that is unset, metadata.name. The handle
-          cannot be changed. Deleting a GraphQLApi also deletes the API's keys on the gateway.
+        description: A GraphQLApi is a GraphQL endpoint that a gateway serves. It
+          needs gateway 2026.10.0. Callers can have ApiKeys, but no Subscriptions.
+          The API's handle, its unique name on the gateway, is the crossplane.io/external-name
+          annotation or, if that is unset, metadata.name. The handle cannot be changed.
+          Deleting a GraphQLApi also deletes the API's keys on the gateway.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -85,30 +80,30 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has a GraphQL API with this handle. Never, the default,
-                  reports a conflict and leaves the API unchanged. Never still imports an API
-                  that has no owner if you set crossplane.io/external-name to its handle. Takeover adopts
-                  the API, even from another cluster, and replaces it. No policy adopts an API
-                  that another GraphQLApi in this cluster owns.
+                description: What to do if the gateway already has a GraphQL API with
+                  this handle. Never, the default, reports a conflict and leaves the
+                  API unchanged. Never still imports an API that has no owner if you
+                  set crossplane.io/external-name to its handle. Takeover adopts the
+                  API, even from another cluster, and replaces it. No policy adopts
+                  an API that another GraphQLApi in this cluster owns.
                 enum:
                 - Never
                 - Takeover
                 type: string
               forProvider:
-                description: |-
-                  Complete definition of the API on the gateway. An update replaces the whole
-                  API, so settings that are missing here are removed, also after an adoption. Strings
-                  may contain template expressions such as {{ env "NAME" }}, which the gateway evaluates,
-                  unless the provider config sets templateExpressions to Deny.
+                description: Complete definition of the API on the gateway. An update
+                  replaces the whole API, so settings that are missing here are removed,
+                  also after an adoption. Strings may contain template expressions
+                  such as {{ env "NAME" }}, which the gateway evaluates, unless the
+                  provider config sets templateExpressions to Deny.
                 properties:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations to set on the API on the gateway. The provider does not send
-                      metadata.annotations. Keys that begin with apiplatform.crossplane.io/ are the provider's,
-                      and gateway.api-platform.wso2.com/artifact-id is the gateway's.
+                    description: Annotations to set on the API on the gateway. The
+                      provider does not send metadata.annotations. Keys that begin
+                      with apiplatform.crossplane.io/ are the provider's, and gateway.api-platform.wso2.com/artifact-id
+                      is the gateway's.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -119,11 +114,11 @@ spec:
                         is set by the gateway
                       rule: '!(''gateway.api-platform.wso2.com/artifact-id'' in self)'
                   context:
-                    description: |-
-                      Path to which callers POST their queries and mutations, for example /catalog/graphql. The
-                      gateway replaces $version with the API's version, and serves no path below the context.
-                      The path has at most 200 characters, starts with a slash and, unless it is the root, does
-                      not end with one.
+                    description: Path to which callers POST their queries and mutations,
+                      for example /catalog/graphql. The gateway replaces $version
+                      with the API's version, and serves no path below the context.
+                      The path has at most 200 characters, starts with a slash and,
+                      unless it is the root, does not end with one.
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -133,19 +128,19 @@ spec:
                         /graphql
                       rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                   deploymentState:
-                    description: |-
-                      Whether the gateway serves the API. With undeployed, the gateway stops routing requests but
-                      keeps the API and its keys. The provider then puts a random segment before the context, so
-                      that another API can have the route. If unset, the API is deployed.
+                    description: Whether the gateway serves the API. With undeployed,
+                      the gateway stops routing requests but keeps the API and its
+                      keys. The provider then puts a random segment before the context,
+                      so that another API can have the route. If unset, the API is
+                      deployed.
                     enum:
                     - deployed
                     - undeployed
                     type: string
                   displayName:
-                    description: |-
-                      Display name of the API: at most 100 letters, digits, spaces, hyphens,
-                      underscores and dots. The combination of displayName and version must be unique
-                      among the gateway's GraphQL APIs.
+                    description: 'Display name of the API: at most 100 letters, digits,
+                      spaces, hyphens, underscores and dots. The combination of displayName
+                      and version must be unique among the gateway''s GraphQL APIs.'
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -164,39 +159,37 @@ spec:
                     - message: a label's key must not be empty or contain white space
                       rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
                   policies:
-                    description: |-
-                      Policies for all requests, applied in list order, for example api-key-auth. List cors
-                      before a policy that authenticates. The gateway refuses mtls-auth.
+                    description: Policies for all requests, applied in list order,
+                      for example api-key-auth. List cors before a policy that authenticates.
+                      The gateway refuses mtls-auth.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -207,9 +200,9 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   subscriptionPlans:
-                    description: |-
-                      Names of plans that the gateway stores with the API. They limit no calls, because the
-                      gateway takes no subscriptions to a GraphQL API.
+                    description: Names of plans that the gateway stores with the API.
+                      They limit no calls, because the gateway takes no subscriptions
+                      to a GraphQL API.
                     items:
                       description: A PlanName is the name of a subscription plan on
                         the gateway.
@@ -226,19 +219,19 @@ spec:
                         description: Backend for production traffic.
                         properties:
                           hostRewrite:
-                            description: |-
-                              How the gateway treats the Host header: auto replaces the header with the
-                              backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                              auto.
+                            description: 'How the gateway treats the Host header:
+                              auto replaces the header with the backend''s host name,
+                              and manual leaves it unchanged. If unset, the gateway
+                              uses auto.'
                             enum:
                             - auto
                             - manual
                             type: string
                           url:
-                            description: |-
-                              URL of the server's GraphQL endpoint, http or https, for example
-                              http://catalog.default.svc:4000/graphql. May contain template expressions, which the
-                              gateway evaluates.
+                            description: URL of the server's GraphQL endpoint, http
+                              or https, for example http://catalog.default.svc:4000/graphql.
+                              May contain template expressions, which the gateway
+                              evaluates.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -249,24 +242,24 @@ spec:
                         - url
                         type: object
                       sandbox:
-                        description: |-
-                          Backend for requests to the gateway's sandbox host, usually sandbox-*. If unset, the API
-                          has no sandbox backend.
+                        description: Backend for requests to the gateway's sandbox
+                          host, usually sandbox-*. If unset, the API has no sandbox
+                          backend.
                         properties:
                           hostRewrite:
-                            description: |-
-                              How the gateway treats the Host header: auto replaces the header with the
-                              backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                              auto.
+                            description: 'How the gateway treats the Host header:
+                              auto replaces the header with the backend''s host name,
+                              and manual leaves it unchanged. If unset, the gateway
+                              uses auto.'
                             enum:
                             - auto
                             - manual
                             type: string
                           url:
-                            description: |-
-                              URL of the server's GraphQL endpoint, http or https, for example
-                              http://catalog.default.svc:4000/graphql. May contain template expressions, which the
-                              gateway evaluates.
+                            description: URL of the server's GraphQL endpoint, http
+                              or https, for example http://catalog.default.svc:4000/graphql.
+                              May contain template expressions, which the gateway
+                              evaluates.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -296,17 +289,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -320,10 +311,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -336,20 +326,21 @@ spec:
                 - name
                 type: object
               unknownFields:
-                description: |-
-                  What to do before the first update of an API that has fields which this provider
-                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
-                  allows the update, which removes them. Later updates remove such fields in either case.
+                description: What to do before the first update of an API that has
+                  fields which this provider does not know. Refuse, which applies
+                  if unset, names the fields and writes nothing. Erase allows the
+                  update, which removes them. Later updates remove such fields in
+                  either case.
                 enum:
                 - Refuse
                 - Erase
                 type: string
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -381,9 +372,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish this
-                      object from other objects that have or had the same handle.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this object from other objects that have
+                      or had the same handle.
                     format: date-time
                     type: string
                   deployedAt:
@@ -399,23 +390,22 @@ spec:
                       object.
                     type: string
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan or a
-                      subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   id:
                     description: Handle of the object, which is its unique name on
                       the gateway.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the object: Created, Adopted (under spec.adoptionPolicy)
-                      or Imported (by the crossplane.io/external-name annotation).
+                    description: 'How this resource came to own the object: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   state:
-                    description: |-
-                      Deployment state that the gateway has stored: deployed or undeployed. The gateway's
-                      routers apply a change a few seconds later.
+                    description: 'Deployment state that the gateway has stored: deployed
+                      or undeployed. The gateway''s routers apply a change a few seconds
+                      later.'
                     type: string
                   unknownFields:
                     description: Paths of the fields on the gateway that this provider
@@ -439,21 +429,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -465,9 +454,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -480,40 +468,37 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -524,15 +509,13 @@ spec:
                   owns it.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

@@ -57,26 +57,21 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          An LlmProvider connects a gateway to an LLM vendor's API. Its handle, its unique name on
-          the gateway, is the crossplane.io/external-name annotation or, if that is unset,
-          metadata.name. The handle is a lower-case DNS name and cannot be changed. An LLM provider
-          is not deleted while an LLM proxy on the gateway names it. Its API keys are deleted with it.
+        description: An LlmProvider connects a gateway to an LLM vendor's API. Its
+          handle, its unique name on the gateway, is the crossplane.io/external-name
+          annotation or, if that is unset, metadata.name. The handle is a lower-case
+          DNS name and cannot be changed. An LLM provider is not deleted while an
+          LLM proxy on the gateway names it. Its API keys are deleted with it.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -85,27 +80,29 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has an LLM provider with this handle. Never, the default,
-                  reports a conflict and leaves the LLM provider unchanged. Never still imports an LLM provider
-                  that has no owner if you set crossplane.io/external-name to its handle. Takeover adopts
-                  the LLM provider, even from another cluster, and replaces it. No policy adopts an LLM provider
-                  that another LlmProvider in this cluster owns.
+                description: What to do if the gateway already has an LLM provider
+                  with this handle. Never, the default, reports a conflict and leaves
+                  the LLM provider unchanged. Never still imports an LLM provider
+                  that has no owner if you set crossplane.io/external-name to its
+                  handle. Takeover adopts the LLM provider, even from another cluster,
+                  and replaces it. No policy adopts an LLM provider that another LlmProvider
+                  in this cluster owns.
                 enum:
                 - Never
                 - Takeover
                 type: string
               forProvider:
-                description: |-
-                  Complete definition of the LLM provider on the gateway. An update replaces the whole
-                  LLM provider, so settings that are missing here are removed, also after an adoption. Strings
-                  may contain template expressions such as {{ env "NAME" }}, which the gateway evaluates,
-                  unless the provider config sets templateExpressions to Deny.
+                description: Complete definition of the LLM provider on the gateway.
+                  An update replaces the whole LLM provider, so settings that are
+                  missing here are removed, also after an adoption. Strings may contain
+                  template expressions such as {{ env "NAME" }}, which the gateway
+                  evaluates, unless the provider config sets templateExpressions to
+                  Deny.
                 properties:
                   accessControl:
-                    description: |-
-                      Paths of the vendor's API that the gateway forwards. This does not authenticate callers:
-                      add a policy such as api-key-auth for that.
+                    description: 'Paths of the vendor''s API that the gateway forwards.
+                      This does not authenticate callers: add a policy such as api-key-auth
+                      for that.'
                     properties:
                       exceptions:
                         description: Requests to which the opposite of mode applies.
@@ -133,9 +130,9 @@ spec:
                               type: array
                               x-kubernetes-list-type: atomic
                             path:
-                              description: |-
-                                Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                matches the rest of a path, so /* matches all paths.
+                              description: Path relative to the context, for example
+                                /chat/completions or /models/{id}. A final * matches
+                                the rest of a path, so /* matches all paths.
                               maxLength: 2048
                               minLength: 1
                               type: string
@@ -150,9 +147,9 @@ spec:
                         type: array
                         x-kubernetes-list-type: atomic
                       mode:
-                        description: |-
-                          With allow_all, the gateway forwards all paths but the exceptions. With deny_all, it
-                          forwards only the exceptions.
+                        description: With allow_all, the gateway forwards all paths
+                          but the exceptions. With deny_all, it forwards only the
+                          exceptions.
                         enum:
                         - allow_all
                         - deny_all
@@ -163,10 +160,10 @@ spec:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations to set on the object on the gateway. The provider does not send
-                      metadata.annotations. Keys that begin with apiplatform.crossplane.io/ are the provider's,
-                      and gateway.api-platform.wso2.com/artifact-id is the gateway's.
+                    description: Annotations to set on the object on the gateway.
+                      The provider does not send metadata.annotations. Keys that begin
+                      with apiplatform.crossplane.io/ are the provider's, and gateway.api-platform.wso2.com/artifact-id
+                      is the gateway's.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -177,9 +174,8 @@ spec:
                         is set by the gateway
                       rule: '!(''gateway.api-platform.wso2.com/artifact-id'' in self)'
                   context:
-                    description: |-
-                      Base path under which the gateway serves the object, for example /chat. If unset, the
-                      object is served at the root.
+                    description: Base path under which the gateway serves the object,
+                      for example /chat. If unset, the object is served at the root.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:
@@ -188,54 +184,53 @@ spec:
                         /chat
                       rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                   deploymentState:
-                    description: |-
-                      Whether the gateway serves the object. With undeployed, the gateway keeps the object and
-                      its API keys under a private host, and routes no requests to it. If unset, the object is deployed.
+                    description: Whether the gateway serves the object. With undeployed,
+                      the gateway keeps the object and its API keys under a private
+                      host, and routes no requests to it. If unset, the object is
+                      deployed.
                     enum:
                     - deployed
                     - undeployed
                     type: string
                   displayName:
-                    description: |-
-                      Name for people to read. The combination of displayName and version must be unique
-                      among the gateway's objects of this kind.
+                    description: Name for people to read. The combination of displayName
+                      and version must be unique among the gateway's objects of this
+                      kind.
                     maxLength: 253
                     minLength: 1
                     type: string
                   globalFaultPolicies:
-                    description: |-
-                      Policies that run in list order when any request fails, for example log-message. The
-                      gateway skips a policy that cannot handle faults. Needs gateway 2026.10.0.
+                    description: Policies that run in list order when any request
+                      fails, for example log-message. The gateway skips a policy that
+                      cannot handle faults. Needs gateway 2026.10.0.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -246,39 +241,37 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   globalPolicies:
-                    description: |-
-                      Policies for all requests, applied in list order before operationPolicies. A rate limit
-                      here counts all paths together. Needs gateway 1.2.0.
+                    description: Policies for all requests, applied in list order
+                      before operationPolicies. A rate limit here counts all paths
+                      together. Needs gateway 1.2.0.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -299,23 +292,21 @@ spec:
                     - message: a label's key must not be empty or contain white space
                       rule: self.all(k, k != '' && !k.matches('[ \t\n\f\r]'))
                   operationFaultPolicies:
-                    description: |-
-                      Policies that run when a request to some paths and methods fails, before
-                      globalFaultPolicies. Needs gateway 2026.10.0.
+                    description: Policies that run when a request to some paths and
+                      methods fails, before globalFaultPolicies. Needs gateway 2026.10.0.
                     items:
                       description: An OperationPolicy is a PathPolicy that may have
                         a condition.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to. If unset, the policy applies
-                            to all requests on its paths.
+                          description: Expression that selects the requests the policy
+                            applies to. If unset, the policy applies to all requests
+                            on its paths.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example token-based-ratelimit.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -345,15 +336,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               params:
-                                description: |-
-                                  Parameters of the policy for these requests. In place of any string,
-                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                description: 'Parameters of the policy for these requests.
+                                  In place of any string, {valueFrom: {secretKeyRef:
+                                  {name, key}}} takes the value from a Secret.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
-                                description: |-
-                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                  matches the rest of a path, so /* matches all paths.
+                                description: Path relative to the context, for example
+                                  /chat/completions or /models/{id}. A final * matches
+                                  the rest of a path, so /* matches all paths.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -369,9 +360,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the latest
-                            version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -390,15 +380,14 @@ spec:
                         a condition.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to. If unset, the policy applies
-                            to all requests on its paths.
+                          description: Expression that selects the requests the policy
+                            applies to. If unset, the policy applies to all requests
+                            on its paths.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example token-based-ratelimit.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -428,15 +417,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               params:
-                                description: |-
-                                  Parameters of the policy for these requests. In place of any string,
-                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                description: 'Parameters of the policy for these requests.
+                                  In place of any string, {valueFrom: {secretKeyRef:
+                                  {name, key}}} takes the value from a Secret.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
-                                description: |-
-                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                  matches the rest of a path, so /* matches all paths.
+                                description: Path relative to the context, for example
+                                  /chat/completions or /models/{id}. A final * matches
+                                  the rest of a path, so /* matches all paths.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -452,9 +441,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the latest
-                            version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -473,9 +461,8 @@ spec:
                         provider or proxy.
                       properties:
                         name:
-                          description: |-
-                            Name of the policy, for example token-based-ratelimit. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example token-based-ratelimit.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
@@ -505,15 +492,15 @@ spec:
                                 type: array
                                 x-kubernetes-list-type: atomic
                               params:
-                                description: |-
-                                  Parameters of the policy for these requests. In place of any string,
-                                  {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+                                description: 'Parameters of the policy for these requests.
+                                  In place of any string, {valueFrom: {secretKeyRef:
+                                  {name, key}}} takes the value from a Secret.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
-                                description: |-
-                                  Path relative to the context, for example /chat/completions or /models/{id}. A final *
-                                  matches the rest of a path, so /* matches all paths.
+                                description: Path relative to the context, for example
+                                  /chat/completions or /models/{id}. A final * matches
+                                  the rest of a path, so /* matches all paths.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -529,9 +516,8 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the latest
-                            version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -547,25 +533,24 @@ spec:
                       defaults apply. Needs gateway 1.2.0.
                     properties:
                       idleTimeout:
-                        description: |-
-                          Maximum time that a request may go without traffic, as a number with the unit
-                          ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
-                          default applies.
+                        description: Maximum time that a request may go without traffic,
+                          as a number with the unit ms, s, m or h, for example 30s.
+                          0s means no limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                       timeout:
-                        description: |-
-                          Maximum duration of a whole request, as a number with the unit ms, s, m or h,
-                          for example 15s. 0s means no limit. If unset, the gateway's default applies.
+                        description: Maximum duration of a whole request, as a number
+                          with the unit ms, s, m or h, for example 15s. 0s means no
+                          limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                     type: object
                   template:
-                    description: |-
-                      Handle of the vendor's template on the gateway, for example the built-in openai. Set one
-                      of template, templateRef and templateSelector.
+                    description: Handle of the vendor's template on the gateway, for
+                      example the built-in openai. Set one of template, templateRef
+                      and templateSelector.
                     maxLength: 253
                     pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                     type: string
@@ -585,10 +570,9 @@ spec:
                     description: Selects the LlmProviderTemplate to use.
                     properties:
                       matchControllerRef:
-                        description: |-
-                          If true, the selected resource must have the same controller reference as this
-                          resource, which means that one composite resource composes both. Defaults to
-                          false.
+                        description: If true, the selected resource must have the
+                          same controller reference as this resource, which means
+                          that one composite resource composes both. Defaults to false.
                         type: boolean
                       matchLabels:
                         additionalProperties:
@@ -603,49 +587,50 @@ spec:
                       rule: has(self.matchLabels) && size(self.matchLabels) > 0 ||
                         has(self.matchControllerRef) && self.matchControllerRef
                   upstream:
-                    description: |-
-                      Vendor's API that the gateway forwards requests to, with the vendor's key. The gateway
-                      ignores hostRewrite.
+                    description: Vendor's API that the gateway forwards requests to,
+                      with the vendor's key. The gateway ignores hostRewrite.
                     properties:
                       auth:
                         description: Credential that the gateway sends to the backend.
                           If unset, the gateway sends none.
                         properties:
                           header:
-                            description: |-
-                              Name of the header that carries the credential, for example Authorization. Required
-                              for the type api-key without policyParams.
+                            description: Name of the header that carries the credential,
+                              for example Authorization. Required for the type api-key
+                              without policyParams.
                             maxLength: 256
                             pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                             type: string
                           policyName:
-                            description: |-
-                              Policy that authenticates. If unset, the gateway uses set-headers for api-key, and
-                              oauth2-generator for oauth2. Needs gateway 2026.09.24.
+                            description: Policy that authenticates. If unset, the
+                              gateway uses set-headers for api-key, and oauth2-generator
+                              for oauth2. Needs gateway 2026.09.24.
                             maxLength: 255
                             minLength: 1
                             type: string
                           policyParams:
-                            description: |-
-                              Parameters of that policy, for example tokenEndpoint, clientId and clientSecret. In place
-                              of any string, {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
-                              A secret in clear text is refused. Needs gateway 2026.09.24.
+                            description: 'Parameters of that policy, for example tokenEndpoint,
+                              clientId and clientSecret. In place of any string, {valueFrom:
+                              {secretKeyRef: {name, key}}} takes the value from a
+                              Secret. A secret in clear text is refused. Needs gateway
+                              2026.09.24.'
                             type: object
                             x-kubernetes-preserve-unknown-fields: true
                           policyVersion:
-                            description: |-
-                              Major version of that policy, for example v1. If unset, the gateway uses the latest
-                              version in its image. Needs gateway 2026.09.24.
+                            description: Major version of that policy, for example
+                              v1. If unset, the gateway uses the latest version in
+                              its image. Needs gateway 2026.09.24.
                             maxLength: 64
                             pattern: ^v\d+$
                             type: string
                           type:
                             default: api-key
-                            description: |-
-                              With api-key, the gateway sends a credential in a header. With oauth2, it gets a token
-                              as policyParams say. With other, the policy in policyName authenticates; without
-                              policyName, other means none. With none, the gateway sends no credential, but a policy
-                              such as aws-authentication may.
+                            description: With api-key, the gateway sends a credential
+                              in a header. With oauth2, it gets a token as policyParams
+                              say. With other, the policy in policyName authenticates;
+                              without policyName, other means none. With none, the
+                              gateway sends no credential, but a policy such as aws-authentication
+                              may.
                             enum:
                             - api-key
                             - oauth2
@@ -653,9 +638,8 @@ spec:
                             - none
                             type: string
                           valueManagedSecretRef:
-                            description: |-
-                              ManagedSecret that contains the credential, in the same namespace and on the same
-                              gateway.
+                            description: ManagedSecret that contains the credential,
+                              in the same namespace and on the same gateway.
                             properties:
                               name:
                                 description: Name of the managed resource, in the
@@ -667,16 +651,16 @@ spec:
                             - name
                             type: object
                           valuePrefix:
-                            description: |-
-                              Text that precedes the credential in the header, for example "Bearer " with its
-                              trailing space. Printable ASCII without braces.
+                            description: Text that precedes the credential in the
+                              header, for example "Bearer " with its trailing space.
+                              Printable ASCII without braces.
                             maxLength: 256
                             pattern: ^[ -z|~]*$
                             type: string
                           valueSecretRef:
-                            description: |-
-                              Secret that contains the credential. The provider stores the value as an encrypted
-                              secret on the gateway, and applies every edit of the Secret.
+                            description: Secret that contains the credential. The
+                              provider stores the value as an encrypted secret on
+                              the gateway, and applies every edit of the Secret.
                             properties:
                               key:
                                 description: Key of the Secret that contains the value.
@@ -713,27 +697,26 @@ spec:
                           rule: self.type != 'none' || !has(self.policyName) && !has(self.policyVersion)
                             && !has(self.policyParams)
                       hostRewrite:
-                        description: |-
-                          How the gateway treats the Host header: auto replaces the header with the
-                          backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                          auto.
+                        description: 'How the gateway treats the Host header: auto
+                          replaces the header with the backend''s host name, and manual
+                          leaves it unchanged. If unset, the gateway uses auto.'
                         enum:
                         - auto
                         - manual
                         type: string
                       ref:
-                        description: |-
-                          Name of an entry in upstreamDefinitions. All requests go to the first URL of
-                          that entry. Set either url or ref.
+                        description: Name of an entry in upstreamDefinitions. All
+                          requests go to the first URL of that entry. Set either url
+                          or ref.
                         maxLength: 100
                         minLength: 1
                         pattern: ^[a-zA-Z0-9\-_]+$
                         type: string
                       url:
-                        description: |-
-                          URL of the backend, http or https, with an optional base path, for example
-                          http://books.default.svc:8080/v2. May contain template expressions, which the
-                          gateway evaluates. Set either url or ref.
+                        description: URL of the backend, http or https, with an optional
+                          base path, for example http://books.default.svc:8080/v2.
+                          May contain template expressions, which the gateway evaluates.
+                          Set either url or ref.
                         maxLength: 2048
                         type: string
                         x-kubernetes-validations:
@@ -748,22 +731,21 @@ spec:
                     description: Named backends that upstream can refer to. Needs
                       gateway 1.2.0.
                     items:
-                      description: |-
-                        An UpstreamDefinition is a named backend that upstreams and policies can refer
-                        to.
+                      description: An UpstreamDefinition is a named backend that upstreams
+                        and policies can refer to.
                       properties:
                         basePath:
-                          description: |-
-                            Prefix that the gateway adds to the path of every request to this backend, for
-                            example /api/v2. Must start with a slash and must not end with one. If unset, no
-                            prefix is added.
+                          description: Prefix that the gateway adds to the path of
+                            every request to this backend, for example /api/v2. Must
+                            start with a slash and must not end with one. If unset,
+                            no prefix is added.
                           maxLength: 1024
                           pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                           type: string
                         name:
-                          description: |-
-                            Name by which upstreams and policies refer to this backend. May contain letters,
-                            digits, hyphens and underscores.
+                          description: Name by which upstreams and policies refer
+                            to this backend. May contain letters, digits, hyphens
+                            and underscores.
                           maxLength: 100
                           minLength: 1
                           pattern: ^[a-zA-Z0-9\-_]+$
@@ -773,32 +755,32 @@ spec:
                             defaults apply.
                           properties:
                             connect:
-                              description: |-
-                                Maximum time to open a connection to the backend, as a number with the unit ms,
-                                s, m or h, for example 5s. Must be greater than zero. If unset, the gateway's
-                                default applies.
+                              description: Maximum time to open a connection to the
+                                backend, as a number with the unit ms, s, m or h,
+                                for example 5s. Must be greater than zero. If unset,
+                                the gateway's default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                           type: object
                         tls:
-                          description: |-
-                            TLS settings for connections to this backend, whose URLs must be https. Only a RestApi
-                            or an Agent can have them. Needs gateway 2026.10.0.
+                          description: TLS settings for connections to this backend,
+                            whose URLs must be https. Only a RestApi or an Agent can
+                            have them. Needs gateway 2026.10.0.
                           properties:
                             identity:
-                              description: |-
-                                Name of a Certificate in the same namespace, with the usage identity. The gateway
-                                presents this certificate to the backend. If unset, the gateway presents its default
-                                identity.
+                              description: Name of a Certificate in the same namespace,
+                                with the usage identity. The gateway presents this
+                                certificate to the backend. If unset, the gateway
+                                presents its default identity.
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               type: string
                             trustedCAs:
-                              description: |-
-                                Names of Certificates in the same namespace, with the usage upstream. For this backend,
-                                the gateway trusts only these certificates. If unset, the gateway's whole trust store
-                                applies.
+                              description: Names of Certificates in the same namespace,
+                                with the usage upstream. For this backend, the gateway
+                                trusts only these certificates. If unset, the gateway's
+                                whole trust store applies.
                               items:
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -808,9 +790,9 @@ spec:
                               type: array
                               x-kubernetes-list-type: set
                             verifyHostName:
-                              description: |-
-                                Whether the backend's certificate must match the host name in the URL. If unset, the
-                                gateway checks the host name.
+                              description: Whether the backend's certificate must
+                                match the host name in the URL. If unset, the gateway
+                                checks the host name.
                               type: boolean
                           type: object
                           x-kubernetes-validations:
@@ -824,18 +806,19 @@ spec:
                             description: An UpstreamTarget is one address of a backend.
                             properties:
                               url:
-                                description: |-
-                                  URL of the backend, http or https, with host and port but no path. Put the path
-                                  in the definition's basePath. May contain template expressions.
+                                description: URL of the backend, http or https, with
+                                  host and port but no path. Put the path in the definition's
+                                  basePath. May contain template expressions.
                                 maxLength: 2048
                                 pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                 type: string
                               weight:
-                                description: |-
-                                  Share of requests for this URL relative to the other URLs, from 0 to 100.
-                                  Weights apply only when a policy selects the upstream definition, and a URL with
-                                  weight 0 still receives requests. upstream.main.ref and upstream.sandbox.ref
-                                  ignore weights and send all requests to the first URL.
+                                description: Share of requests for this URL relative
+                                  to the other URLs, from 0 to 100. Weights apply
+                                  only when a policy selects the upstream definition,
+                                  and a URL with weight 0 still receives requests.
+                                  upstream.main.ref and upstream.sandbox.ref ignore
+                                  weights and send all requests to the first URL.
                                 format: int64
                                 maximum: 100
                                 minimum: 0
@@ -864,9 +847,9 @@ spec:
                     - message: version must look like v1, v1.0 or 1.0.1
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhost:
-                    description: |-
-                      Host name under which the gateway serves the object, for example ai.example.com or
-                      *.example.com. If unset, the gateway uses its default host.
+                    description: Host name under which the gateway serves the object,
+                      for example ai.example.com or *.example.com. If unset, the gateway
+                      uses its default host.
                     maxLength: 512
                     pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                     type: string
@@ -897,17 +880,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -921,10 +902,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -937,20 +917,21 @@ spec:
                 - name
                 type: object
               unknownFields:
-                description: |-
-                  What to do before the first update of an LLM provider that has fields which this provider
-                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
-                  allows the update, which removes them. Later updates remove such fields in either case.
+                description: What to do before the first update of an LLM provider
+                  that has fields which this provider does not know. Refuse, which
+                  applies if unset, names the fields and writes nothing. Erase allows
+                  the update, which removes them. Later updates remove such fields
+                  in either case.
                 enum:
                 - Refuse
                 - Erase
                 type: string
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -982,9 +963,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish this
-                      object from other objects that have or had the same handle.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this object from other objects that have
+                      or had the same handle.
                     format: date-time
                     type: string
                   deployedAt:
@@ -1000,28 +981,27 @@ spec:
                       object.
                     type: string
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan or a
-                      subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   id:
                     description: Handle of the object, which is its unique name on
                       the gateway.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the object: Created, Adopted (under spec.adoptionPolicy)
-                      or Imported (by the crossplane.io/external-name annotation).
+                    description: 'How this resource came to own the object: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   revision:
-                    description: |-
-                      Digest of the settings that the gateway copies into LLM proxies. When it changes, the
-                      provider updates the LlmProxies that use this LLM provider.
+                    description: Digest of the settings that the gateway copies into
+                      LLM proxies. When it changes, the provider updates the LlmProxies
+                      that use this LLM provider.
                     type: string
                   state:
-                    description: |-
-                      Deployment state that the gateway has stored: deployed or undeployed. The gateway's
-                      routers apply a change a few seconds later.
+                    description: 'Deployment state that the gateway has stored: deployed
+                      or undeployed. The gateway''s routers apply a change a few seconds
+                      later.'
                     type: string
                   template:
                     description: Handle of the template that the LLM provider has
@@ -1049,21 +1029,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -1075,9 +1054,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -1090,40 +1068,37 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -1134,15 +1109,13 @@ spec:
                   this resource owns it.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

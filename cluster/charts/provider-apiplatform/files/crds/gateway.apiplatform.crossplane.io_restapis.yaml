@@ -60,26 +60,20 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          A RestApi is an HTTP API that a gateway serves. The API's handle, its unique
-          name on the gateway, is the crossplane.io/external-name annotation or, if that
-          is unset, metadata.name. The handle cannot be changed. Deleting a RestApi also
-          deletes the API's subscriptions and API keys on the gateway.
+        description: A RestApi is an HTTP API that a gateway serves. The API's handle,
+          its unique name on the gateway, is the crossplane.io/external-name annotation
+          or, if that is unset, metadata.name. The handle cannot be changed. Deleting
+          a RestApi also deletes the API's subscriptions and API keys on the gateway.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -88,34 +82,33 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has an API with this handle. Never, the
-                  default, reports a conflict and leaves the API unchanged. Never still imports an
-                  API that has no owner annotation if you set crossplane.io/external-name to its
-                  handle. Takeover adopts the API, even from another cluster, and replaces its
-                  definition. No policy adopts an API that another RestApi in this cluster owns.
+                description: What to do if the gateway already has an API with this
+                  handle. Never, the default, reports a conflict and leaves the API
+                  unchanged. Never still imports an API that has no owner annotation
+                  if you set crossplane.io/external-name to its handle. Takeover adopts
+                  the API, even from another cluster, and replaces its definition.
+                  No policy adopts an API that another RestApi in this cluster owns.
                   Under every policy, a RestApi recovers an API that it created itself.
                 enum:
                 - Never
                 - Takeover
                 type: string
               forProvider:
-                description: |-
-                  Complete definition of the API on the gateway. Every field can be changed. An
-                  update replaces the whole API, so settings that are missing here are removed,
-                  also from an adopted API. Strings may contain template expressions such as
-                  {{ secret "name" }} or {{ env "NAME" }}, which the gateway evaluates, unless the
-                  provider config sets templateExpressions to Deny.
+                description: Complete definition of the API on the gateway. Every
+                  field can be changed. An update replaces the whole API, so settings
+                  that are missing here are removed, also from an adopted API. Strings
+                  may contain template expressions such as {{ secret "name" }} or
+                  {{ env "NAME" }}, which the gateway evaluates, unless the provider
+                  config sets templateExpressions to Deny.
                 properties:
                   annotations:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Annotations to set on the API on the gateway. The provider does not send
-                      metadata.annotations. Two keys are rejected: apiplatform.crossplane.io/owner, in
-                      which the provider records the API's owner, and
-                      gateway.api-platform.wso2.com/artifact-id, which could make a create overwrite
-                      another API.
+                    description: 'Annotations to set on the API on the gateway. The
+                      provider does not send metadata.annotations. Two keys are rejected:
+                      apiplatform.crossplane.io/owner, in which the provider records
+                      the API''s owner, and gateway.api-platform.wso2.com/artifact-id,
+                      which could make a create overwrite another API.'
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -127,11 +120,11 @@ spec:
                         API
                       rule: '!(''gateway.api-platform.wso2.com/artifact-id'' in self)'
                   context:
-                    description: |-
-                      Base path of all operations, for example /books or /books/$version. The gateway
-                      replaces $version with the API's version. The path has at most 200 characters,
-                      starts with a slash and, unless it is the root, does not end with one. Objects
-                      may share a context, but no route: a method, path and host.
+                    description: 'Base path of all operations, for example /books
+                      or /books/$version. The gateway replaces $version with the API''s
+                      version. The path has at most 200 characters, starts with a
+                      slash and, unless it is the root, does not end with one. Objects
+                      may share a context, but no route: a method, path and host.'
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -141,19 +134,18 @@ spec:
                         /books
                       rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                   deploymentState:
-                    description: |-
-                      Whether the gateway serves the API. With undeployed, the gateway stops routing
-                      requests but keeps the API, its subscriptions and its API keys, under a private
-                      host, so that another object can have its routes. If unset, the API is deployed.
+                    description: Whether the gateway serves the API. With undeployed,
+                      the gateway stops routing requests but keeps the API, its subscriptions
+                      and its API keys, under a private host, so that another object
+                      can have its routes. If unset, the API is deployed.
                     enum:
                     - deployed
                     - undeployed
                     type: string
                   displayName:
-                    description: |-
-                      Display name of the API: at most 100 letters, digits, spaces, hyphens,
-                      underscores and dots. The combination of displayName and version must be unique
-                      on the gateway.
+                    description: 'Display name of the API: at most 100 letters, digits,
+                      spaces, hyphens, underscores and dots. The combination of displayName
+                      and version must be unique on the gateway.'
                     maxLength: 512
                     minLength: 1
                     type: string
@@ -162,40 +154,37 @@ spec:
                         hyphens, underscores and dots
                       rule: self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
                   faultPolicies:
-                    description: |-
-                      Policies that run in list order when a request to any operation fails, for example
-                      log-message. The gateway skips a policy that cannot handle faults. Needs gateway
-                      2026.10.0.
+                    description: Policies that run in list order when a request to
+                      any operation fails, for example log-message. The gateway skips
+                      a policy that cannot handle faults. Needs gateway 2026.10.0.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -208,9 +197,8 @@ spec:
                   labels:
                     additionalProperties:
                       type: string
-                    description: |-
-                      Labels to set on the API on the gateway. The provider does not send
-                      metadata.labels.
+                    description: Labels to set on the API on the gateway. The provider
+                      does not send metadata.labels.
                     maxProperties: 64
                     type: object
                     x-kubernetes-validations:
@@ -222,39 +210,39 @@ spec:
                       description: An Operation is one route of an API.
                       properties:
                         faultPolicies:
-                          description: |-
-                            Policies that run in list order when a request to this operation fails, before the API's
-                            faultPolicies. Needs gateway 2026.10.0.
+                          description: Policies that run in list order when a request
+                            to this operation fails, before the API's faultPolicies.
+                            Needs gateway 2026.10.0.
                           items:
                             description: A Policy is a processing step that the gateway
                               applies to requests or responses.
                             properties:
                               executionCondition:
-                                description: |-
-                                  Expression that selects the requests the policy applies to, for example
-                                  request.metadata[authenticated] != true. If unset, the policy applies to all
-                                  requests.
+                                description: Expression that selects the requests
+                                  the policy applies to, for example request.metadata[authenticated]
+                                  != true. If unset, the policy applies to all requests.
                                 maxLength: 4096
                                 type: string
                               name:
-                                description: |-
-                                  Name of the policy, for example set-headers. The gateway's image must include
-                                  the policy.
+                                description: Name of the policy, for example set-headers.
+                                  The gateway's image must include the policy.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               params:
-                                description: |-
-                                  Parameters of the policy. Each policy defines its own. The gateway validates
-                                  them, and its errors appear in the Applied condition. In place of any string, write
-                                  {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                                  same namespace. The gateway then stores the value encrypted.
+                                description: 'Parameters of the policy. Each policy
+                                  defines its own. The gateway validates them, and
+                                  its errors appear in the Applied condition. In place
+                                  of any string, write {valueFrom: {secretKeyRef:
+                                  {name, key}}} to take the value from a Secret in
+                                  the same namespace. The gateway then stores the
+                                  value encrypted.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
-                                description: |-
-                                  Major version of the policy, for example v1. If unset, the gateway uses the
-                                  latest version in its image.
+                                description: Major version of the policy, for example
+                                  v1. If unset, the gateway uses the latest version
+                                  in its image.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -265,14 +253,13 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         match:
-                          description: |-
-                            Alternative to method and path that can also match a path prefix and headers.
-                            Gateway 1.1.0 does not support this field.
+                          description: Alternative to method and path that can also
+                            match a path prefix and headers. Gateway 1.1.0 does not
+                            support this field.
                           properties:
                             headers:
-                              description: |-
-                                Headers to match. A request must match all of them. If unset, headers are not
-                                checked.
+                              description: Headers to match. A request must match
+                                all of them. If unset, headers are not checked.
                               items:
                                 description: A HeaderMatch is a header that a request
                                   must have to match an operation.
@@ -284,17 +271,16 @@ spec:
                                     pattern: ^[a-zA-Z0-9!#$%&'*+\-.^_`|~]+$
                                     type: string
                                   type:
-                                    description: |-
-                                      Whether value is an exact string or a regular expression. If unset, the gateway
+                                    description: Whether value is an exact string
+                                      or a regular expression. If unset, the gateway
                                       uses Exact.
                                     enum:
                                     - Exact
                                     - RegularExpression
                                     type: string
                                   value:
-                                    description: |-
-                                      Value that the header must have, or a regular expression if type is
-                                      RegularExpression.
+                                    description: Value that the header must have,
+                                      or a regular expression if type is RegularExpression.
                                     maxLength: 4096
                                     type: string
                                 required:
@@ -319,10 +305,11 @@ spec:
                               description: Request path to match.
                               properties:
                                 type:
-                                  description: |-
-                                    Exact matches only the path itself. PathPrefix is meant to match every path
-                                    below it too, but gateway 1.2.0 treats it like Exact; end the path with /* there.
-                                    If unset, the gateway uses Exact.
+                                  description: Exact matches only the path itself.
+                                    PathPrefix is meant to match every path below
+                                    it too, but gateway 1.2.0 treats it like Exact;
+                                    end the path with /* there. If unset, the gateway
+                                    uses Exact.
                                   enum:
                                   - Exact
                                   - PathPrefix
@@ -354,47 +341,46 @@ spec:
                           - OPTIONS
                           type: string
                         path:
-                          description: |-
-                            Path of the operation relative to the API's context, with optional parameters,
-                            for example /books/{id}. Set either method and path, or match.
+                          description: Path of the operation relative to the API's
+                            context, with optional parameters, for example /books/{id}.
+                            Set either method and path, or match.
                           maxLength: 2048
                           minLength: 1
                           pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
                           type: string
                         policies:
-                          description: |-
-                            Policies for this operation, applied in list order, in addition to the API's
-                            policies.
+                          description: Policies for this operation, applied in list
+                            order, in addition to the API's policies.
                           items:
                             description: A Policy is a processing step that the gateway
                               applies to requests or responses.
                             properties:
                               executionCondition:
-                                description: |-
-                                  Expression that selects the requests the policy applies to, for example
-                                  request.metadata[authenticated] != true. If unset, the policy applies to all
-                                  requests.
+                                description: Expression that selects the requests
+                                  the policy applies to, for example request.metadata[authenticated]
+                                  != true. If unset, the policy applies to all requests.
                                 maxLength: 4096
                                 type: string
                               name:
-                                description: |-
-                                  Name of the policy, for example set-headers. The gateway's image must include
-                                  the policy.
+                                description: Name of the policy, for example set-headers.
+                                  The gateway's image must include the policy.
                                 maxLength: 255
                                 minLength: 1
                                 type: string
                               params:
-                                description: |-
-                                  Parameters of the policy. Each policy defines its own. The gateway validates
-                                  them, and its errors appear in the Applied condition. In place of any string, write
-                                  {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                                  same namespace. The gateway then stores the value encrypted.
+                                description: 'Parameters of the policy. Each policy
+                                  defines its own. The gateway validates them, and
+                                  its errors appear in the Applied condition. In place
+                                  of any string, write {valueFrom: {secretKeyRef:
+                                  {name, key}}} to take the value from a Secret in
+                                  the same namespace. The gateway then stores the
+                                  value encrypted.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
-                                description: |-
-                                  Major version of the policy, for example v1. If unset, the gateway uses the
-                                  latest version in its image.
+                                description: Major version of the policy, for example
+                                  v1. If unset, the gateway uses the latest version
+                                  in its image.
                                 maxLength: 64
                                 pattern: ^v\d+$
                                 type: string
@@ -405,22 +391,23 @@ spec:
                           type: array
                           x-kubernetes-list-type: atomic
                         resilience:
-                          description: |-
-                            Timeouts for this operation. If unset, the API's resilience applies. Gateway
-                            1.1.0 does not support this field.
+                          description: Timeouts for this operation. If unset, the
+                            API's resilience applies. Gateway 1.1.0 does not support
+                            this field.
                           properties:
                             idleTimeout:
-                              description: |-
-                                Maximum time that a request may go without traffic, as a number with the unit
-                                ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
-                                default applies.
+                              description: Maximum time that a request may go without
+                                traffic, as a number with the unit ms, s, m or h,
+                                for example 30s. 0s means no limit. If unset, the
+                                gateway's default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                             timeout:
-                              description: |-
-                                Maximum duration of a whole request, as a number with the unit ms, s, m or h,
-                                for example 15s. 0s means no limit. If unset, the gateway's default applies.
+                              description: Maximum duration of a whole request, as
+                                a number with the unit ms, s, m or h, for example
+                                15s. 0s means no limit. If unset, the gateway's default
+                                applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
@@ -436,40 +423,37 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   policies:
-                    description: |-
-                      Policies for all operations, applied in list order. The gateway checks
-                      subscription tokens and rate limits only if the API or the operation has the
-                      policy subscription-validation.
+                    description: Policies for all operations, applied in list order.
+                      The gateway checks subscription tokens and rate limits only
+                      if the API or the operation has the policy subscription-validation.
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: |-
-                            Expression that selects the requests the policy applies to, for example
-                            request.metadata[authenticated] != true. If unset, the policy applies to all
-                            requests.
+                          description: Expression that selects the requests the policy
+                            applies to, for example request.metadata[authenticated]
+                            != true. If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
-                          description: |-
-                            Name of the policy, for example set-headers. The gateway's image must include
-                            the policy.
+                          description: Name of the policy, for example set-headers.
+                            The gateway's image must include the policy.
                           maxLength: 255
                           minLength: 1
                           type: string
                         params:
-                          description: |-
-                            Parameters of the policy. Each policy defines its own. The gateway validates
-                            them, and its errors appear in the Applied condition. In place of any string, write
-                            {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
-                            same namespace. The gateway then stores the value encrypted.
+                          description: 'Parameters of the policy. Each policy defines
+                            its own. The gateway validates them, and its errors appear
+                            in the Applied condition. In place of any string, write
+                            {valueFrom: {secretKeyRef: {name, key}}} to take the value
+                            from a Secret in the same namespace. The gateway then
+                            stores the value encrypted.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
-                          description: |-
-                            Major version of the policy, for example v1. If unset, the gateway uses the
-                            latest version in its image.
+                          description: Major version of the policy, for example v1.
+                            If unset, the gateway uses the latest version in its image.
                           maxLength: 64
                           pattern: ^v\d+$
                           type: string
@@ -480,36 +464,34 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   resilience:
-                    description: |-
-                      Timeouts for operations that do not set their own. If unset, the gateway's
-                      defaults apply. Gateway 1.1.0 does not support this field.
+                    description: Timeouts for operations that do not set their own.
+                      If unset, the gateway's defaults apply. Gateway 1.1.0 does not
+                      support this field.
                     properties:
                       idleTimeout:
-                        description: |-
-                          Maximum time that a request may go without traffic, as a number with the unit
-                          ms, s, m or h, for example 30s. 0s means no limit. If unset, the gateway's
-                          default applies.
+                        description: Maximum time that a request may go without traffic,
+                          as a number with the unit ms, s, m or h, for example 30s.
+                          0s means no limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                       timeout:
-                        description: |-
-                          Maximum duration of a whole request, as a number with the unit ms, s, m or h,
-                          for example 15s. 0s means no limit. If unset, the gateway's default applies.
+                        description: Maximum duration of a whole request, as a number
+                          with the unit ms, s, m or h, for example 15s. 0s means no
+                          limit. If unset, the gateway's default applies.
                         maxLength: 256
                         pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                         type: string
                     type: object
                   subscriptionPlanRefs:
-                    description: |-
-                      SubscriptionPlans in the same namespace that subscriptions to this API may use.
-                      The provider creates the API only after all of these plans exist on the gateway,
-                      because an API with an empty plan list would allow every plan.
+                    description: SubscriptionPlans in the same namespace that subscriptions
+                      to this API may use. The provider creates the API only after
+                      all of these plans exist on the gateway, because an API with
+                      an empty plan list would allow every plan.
                     items:
-                      description: |-
-                        A Reference names a managed resource in the same namespace. The provider
-                        resolves the reference on every reconcile, so it follows a changed name or a
-                        replaced resource.
+                      description: A Reference names a managed resource in the same
+                        namespace. The provider resolves the reference on every reconcile,
+                        so it follows a changed name or a replaced resource.
                       properties:
                         name:
                           description: Name of the managed resource, in the same namespace.
@@ -523,10 +505,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   subscriptionPlans:
-                    description: |-
-                      Plans that subscriptions to this API may use, by their names on the gateway. The
-                      provider merges this list with subscriptionPlanRefs. If both lists are empty,
-                      every plan is allowed. The gateway does not check that the named plans exist.
+                    description: Plans that subscriptions to this API may use, by
+                      their names on the gateway. The provider merges this list with
+                      subscriptionPlanRefs. If both lists are empty, every plan is
+                      allowed. The gateway does not check that the named plans exist.
                     items:
                       description: A PlanName is the name of a subscription plan on
                         the gateway.
@@ -543,27 +525,27 @@ spec:
                         description: Backend for production traffic.
                         properties:
                           hostRewrite:
-                            description: |-
-                              How the gateway treats the Host header: auto replaces the header with the
-                              backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                              auto.
+                            description: 'How the gateway treats the Host header:
+                              auto replaces the header with the backend''s host name,
+                              and manual leaves it unchanged. If unset, the gateway
+                              uses auto.'
                             enum:
                             - auto
                             - manual
                             type: string
                           ref:
-                            description: |-
-                              Name of an entry in upstreamDefinitions. All requests go to the first URL of
-                              that entry. Set either url or ref.
+                            description: Name of an entry in upstreamDefinitions.
+                              All requests go to the first URL of that entry. Set
+                              either url or ref.
                             maxLength: 100
                             minLength: 1
                             pattern: ^[a-zA-Z0-9\-_]+$
                             type: string
                           url:
-                            description: |-
-                              URL of the backend, http or https, with an optional base path, for example
-                              http://books.default.svc:8080/v2. May contain template expressions, which the
-                              gateway evaluates. Set either url or ref.
+                            description: URL of the backend, http or https, with an
+                              optional base path, for example http://books.default.svc:8080/v2.
+                              May contain template expressions, which the gateway
+                              evaluates. Set either url or ref.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -579,27 +561,27 @@ spec:
                           has no sandbox backend.
                         properties:
                           hostRewrite:
-                            description: |-
-                              How the gateway treats the Host header: auto replaces the header with the
-                              backend's host name, and manual leaves it unchanged. If unset, the gateway uses
-                              auto.
+                            description: 'How the gateway treats the Host header:
+                              auto replaces the header with the backend''s host name,
+                              and manual leaves it unchanged. If unset, the gateway
+                              uses auto.'
                             enum:
                             - auto
                             - manual
                             type: string
                           ref:
-                            description: |-
-                              Name of an entry in upstreamDefinitions. All requests go to the first URL of
-                              that entry. Set either url or ref.
+                            description: Name of an entry in upstreamDefinitions.
+                              All requests go to the first URL of that entry. Set
+                              either url or ref.
                             maxLength: 100
                             minLength: 1
                             pattern: ^[a-zA-Z0-9\-_]+$
                             type: string
                           url:
-                            description: |-
-                              URL of the backend, http or https, with an optional base path, for example
-                              http://books.default.svc:8080/v2. May contain template expressions, which the
-                              gateway evaluates. Set either url or ref.
+                            description: URL of the backend, http or https, with an
+                              optional base path, for example http://books.default.svc:8080/v2.
+                              May contain template expressions, which the gateway
+                              evaluates. Set either url or ref.
                             maxLength: 2048
                             type: string
                             x-kubernetes-validations:
@@ -617,22 +599,21 @@ spec:
                     description: Named backends that upstream and policies can refer
                       to.
                     items:
-                      description: |-
-                        An UpstreamDefinition is a named backend that upstreams and policies can refer
-                        to.
+                      description: An UpstreamDefinition is a named backend that upstreams
+                        and policies can refer to.
                       properties:
                         basePath:
-                          description: |-
-                            Prefix that the gateway adds to the path of every request to this backend, for
-                            example /api/v2. Must start with a slash and must not end with one. If unset, no
-                            prefix is added.
+                          description: Prefix that the gateway adds to the path of
+                            every request to this backend, for example /api/v2. Must
+                            start with a slash and must not end with one. If unset,
+                            no prefix is added.
                           maxLength: 1024
                           pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                           type: string
                         name:
-                          description: |-
-                            Name by which upstreams and policies refer to this backend. May contain letters,
-                            digits, hyphens and underscores.
+                          description: Name by which upstreams and policies refer
+                            to this backend. May contain letters, digits, hyphens
+                            and underscores.
                           maxLength: 100
                           minLength: 1
                           pattern: ^[a-zA-Z0-9\-_]+$
@@ -642,32 +623,32 @@ spec:
                             defaults apply.
                           properties:
                             connect:
-                              description: |-
-                                Maximum time to open a connection to the backend, as a number with the unit ms,
-                                s, m or h, for example 5s. Must be greater than zero. If unset, the gateway's
-                                default applies.
+                              description: Maximum time to open a connection to the
+                                backend, as a number with the unit ms, s, m or h,
+                                for example 5s. Must be greater than zero. If unset,
+                                the gateway's default applies.
                               maxLength: 256
                               pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
                               type: string
                           type: object
                         tls:
-                          description: |-
-                            TLS settings for connections to this backend, whose URLs must be https. Only a RestApi
-                            or an Agent can have them. Needs gateway 2026.10.0.
+                          description: TLS settings for connections to this backend,
+                            whose URLs must be https. Only a RestApi or an Agent can
+                            have them. Needs gateway 2026.10.0.
                           properties:
                             identity:
-                              description: |-
-                                Name of a Certificate in the same namespace, with the usage identity. The gateway
-                                presents this certificate to the backend. If unset, the gateway presents its default
-                                identity.
+                              description: Name of a Certificate in the same namespace,
+                                with the usage identity. The gateway presents this
+                                certificate to the backend. If unset, the gateway
+                                presents its default identity.
                               maxLength: 253
                               pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
                               type: string
                             trustedCAs:
-                              description: |-
-                                Names of Certificates in the same namespace, with the usage upstream. For this backend,
-                                the gateway trusts only these certificates. If unset, the gateway's whole trust store
-                                applies.
+                              description: Names of Certificates in the same namespace,
+                                with the usage upstream. For this backend, the gateway
+                                trusts only these certificates. If unset, the gateway's
+                                whole trust store applies.
                               items:
                                 maxLength: 253
                                 pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
@@ -677,9 +658,9 @@ spec:
                               type: array
                               x-kubernetes-list-type: set
                             verifyHostName:
-                              description: |-
-                                Whether the backend's certificate must match the host name in the URL. If unset, the
-                                gateway checks the host name.
+                              description: Whether the backend's certificate must
+                                match the host name in the URL. If unset, the gateway
+                                checks the host name.
                               type: boolean
                           type: object
                           x-kubernetes-validations:
@@ -693,18 +674,19 @@ spec:
                             description: An UpstreamTarget is one address of a backend.
                             properties:
                               url:
-                                description: |-
-                                  URL of the backend, http or https, with host and port but no path. Put the path
-                                  in the definition's basePath. May contain template expressions.
+                                description: URL of the backend, http or https, with
+                                  host and port but no path. Put the path in the definition's
+                                  basePath. May contain template expressions.
                                 maxLength: 2048
                                 pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                 type: string
                               weight:
-                                description: |-
-                                  Share of requests for this URL relative to the other URLs, from 0 to 100.
-                                  Weights apply only when a policy selects the upstream definition, and a URL with
-                                  weight 0 still receives requests. upstream.main.ref and upstream.sandbox.ref
-                                  ignore weights and send all requests to the first URL.
+                                description: Share of requests for this URL relative
+                                  to the other URLs, from 0 to 100. Weights apply
+                                  only when a policy selects the upstream definition,
+                                  and a URL with weight 0 still receives requests.
+                                  upstream.main.ref and upstream.sandbox.ref ignore
+                                  weights and send all requests to the first URL.
                                 format: int64
                                 maximum: 100
                                 minimum: 0
@@ -734,25 +716,23 @@ spec:
                     - message: version must look like v1, v1.0 or 1.0.1
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhosts:
-                    description: |-
-                      Host names that the API is served on. If unset, the gateway uses its default
-                      host names.
+                    description: Host names that the API is served on. If unset, the
+                      gateway uses its default host names.
                     properties:
                       main:
-                        description: |-
-                          Host names for production traffic, separated by semicolons, for example
-                          api.example.com;*.example.org. The first name is the primary host, and * is a
-                          wildcard. The value _gateway_default_, used alone, means the gateway's default
-                          host. Gateway 1.1.0 supports only one host name.
+                        description: Host names for production traffic, separated
+                          by semicolons, for example api.example.com;*.example.org.
+                          The first name is the primary host, and * is a wildcard.
+                          The value _gateway_default_, used alone, means the gateway's
+                          default host. Gateway 1.1.0 supports only one host name.
                         maxLength: 2048
                         minLength: 1
                         pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$
                         type: string
                       sandbox:
-                        description: |-
-                          Host name for traffic to upstream.sandbox. Must differ from every host name in
-                          main. If unset or _gateway_default_, the gateway uses its default sandbox host,
-                          usually sandbox-*.
+                        description: Host name for traffic to upstream.sandbox. Must
+                          differ from every host name in main. If unset or _gateway_default_,
+                          the gateway uses its default sandbox host, usually sandbox-*.
                         maxLength: 512
                         minLength: 1
                         pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
@@ -778,17 +758,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -802,10 +780,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -818,20 +795,21 @@ spec:
                 - name
                 type: object
               unknownFields:
-                description: |-
-                  What to do before the first update of an API that has fields which this provider
-                  does not know. Refuse, which applies if unset, names the fields and writes nothing. Erase
-                  allows the update, which removes them. Later updates remove such fields in either case.
+                description: What to do before the first update of an API that has
+                  fields which this provider does not know. Refuse, which applies
+                  if unset, names the fields and writes nothing. Erase allows the
+                  update, which removes them. Later updates remove such fields in
+                  either case.
                 enum:
                 - Refuse
                 - Erase
                 type: string
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -863,10 +841,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish
-                      this API from an earlier or later API with the same handle, and from an API on
-                      another gateway.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this API from an earlier or later API
+                      with the same handle, and from an API on another gateway.
                     format: date-time
                     type: string
                   deployedAt:
@@ -881,24 +858,22 @@ spec:
                       API.
                     type: string
                   gatewayId:
-                    description: |-
-                      ID that the gateway reports for itself. Unset until the provider has read a plan
-                      or a subscription from the gateway.
+                    description: ID that the gateway reports for itself. Unset until
+                      the provider has read a plan or a subscription from the gateway.
                     type: string
                   id:
                     description: Handle of the API, which is its unique name on the
                       gateway.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the API: Created, Adopted (under
-                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
-                      annotation).
+                    description: 'How this resource came to own the API: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   state:
-                    description: |-
-                      Deployment state that the gateway has stored: deployed or undeployed. The
-                      gateway's routers apply a change a few seconds later.
+                    description: 'Deployment state that the gateway has stored: deployed
+                      or undeployed. The gateway''s routers apply a change a few seconds
+                      later.'
                     type: string
                   subscriptionPlans:
                     description: Names of the plans that the API offers on the gateway.
@@ -906,6 +881,14 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  subscriptionValidation:
+                    description: Which calls the policy subscription-validation checks
+                      at the gateway. Enforced means all calls. Conditional means
+                      only those that meet an executionCondition. Missing means that
+                      some or all operations lack the policy. Unless the value is
+                      Enforced, revoking a subscription does not keep its application
+                      out. Absent while the API is undeployed.
+                    type: string
                   unknownFields:
                     description: Paths of the fields on the gateway that this provider
                       does not know. An update removes them.
@@ -914,10 +897,10 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   unownedSubscriptions:
-                    description: |-
-                      Number of ACTIVE subscriptions to this API that no Subscription in this cluster
-                      owns, and that no revocation therefore reaches. Absent if there are none, or if
-                      the credentials may not list subscriptions. It follows a change within about a poll.
+                    description: Number of ACTIVE subscriptions to this API that no
+                      Subscription in this cluster owns, and that no revocation therefore
+                      reaches. Absent if there are none, or if the credentials may
+                      not list subscriptions. It follows a change within about a poll.
                     format: int64
                     type: integer
                   updatedAt:
@@ -935,21 +918,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -961,9 +943,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -976,60 +957,54 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
                 - endpoint
                 type: object
               deployed:
-                description: |-
-                  True once the API exists on the gateway and this resource owns it.
-                  atProvider.state shows whether the gateway serves the API.
+                description: True once the API exists on the gateway and this resource
+                  owns it. atProvider.state shows whether the gateway serves the API.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64

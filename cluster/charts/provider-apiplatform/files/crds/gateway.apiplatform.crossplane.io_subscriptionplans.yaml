@@ -59,25 +59,19 @@ spec:
     name: v1alpha1
     schema:
       openAPIV3Schema:
-        description: |-
-          A SubscriptionPlan defines a rate limit for the subscriptions that use it. Any
-          API on the same gateway can offer the plan. Deleting a SubscriptionPlan waits
-          until no subscription uses the plan.
+        description: A SubscriptionPlan defines a rate limit for the subscriptions
+          that use it. Any API on the same gateway can offer the plan. Deleting a
+          SubscriptionPlan waits until no subscription uses the plan.
         properties:
           apiVersion:
-            description: |-
-              APIVersion defines the versioned schema of this representation of an object.
-              Servers should convert recognized schemas to the latest internal value, and
-              may reject unrecognized values.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources
+            description: 'APIVersion defines the versioned schema of this representation
+              of an object. Servers should convert recognized schemas to the latest
+              internal value, and may reject unrecognized values. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#resources'
             type: string
           kind:
-            description: |-
-              Kind is a string value representing the REST resource this object represents.
-              Servers may infer this from the endpoint the client submits requests to.
-              Cannot be updated.
-              In CamelCase.
-              More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds
+            description: 'Kind is a string value representing the REST resource this
+              object represents. Servers may infer this from the endpoint the client
+              submits requests to. Cannot be updated. In CamelCase. More info: https://git.k8s.io/community/contributors/devel/sig-architecture/api-conventions.md#types-kinds'
             type: string
           metadata:
             type: object
@@ -86,39 +80,40 @@ spec:
             properties:
               adoptionPolicy:
                 default: Never
-                description: |-
-                  What to do if the gateway already has a plan with this name. Never, the default,
-                  reports a conflict and leaves the plan unchanged. IfUnique adopts the plan and
-                  applies the spec to it, unless another SubscriptionPlan owns the plan. Under
-                  every policy, a SubscriptionPlan recovers a plan that it created itself, even if
-                  the gateway's response was lost. Under every policy, it also adopts a plan that
-                  is still in use from a SubscriptionPlan in the same namespace that is being
-                  deleted. The field has no effect once the SubscriptionPlan owns a plan.
+                description: What to do if the gateway already has a plan with this
+                  name. Never, the default, reports a conflict and leaves the plan
+                  unchanged. IfUnique adopts the plan and applies the spec to it,
+                  unless another SubscriptionPlan owns the plan. Under every policy,
+                  a SubscriptionPlan recovers a plan that it created itself, even
+                  if the gateway's response was lost. Under every policy, it also
+                  adopts a plan that is still in use from a SubscriptionPlan in the
+                  same namespace that is being deleted. The field has no effect once
+                  the SubscriptionPlan owns a plan.
                 enum:
                 - Never
                 - IfUnique
                 type: string
               forProvider:
-                description: |-
-                  Desired settings of the plan on the gateway. Every field can be changed. For an
-                  unset field, a new plan gets the gateway's default and an imported plan keeps
-                  its value.
+                description: Desired settings of the plan on the gateway. Every field
+                  can be changed. For an unset field, a new plan gets the gateway's
+                  default and an imported plan keeps its value.
                 properties:
                   billingPlan:
-                    description: |-
-                      Name of the plan in your billing system, for example COMMERCIAL. The gateway
-                      only stores the value. If unset, the value on the gateway stays unchanged. An
-                      empty string removes the value.
+                    description: Name of the plan in your billing system, for example
+                      COMMERCIAL. The gateway only stores the value. If unset, the
+                      value on the gateway stays unchanged. An empty string removes
+                      the value.
                     maxLength: 255
                     pattern: ^([^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?)?$
                     type: string
                   expiryTime:
-                    description: |-
-                      Expiry time of the plan in RFC 3339 format, for example 2026-12-31T23:59:59Z.
-                      The gateway stores the time but does not enforce it: an expired plan keeps
-                      working and accepts new subscriptions. If unset, a new plan has no expiry time.
-                      Removing the field clears the time, except on gateways before 2026.10.0: they
-                      keep the time, and the Applied condition reports LegacyGateway.
+                    description: 'Expiry time of the plan in RFC 3339 format, for
+                      example 2026-12-31T23:59:59Z. The gateway stores the time but
+                      does not enforce it: an expired plan keeps working and accepts
+                      new subscriptions. If unset, a new plan has no expiry time.
+                      Removing the field clears the time, except on gateways before
+                      2026.10.0: they keep the time, and the Applied condition reports
+                      LegacyGateway.'
                     format: date-time
                     pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                     type: string
@@ -127,11 +122,11 @@ spec:
                         for example 2026-12-31T23:59:59Z
                       rule: self.getFullYear() >= 1970
                   planName:
-                    description: |-
-                      Name of the plan, unique on the gateway. APIs list the plans they offer by this
-                      name. You can rename a plan to any unused name, and must then update the APIs
-                      that list the old name in subscriptionPlans. Surrounding white space is
-                      rejected, because the gateway would trim it.
+                    description: Name of the plan, unique on the gateway. APIs list
+                      the plans they offer by this name. You can rename a plan to
+                      any unused name, and must then update the APIs that list the
+                      old name in subscriptionPlans. Surrounding white space is rejected,
+                      because the gateway would trim it.
                     maxLength: 255
                     minLength: 1
                     type: string
@@ -140,36 +135,35 @@ spec:
                         contain line breaks
                       rule: self.matches(r'^[^\s\v\p{Z}\x{85}]([^\r\n]*[^\s\v\p{Z}\x{85}])?$')
                   status:
-                    description: |-
-                      Whether the plan accepts new subscriptions. An INACTIVE plan rejects new
-                      subscriptions, and its existing subscriptions keep working. If unset, an
-                      imported plan keeps its status and any other plan is ACTIVE.
+                    description: Whether the plan accepts new subscriptions. An INACTIVE
+                      plan rejects new subscriptions, and its existing subscriptions
+                      keep working. If unset, an imported plan keeps its status and
+                      any other plan is ACTIVE.
                     enum:
                     - ACTIVE
                     - INACTIVE
                     type: string
                   stopOnQuotaReach:
-                    description: |-
-                      Whether the gateway rejects requests once the rate limit is reached. If unset,
-                      an imported plan keeps its value and any other plan uses true.
+                    description: Whether the gateway rejects requests once the rate
+                      limit is reached. If unset, an imported plan keeps its value
+                      and any other plan uses true.
                     type: boolean
                   throttleLimitCount:
-                    description: |-
-                      Rate limit: the number of requests that one token may make to one API per
-                      throttleLimitUnit. The range is 1 to 2^53, or 1 to 2147483647 on a gateway that
-                      uses Postgres or SQL Server. Each router of the gateway counts separately, in
-                      memory, and resets its count after a restart or two idle hours. If count and
-                      unit are unset, a new plan has no rate limit. Removing both fields clears the
-                      limit, except on gateways before 2026.10.0: they keep the limit, and the Applied
-                      condition reports LegacyGateway.
+                    description: 'Rate limit: the number of requests that one token
+                      may make to one API per throttleLimitUnit. The range is 1 to
+                      2^53, or 1 to 2147483647 on a gateway that uses Postgres or
+                      SQL Server. Each router of the gateway counts separately, in
+                      memory, and resets its count after a restart or two idle hours.
+                      If count and unit are unset, a new plan has no rate limit. Removing
+                      both fields clears the limit, except on gateways before 2026.10.0:
+                      they keep the limit, and the Applied condition reports LegacyGateway.'
                     format: int64
                     maximum: 9007199254740992
                     minimum: 1
                     type: integer
                   throttleLimitUnit:
-                    description: |-
-                      Period that throttleLimitCount applies to. Min means one minute. Set both fields
-                      or neither.
+                    description: Period that throttleLimitCount applies to. Min means
+                      one minute. Set both fields or neither.
                     enum:
                     - Min
                     - Hour
@@ -186,17 +180,15 @@ spec:
               managementPolicies:
                 default:
                 - '*'
-                description: |-
-                  THIS IS A BETA FIELD. It is on by default but can be opted out
-                  through a Crossplane feature flag.
-                  ManagementPolicies specify the array of actions Crossplane is allowed to
-                  take on the managed and external resources.
-                  See the design doc for more information: https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
-                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md
+                description: 'THIS IS A BETA FIELD. It is on by default but can be
+                  opted out through a Crossplane feature flag. ManagementPolicies
+                  specify the array of actions Crossplane is allowed to take on the
+                  managed and external resources. See the design doc for more information:
+                  https://github.com/crossplane/crossplane/blob/499895a25d1a1a0ba1604944ef98ac7a1a71f197/design/design-doc-observe-only-resources.md?plain=1#L223
+                  and this one: https://github.com/crossplane/crossplane/blob/444267e84783136daa93568b364a5f01228cacbe/design/one-pager-ignore-changes.md'
                 items:
-                  description: |-
-                    A ManagementAction represents an action that the Crossplane controllers
-                    can take on an external resource.
+                  description: A ManagementAction represents an action that the Crossplane
+                    controllers can take on an external resource.
                   enum:
                   - Observe
                   - Create
@@ -210,10 +202,9 @@ spec:
                 default:
                   kind: ClusterProviderConfig
                   name: default
-                description: |-
-                  ProviderConfigReference specifies how the provider that will be used to
-                  create, observe, update, and delete this managed resource should be
-                  configured.
+                description: ProviderConfigReference specifies how the provider that
+                  will be used to create, observe, update, and delete this managed
+                  resource should be configured.
                 properties:
                   kind:
                     description: Kind of the referenced object.
@@ -226,11 +217,11 @@ spec:
                 - name
                 type: object
               writeConnectionSecretToRef:
-                description: |-
-                  WriteConnectionSecretToReference specifies the namespace and name of a
-                  Secret to which any connection details for this managed resource should
-                  be written. Connection details frequently include the endpoint, username,
-                  and password required to connect to the managed resource.
+                description: WriteConnectionSecretToReference specifies the namespace
+                  and name of a Secret to which any connection details for this managed
+                  resource should be written. Connection details frequently include
+                  the endpoint, username, and password required to connect to the
+                  managed resource.
                 properties:
                   name:
                     description: Name of the secret.
@@ -261,9 +252,9 @@ spec:
                     format: date-time
                     type: string
                   creationStamp:
-                    description: |-
-                      Creation time with microsecond precision. The provider uses it to distinguish
-                      this plan from any other, and as proof that this resource has observed the plan.
+                    description: Creation time with microsecond precision. The provider
+                      uses it to distinguish this plan from any other, and as proof
+                      that this resource has observed the plan.
                     format: date-time
                     type: string
                   endpoint:
@@ -281,10 +272,9 @@ spec:
                     description: ID that the gateway assigned to the plan.
                     type: string
                   origin:
-                    description: |-
-                      How this resource came to own the plan: Created, Adopted (under
-                      spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
-                      annotation).
+                    description: 'How this resource came to own the plan: Created,
+                      Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
+                      annotation).'
                     type: string
                   planName:
                     description: Name of the plan on the gateway.
@@ -298,9 +288,8 @@ spec:
                       limit is reached.
                     type: boolean
                   throttleLimitCount:
-                    description: |-
-                      Number of requests that the gateway allows per throttleLimitUnit. Unset if the
-                      plan has no rate limit.
+                    description: Number of requests that the gateway allows per throttleLimitUnit.
+                      Unset if the plan has no rate limit.
                     format: int64
                     type: integer
                   throttleLimitUnit:
@@ -313,10 +302,10 @@ spec:
                     type: string
                 type: object
               clearOnRemoval:
-                description: |-
-                  Fields that the provider clears on the gateway when you remove them from the
-                  spec. Lists throttleLimitCount and expiryTime once the spec has set them. A
-                  removed field stays in the list until the gateway has cleared it.
+                description: Fields that the provider clears on the gateway when you
+                  remove them from the spec. Lists throttleLimitCount and expiryTime
+                  once the spec has set them. A removed field stays in the list until
+                  the gateway has cleared it.
                 items:
                   type: string
                 type: array
@@ -327,21 +316,20 @@ spec:
                   description: A Condition that may apply to a resource.
                   properties:
                     lastTransitionTime:
-                      description: |-
-                        LastTransitionTime is the last time this condition transitioned from one
-                        status to another.
+                      description: LastTransitionTime is the last time this condition
+                        transitioned from one status to another.
                       format: date-time
                       type: string
                     message:
-                      description: |-
-                        A Message containing details about this condition's last transition from
-                        one status to another, if any.
+                      description: A Message containing details about this condition's
+                        last transition from one status to another, if any.
                       type: string
                     observedGeneration:
-                      description: |-
-                        ObservedGeneration represents the .metadata.generation that the condition was set based upon.
-                        For instance, if .metadata.generation is currently 12, but the .status.conditions[x].observedGeneration is 9, the condition is out of date
-                        with respect to the current state of the instance.
+                      description: ObservedGeneration represents the .metadata.generation
+                        that the condition was set based upon. For instance, if .metadata.generation
+                        is currently 12, but the .status.conditions[x].observedGeneration
+                        is 9, the condition is out of date with respect to the current
+                        state of the instance.
                       format: int64
                       type: integer
                     reason:
@@ -353,9 +341,8 @@ spec:
                         False, or Unknown?
                       type: string
                     type:
-                      description: |-
-                        Type of this condition. At most one of each condition type may apply to
-                        a resource at any point in time.
+                      description: Type of this condition. At most one of each condition
+                        type may apply to a resource at any point in time.
                       type: string
                   required:
                   - lastTransitionTime
@@ -368,40 +355,37 @@ spec:
                 - type
                 x-kubernetes-list-type: map
               createAttempt:
-                description: |-
-                  Record of a pending create request, for the provider's own use. Present until
-                  the outcome of the request is known. It confirms the create-attempt annotation,
-                  which users can edit.
+                description: Record of a pending create request, for the provider's
+                  own use. Present until the outcome of the request is known. It confirms
+                  the create-attempt annotation, which users can edit.
                 properties:
                   apiId:
-                    description: |-
-                      Handle of the API in the create request for a subscription. Set if the gateway
-                      may assign its own ID. The provider then finds the new subscription by API and
-                      application.
+                    description: Handle of the API in the create request for a subscription.
+                      Set if the gateway may assign its own ID. The provider then
+                      finds the new subscription by API and application.
                     type: string
                   applicationId:
-                    description: |-
-                      Application ID in the create request for a subscription. Set together with
-                      apiId.
+                    description: Application ID in the create request for a subscription.
+                      Set together with apiId.
                     type: string
                   endpoint:
                     description: Endpoint of the gateway that the create request is
                       sent to.
                     type: string
                   id:
-                    description: |-
-                      Requested ID, or the requested name if the gateway identifies the object by
-                      name. Set only if the ID or name was free before the request.
+                    description: Requested ID, or the requested name if the gateway
+                      identifies the object by name. Set only if the ID or name was
+                      free before the request.
                     type: string
                   record:
-                    description: |-
-                      Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt. The
-                      provider uses the copy if the annotation is removed while the create is pending.
+                    description: Copy of the annotation gateway.apiplatform.crossplane.io/create-attempt.
+                      The provider uses the copy if the annotation is removed while
+                      the create is pending.
                     type: string
                   time:
-                    description: |-
-                      Time just before the create request was last sent. The provider accepts only an
-                      object created within ten minutes of this time as the result of the request.
+                    description: Time just before the create request was last sent.
+                      The provider accepts only an object created within ten minutes
+                      of this time as the result of the request.
                     format: date-time
                     type: string
                 required:
@@ -412,23 +396,20 @@ spec:
                   owns it.
                 type: boolean
               lastHandledReconcileAt:
-                description: |-
-                  LastHandledReconcileAt holds the value of the most recent
+                description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
                   processed. Users can compare this to the annotation to determine
                   whether a reconcile request has been handled.
                 type: string
               observedGeneration:
-                description: |-
-                  ObservedGeneration is the latest metadata.generation
+                description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
               refusedId:
-                description: |-
-                  ID of a plan that this resource's annotations name but another SubscriptionPlan
-                  owns.
+                description: ID of a plan that this resource's annotations name but
+                  another SubscriptionPlan owns.
                 type: string
             type: object
         required:
