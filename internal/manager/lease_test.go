@@ -62,6 +62,8 @@ func TestHasExpired(t *testing.T) {
 }
 
 // A replica is ready if it leads or could take over.
+//
+// contract: A16
 func TestElectionReady(t *testing.T) {
 	const (
 		ok        = http.StatusOK

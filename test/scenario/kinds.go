@@ -21,6 +21,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
@@ -33,7 +34,7 @@ type Controller func(e *Env) (kind string, index func(client.FieldIndexer) error
 // ControllerOf returns the controller of a kind.
 func ControllerOf[T resource.ModernManaged](newKind func(client.Client) *scheduling.Kind[T]) Controller {
 	return func(e *Env) (string, func(client.FieldIndexer) error, func(client.ObjectKey)) {
-		h := &Harness[T]{Env: e, Kind: newKind(e.provider), Metrics: metrics.New("test"), PollInterval: time.Minute, newKind: newKind}
+		h := &Harness[T]{Env: e, Kind: newKind(e.provider), Metrics: metrics.New("test"), Log: logging.NewNopLogger(), PollInterval: time.Minute, newKind: newKind}
 		return h.Kind.GroupVersionKind.Kind, func(i client.FieldIndexer) error { return h.Kind.AddIndexes(e.t.Context(), i) }, func(key client.ObjectKey) { h.Run(key) }
 	}
 }

@@ -60,9 +60,9 @@ func roleOf(f *facts) string {
 	switch plans := f.Failed[gateway.KindSubscriptionPlan]; {
 	case plans == nil:
 		return roleAdmin
-	case gateway.ReasonOf(plans) != gateway.ReasonForbidden:
+	case !gateway.LacksRole(plans):
 		return ""
-	case gateway.ReasonOf(f.Failed[gateway.KindRestAPI]) == gateway.ReasonForbidden:
+	case gateway.LacksRole(f.Failed[gateway.KindRestAPI]):
 		return "neither admin nor developer"
 	}
 	return "developer"

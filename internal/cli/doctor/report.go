@@ -117,7 +117,7 @@ func (f findings) skip(subject, cause string, objects []Object) {
 // refused adds the gap that a failed request leaves.
 func (f findings) refused(subject string, err error) {
 	cause := "the credentials lack the role admin"
-	if gateway.ReasonOf(err) != gateway.ReasonForbidden {
+	if !gateway.LacksRole(err) {
 		cause, f.report.failed = err.Error(), true
 	}
 	f.skip(subject, cause, nil)

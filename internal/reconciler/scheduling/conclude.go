@@ -40,6 +40,7 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 	if !ok {
 		return
 	}
+	noteIgnoredAnnotations(mg)
 	status := ours.CommonStatus()
 	*status.ObservedGeneration = mg.GetGeneration()
 

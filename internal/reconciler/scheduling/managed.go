@@ -71,13 +71,9 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
 		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))
 	}
-	conclude := func(ctx context.Context, mg T) {
-		noteIgnoredAnnotations(mg)
-		connect.conclude(ctx, mg)
-	}
 	return &ManagedReconciler{
 		environmentBuilder: connect.environmentBuilder,
-		runtime:            shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, conclude, ro...),
+		runtime:            shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, connect.conclude, ro...),
 	}
 }
 

@@ -23,6 +23,7 @@ import (
 	"testing"
 	"time"
 
+	xpevent "github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -90,7 +91,7 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		Forget: func(types.UID) { b.forgotten++ },
 	}
 	b.reconciler = &reconciler[*gatewayv1alpha1.Subscription]{
-		environmentBuilder: environmentBuilder{log: logging.NewNopLogger(), kube: b.kube, cache: b.kube, options: Options{
+		environmentBuilder: environmentBuilder{log: logging.NewNopLogger(), recorder: xpevent.NewNopRecorder(), kube: b.kube, cache: b.kube, options: Options{
 			Gateways: connection.NewPool(connection.Options{Live: b.kube, Cache: b.kube, Metadata: b.kube, Now: b.clock.Now}),
 			Enqueuer: &Enqueuer{},
 			Metrics:  metrics.New("test"),
@@ -434,7 +435,7 @@ func TestConnectDeleted(t *testing.T) {
 // A pass notes the last error of its external client, from whatever call.
 func TestRecordingClient(t *testing.T) {
 	want := errors.New("no")
-	e := &recordingClient[*gatewayv1alpha1.Subscription]{policies: managed.NewManagementPoliciesResolver(false, nil), TypedExternalClient: managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{
+	e := &recordingClient[*gatewayv1alpha1.Subscription]{recorder: xpevent.NewNopRecorder(), policies: managed.NewManagementPoliciesResolver(false, nil), TypedExternalClient: managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{
 		ObserveFn: func(context.Context, *gatewayv1alpha1.Subscription) (managed.ExternalObservation, error) {
 			return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 		},
