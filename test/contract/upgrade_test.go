@@ -75,7 +75,7 @@ type correction struct {
 // corrections lists them by release. The changelog must name each.
 func corrections() map[string][]correction {
 	return map[string][]correction{
-		"64af1e2": {{emulator.RestAPIs, "undeployed-api"}, {emulator.LLMProviders, "undeployed-provider"}},
+		"v0.2.0": {{emulator.RestAPIs, "undeployed-api"}, {emulator.LLMProviders, "undeployed-provider"}},
 	}
 }
 
@@ -95,7 +95,7 @@ func corrections() map[string][]correction {
 func TestUpgrade(t *testing.T) {
 	t.Parallel()
 	// Only a nightly run restores the other recordings without status too.
-	alwaysWithoutStatus := []string{"072bba6/legacy", "42fa501/inplace-by-hand"}
+	alwaysWithoutStatus := []string{"v0.4.0/legacy", "v0.1.0/inplace-by-hand"}
 	generations := recordedGenerations()
 	if dir := release.Freezing(t); dir != "" {
 		for name, g := range generations {
