@@ -17,6 +17,9 @@ limitations under the License.
 package contract
 
 import (
+	"fmt"
+	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -186,7 +189,38 @@ func (w *world) certificatesToRecord() []resource.Managed {
 		w.certificate("from-config-map", gatewayv1alpha1.CertificateParameters{CertificateConfigMapRef: ref}),
 	}
 	w.createReady(all...)
-	return all
+	return append(all, w.bundleToRecord("backends", gatewayv1alpha1.CertificateUsageUpstream))
+}
+
+// bundleToRecord returns a Certificate with two CAs, whose source has lost a third CA.
+func (w *world) bundleToRecord(name string, usage gatewayv1alpha1.CertificateUsage) *gatewayv1alpha1.Certificate {
+	w.t.Helper()
+	remaining := certtest.CA(name+"-1") + certtest.CA(name+"-2")
+	c := w.certificate(name, gatewayv1alpha1.CertificateParameters{Usage: usage, Certificate: new(remaining + certtest.CA(name+"-3"))})
+	w.createReady(c)
+	edit(w, c, func(c *gatewayv1alpha1.Certificate) { c.Spec.ForProvider.Certificate = &remaining })
+	w.eventually("the removed CA has left the gateway", func() error {
+		if err := w.get(c); err != nil {
+			return err
+		}
+		at := c.Status.AtProvider
+		stored := slices.DeleteFunc(w.gw.Certificates(), func(e emulator.Certificate) bool { return !strings.HasPrefix(e.Name, name+"-") })
+		if len(at.Authorities) != 2 || len(at.RemovedAuthorities) != 1 || len(stored) != len(at.AllEntries()) {
+			return fmt.Errorf("the gateway has %d entries, and status is %+v", len(stored), at)
+		}
+		return nil
+	})
+	return c
+}
+
+// clientCABundleToRecord returns a Certificate that has an entry at the gateway for each of its client CAs,
+// and an API that accepts them.
+func (w *world) clientCABundleToRecord() []resource.Managed {
+	w.t.Helper()
+	bundle, api := w.bundleToRecord("partners", gatewayv1alpha1.CertificateUsageDownstream), w.api("for-partners")
+	api.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "mtls-auth", Params: &runtime.RawExtension{Raw: []byte(`{"accept":[{"ca":"partners"}]}`)}}}
+	w.createReady(api)
+	return []resource.Managed{bundle, api}
 }
 
 // mutualTLSToRecord returns a client CA, an identity, and an API that names both and has a fault policy.

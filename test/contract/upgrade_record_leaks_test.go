@@ -26,6 +26,7 @@ import (
 )
 
 // leaksToRecord returns a Subscription and an ApiKey whose generated values have leaked, and were replaced.
+// The gateway has confirmed that it no longer has those values.
 func (w *world) leaksToRecord() (*gatewayv1alpha1.Subscription, *gatewayv1alpha1.ApiKey) {
 	w.t.Helper()
 	s := w.subscription("leaked", "taken-over")
@@ -49,10 +50,21 @@ func (w *world) leaksToRecord() (*gatewayv1alpha1.Subscription, *gatewayv1alpha1
 	w.workingValue(k.Name, value)
 	w.eventually("the leaked token is replaced", func() error {
 		err := w.get(s)
-		if l := s.Status.Leaks; err == nil && (len(l) == 0 || l[0].State != gatewayv1alpha1.LeakRemoved || s.Status.AtProvider.Status != string(gatewayv1alpha1.SubscriptionActive)) {
+		if err == nil && (!isConfirmed(s.Status.Leaks) || s.Status.AtProvider.Status != string(gatewayv1alpha1.SubscriptionActive)) {
+			return errNotYet
+		}
+		return err
+	})
+	w.eventually("the leaked key is replaced", func() error {
+		err := w.get(k)
+		if err == nil && !isConfirmed(k.Status.Leaks) {
 			return errNotYet
 		}
 		return err
 	})
 	return s, k
+}
+
+func isConfirmed(leaks []gatewayv1alpha1.Leak) bool {
+	return len(leaks) == 1 && leaks[0].State == gatewayv1alpha1.LeakRemoved && leaks[0].Confirmed
 }

@@ -94,6 +94,7 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	if w.inPlace {
 		all = append(all, w.graphQLAPIsToRecord()...)
 		all = append(all, w.mutualTLSToRecord()...)
+		all = append(all, w.clientCABundleToRecord()...)
 	}
 	all = append(all, w.certificatesToRecord()...)
 	plan, subscription := w.takeoversToRecord()
