@@ -108,7 +108,8 @@ func sample(f *kong.Flag) string {
 	case bool:
 		return fmt.Sprint(!v)
 	case time.Duration:
-		return (2 * v).String()
+		// A small step keeps the order that some durations must have, such as those of the Lease.
+		return (v + time.Second).String()
 	case int:
 		return fmt.Sprint(v + 1)
 	case []string:
