@@ -258,10 +258,17 @@ reviewable: generate lint test-all ## Generate, lint and run all tiers of tests,
 ##@ Other
 
 .PHONY: freeze-release
-freeze-release: tools ## Record what this commit stores and accepts as RELEASE=v…, for the upgrade tests of later commits
-	@[[ -n "$(RELEASE)" ]] || { echo "name the release: make freeze-release RELEASE=v0.2.0" >&2; exit 1; }
+freeze-release: tools-integration ## List HEAD as RELEASE=v…, and record what it stores and accepts beyond earlier releases, for the upgrade tests
+	@[[ "$(RELEASE)" == v[0-9]* ]] || { echo "name the release: make freeze-release RELEASE=v0.6.0" >&2; exit 1; }
+	@[[ ! -e test/testdata/releases/$(RELEASE) ]] || { echo "$(RELEASE) is frozen already; to repeat a failed freeze, delete test/testdata/releases/$(RELEASE)" >&2; exit 1; }
+	@$(TOOL) helm >/dev/null
+	@if ! awk '$$1 == "$(RELEASE)" {listed = 1} END {exit !listed}' $(RELEASES); then \
+	  git diff --quiet HEAD || { echo "commit your changes first: $(RELEASES) will name HEAD as $(RELEASE)" >&2; exit 1; }; \
+	  echo "$(RELEASE) $$(git rev-parse --short=7 HEAD)" >> $(RELEASES); fi
 	mkdir test/testdata/releases/$(RELEASE)
-	FREEZE_RELEASE='$(RELEASE)' go $(GOTEST) -p 1 -count=1 -run '^(TestReleased|TestUpgrade$$)' $$(grep -rl --include='*_test.go' -E '^func Test(Released|Upgrade\()' cmd internal test | xargs dirname | sort -u | sed 's|^|./|')
+	FREEZE_RELEASE='$(RELEASE)' $(RUN) -p 1 -count=1 -run '^(TestReleased|TestUpgrade$$)' $$(grep -rl --include='*_test.go' -E '^func Test(Released|Upgrade\()' cmd internal test | xargs dirname | sort -u | sed 's|^|./|')
+	@# A release with nothing new needs its folder too, and git stores no empty folder.
+	@[[ -n "$$(ls test/testdata/releases/$(RELEASE))" ]] || touch test/testdata/releases/$(RELEASE)/.gitkeep
 
 .PHONY: clean
 clean: ## Remove build output, but not the cached tools

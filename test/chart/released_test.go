@@ -47,7 +47,7 @@ func TestReleasedValues(t *testing.T) {
 			return out
 		}
 		t.Run(file, func(t *testing.T) {
-			releases.Each(t, file, withoutComments, func(t *testing.T, frozen []byte) {
+			releases.EachDocument(t, file, withoutComments, func(t *testing.T, frozen []byte) {
 				t.Helper()
 				if render(t, string(frozen), withoutCRDs)["Deployment "+release] == nil {
 					t.Error("the chart renders no Deployment")

@@ -49,7 +49,7 @@ func TestReleasedExamples(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	release.Each(t, "examples.yaml", func() []byte { return ownExamples(t) }, func(t *testing.T, frozen []byte) {
+	release.EachDocument(t, "examples.yaml", func() []byte { return ownExamples(t) }, func(t *testing.T, frozen []byte) {
 		t.Helper()
 		objects, err := manifest.Parse(frozen)
 		if err != nil {

@@ -41,6 +41,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/release"
 )
 
 // storedKinds are the kinds that are recorded, in the order in which they are
@@ -66,7 +67,7 @@ var storedKinds = []schema.GroupVersionKind{
 }
 
 // recordRelease brings objects into the states that users have, and writes what this build
-// stored and what the gateway has into dir.
+// stored and what the gateway has into dir, without what earlier releases have recorded.
 func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	namespace := strings.ReplaceAll("release-"+filepath.Base(filepath.Dir(dir))+"-"+filepath.Base(dir), ".", "-")
 	version := emulator.Version2026100
@@ -376,12 +377,13 @@ func (w *world) replacementToRecord() *gatewayv1alpha1.Subscription {
 	return s
 }
 
-// write what is stored, and what the gateway has, into files.
+// write what is stored, and what the gateway has, into files. It writes nothing if earlier releases
+// have it all.
 func (w *world) write(dir string, r recording) {
 	w.t.Helper()
 	texts := []string{w.gw.URL(), recordedURL}
 	versions := map[string]string{}
-	var objects []unstructured.Unstructured
+	var objects []*unstructured.Unstructured
 	for _, gvk := range storedKinds {
 		l := &unstructured.UnstructuredList{}
 		l.SetGroupVersionKind(gvk)
@@ -397,24 +399,32 @@ func (w *world) write(dir string, r recording) {
 			versions[string(o.GetUID())+" "+o.GetResourceVersion()] = placeholder("version", o)
 			o.SetManagedFields(nil)
 			o.SetResourceVersion("")
-			objects = append(objects, o)
+			objects = append(objects, &o)
 		}
 		if len(objects) == n && (gvk.Kind != gatewayv1alpha1.GraphQLApiKind || w.inPlace) {
 			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
 		}
 	}
+	var earlier []storedState
+	for _, path := range release.Earlier(w.t, filepath.Base(dir)) {
+		earlier = append(earlier, readState(w.t, path))
+	}
+	added := storedState{objects, r}.pruned(earlier...)
+	if len(added.objects) == 0 {
+		return
+	}
 	replacer := strings.NewReplacer(texts...)
 	var out bytes.Buffer
-	for i := range objects {
-		timeless(objects[i].Object, versions)
-		raw, err := kyaml.Marshal(objects[i].Object)
+	for _, o := range added.objects {
+		timeless(o.Object, versions)
+		raw, err := kyaml.Marshal(o.Object)
 		if err != nil {
 			w.t.Fatal(err)
 		}
 		out.WriteString("---\n")
 		out.WriteString(replacer.Replace(string(raw)))
 	}
-	gateway, err := json.MarshalIndent(r, "", "  ")
+	gateway, err := json.MarshalIndent(added.gateway, "", "  ")
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -58,7 +58,7 @@ func TestReleasedFields(t *testing.T) {
 		}
 		return out.Bytes()
 	}
-	Each(t, "fields.yaml", current, func(t *testing.T, frozen []byte) {
+	EachMerged(t, "fields.yaml", current, func(t *testing.T, frozen []byte) {
 		t.Helper()
 		released := map[string]field{}
 		if err := yaml.UnmarshalStrict(frozen, &released); err != nil {
