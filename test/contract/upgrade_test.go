@@ -88,14 +88,15 @@ func corrections() map[string][]correction {
 // nothing that was kept says which token the gateway has (see mayPut). In a recording that
 // happens only without status, and the release does the same after such a restore.
 //
+// A release's recording has only the resources whose stored form no earlier recording has: see pruned.
 // A folder whose name ends in -by-hand holds states that a recording cannot catch, such as a
-// pending create.
+// pending create, or the subscription of an interrupted token check, which must be deleted.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
 func TestUpgrade(t *testing.T) {
 	t.Parallel()
 	// Only a nightly run restores the other recordings without status too.
-	alwaysWithoutStatus := []string{"v0.4.0/legacy", "v0.1.0/inplace-by-hand"}
+	alwaysWithoutStatus := []string{"v0.4.0/legacy", "v0.1.0/inplace-by-hand", "v0.5.0/legacy-by-hand"}
 	generations := recordedGenerations()
 	if dir := release.Freezing(t); dir != "" {
 		for name, g := range generations {
@@ -193,13 +194,18 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	w.configure = func(o *manager.Options) { o.ClusterID, o.Clock = recordedCluster, clock }
 	mayPut, corrected := w.mayPut(objects, keepStatus), corrections()[filepath.Base(filepath.Dir(dir))]
 	before := recordingOf(w.gw, nil).without(corrected, mayPut)
+	leftovers := selected(before.Subscriptions, isOfTokenCheck)
+	before.Subscriptions = slices.DeleteFunc(before.Subscriptions, isOfTokenCheck)
+	for _, s := range leftovers {
+		delete(recorded.Tokens, s.ID)
+	}
 	w.start(w.ns)
-	if !keepStatus {
+	if !keepStatus || len(leftovers) > 0 {
 		w.hastenTokenCheck(clock)
 	}
 
 	all, replacing, observed := w.takenOver(objects)
-	w.onlyWrote(corrected, maps.Clone(mayPut), mayProbe(objects, keepStatus))
+	w.onlyWrote(corrected, leftovers, maps.Clone(mayPut), mayProbe(objects, keepStatus))
 	for id, token := range recorded.Tokens {
 		if !w.gw.HoldsToken(id, token) {
 			t.Errorf("subscription %q has another token", id)
@@ -229,6 +235,11 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	if diff := cmp.Diff(observed, recordingOf(w.gw, nil).ids()); diff != "" {
 		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
 	}
+}
+
+// isOfTokenCheck reports whether the provider created a subscription only to ask about a token.
+func isOfTokenCheck(s emulator.Subscription) bool {
+	return strings.HasPrefix(s.ApplicationID, "token-check-")
 }
 
 // hastenTokenCheck skips the time for which a new provider puts off the check of a token, if the
@@ -280,7 +291,7 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		// A plan that is observed by its name has an ID in status alone.
 		id, _, _ := unstructured.NestedString(o.Object, "status", "atProvider", "id")
 		if id == "" {
-			id = askedID(&o)
+			id = w.idToKeep(&o)
 		}
 		if onlyObserved(&o) {
 			observed[id] = true
@@ -311,7 +322,7 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		if err := w.get(now); err != nil {
 			w.t.Fatal(err)
 		}
-		if id := askedID(&o); externalName(now) != id {
+		if id := w.idToKeep(&o); externalName(now) != id {
 			w.t.Errorf("%s %s: external-name %q, was %q", o.GetKind(), o.GetName(), externalName(now), id)
 		}
 		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
@@ -343,14 +354,17 @@ func (w *world) readsOf(kind, id string) emulator.Match {
 	return looks(w.gw, id)
 }
 
-// onlyWrote checks that the gateway got each correction once, and no other write but those that
-// mayPut and mayProbe allow.
-func (w *world) onlyWrote(corrected []correction, mayPut map[string]bool, probes int) {
+// onlyWrote checks that the gateway got each correction once, and no other write but the deletion of the
+// leftovers, and those that mayPut and mayProbe allow.
+func (w *world) onlyWrote(corrected []correction, leftovers []emulator.Subscription, mayPut map[string]bool, probes int) {
 	w.t.Helper()
 	asked, missing := false, slices.Clone(corrected)
 	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
 		if i := slices.Index(missing, correction{req.Kind, req.ID}); i >= 0 && req.Method == http.MethodPut && req.Committed {
 			missing = slices.Delete(missing, i, i+1)
+			continue
+		}
+		if req.Method == http.MethodDelete && slices.ContainsFunc(leftovers, func(s emulator.Subscription) bool { return s.ID == req.ID }) {
 			continue
 		}
 		if probes > 0 && req.Method == http.MethodPost && req.Kind == emulator.Subscriptions && req.Status == http.StatusConflict {
@@ -445,7 +459,8 @@ func mayProbe(objects []unstructured.Unstructured, keepStatus bool) (n int) {
 		_, overlaps, _ := unstructured.NestedString(o.Object, "spec", "rotation", "overlap")
 		config, _, _ := unstructured.NestedString(o.Object, "spec", "providerConfigRef", "name")
 		_, own, _ := unstructured.NestedMap(o.Object, "spec", "forProvider", "subscriptionTokenSecretRef")
-		if o.GetKind() == gatewayv1alpha1.SubscriptionKind && !keepStatus && (overlaps || !own || config == recordedExclusive) {
+		hasStatus := keepStatus && o.Object["status"] != nil
+		if o.GetKind() == gatewayv1alpha1.SubscriptionKind && !hasStatus && (overlaps || !own || config == recordedExclusive) {
 			n++
 		}
 	}
@@ -463,6 +478,17 @@ func askedID(o *unstructured.Unstructured) string {
 	}
 	_ = json.Unmarshal([]byte(o.GetAnnotations()[recordedAttempt]), &attempt)
 	return attempt.AskedID
+}
+
+// idToKeep is the ID that a stored resource must have after the upgrade. A legacy gateway ignores the ID
+// that a create asks for, so the result of a pending create is the subscription that has its token.
+func (w *world) idToKeep(o *unstructured.Unstructured) string {
+	w.t.Helper()
+	secret, _, _ := unstructured.NestedString(o.Object, "spec", "forProvider", "subscriptionTokenSecretRef", "name")
+	if !w.inPlace && secret != "" && externalName(o) == "" {
+		return w.subscriptionWith(w.token(secret))
+	}
+	return askedID(o)
 }
 
 // mayPut are the subscriptions that may be written once, by ID: nothing that is kept
