@@ -35,21 +35,21 @@ const (
 
 // showProgress adds Reconciling, Stalled and status.observedGeneration to a decision.
 func showProgress(v *decision, xr *unstructured.Unstructured, observed map[string]*resource) {
-	open := decideProgress(v, observed)
+	pending := decideProgress(v, observed)
 	if v.Status == nil {
 		v.Status = map[string]any{}
 	}
-	if open.Type != "" && v.Status["reason"] == nil {
+	if pending.Type != "" && v.Status["reason"] == nil {
 		// These two are columns of kubectl get.
-		v.Status["reason"], v.Status["message"] = open.Reason, open.Message
+		v.Status["reason"], v.Status["message"] = pending.Reason, pending.Message
 	}
 	stored := map[string]string{}
 	for _, c := range objects(xr.Object, "status", "conditions") {
 		stored[text(c, "type")] = text(c, "status")
 	}
 	for _, t := range []string{typeReconciling, typeStalled} {
-		if open.Type == t {
-			v.Conditions = append(v.Conditions, open)
+		if pending.Type == t {
+			v.Conditions = append(v.Conditions, pending)
 		} else if stored[t] != "" {
 			// A function cannot remove a condition.
 			v.Conditions = append(v.Conditions, condition{Type: t, Status: isFalse, Reason: reasonNothing})
@@ -61,12 +61,13 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 	}
 
 	// Crossplane writes status first, and the conditions in a second request. In between, the conditions of
-	// the former spec must not pass for the result of the new spec. So the generation follows one run later.
+	// the former spec must not pass for the result of the new spec. So report an older generation for one
+	// run, which makes kstatus wait until the new conditions are stored.
 	generation, _ := number(fields(xr.Object, "metadata")["generation"])
 	last, _ := number(fields(xr.Object, "status")["observedGeneration"])
 	looksFailed := stored[typeStalled] == isTrue
 	looksDone := !looksFailed && stored[typeReconciling] != isTrue && stored[typeReady] != isFalse
-	misleads := looksFailed && open.Type != typeStalled || looksDone && open.Type != ""
+	misleads := looksFailed && pending.Type != typeStalled || looksDone && pending.Type != ""
 	if last != generation && misleads {
 		generation, v.Waiting = generation-1, true
 	}
@@ -74,9 +75,9 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 }
 
 // decideProgress returns the condition Stalled or Reconciling, or the zero value if the gateway has all of
-// the composite resource's spec. A cause that needs action outranks one that passes.
+// the composite resource's spec. A cause that needs action outranks a temporary one.
 func decideProgress(v *decision, observed map[string]*resource) condition {
-	var open []condition
+	var pending []condition
 	for _, c := range v.Conditions {
 		aboutSpec := slices.Contains([]string{TypeAccepted, TypeApplied, TypeAPIsReady, TypePlansReady, TypeModelReady}, c.Type)
 		// An expired key is not Applied, although the gateway matches the spec.
@@ -85,7 +86,7 @@ func decideProgress(v *decision, observed map[string]*resource) condition {
 			if c.Status == isFalse && needsAction(c.Reason) {
 				t = typeStalled
 			}
-			open = append(open, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: c.Message})
+			pending = append(pending, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: c.Message})
 		}
 	}
 	// The conditions above show neither why a product's part is not ready, nor a withdrawal that is on its way.
@@ -96,21 +97,21 @@ func decideProgress(v *decision, observed map[string]*resource) condition {
 		}
 		for _, t := range []string{typeStalled, typeReconciling} {
 			if c, _ := conditionOf(r.Object, t); c.Status == isTrue {
-				open = append(open, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: r.Object.GetKind() + " " + r.Object.GetName() + ": " + c.Message})
+				pending = append(pending, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: r.Object.GetKind() + " " + r.Object.GetName() + ": " + c.Message})
 			}
 		}
 	}
 	if v.Withdrawing != "" {
-		open = append(open, condition{Type: typeReconciling, Status: isTrue, Reason: string(v1alpha1.ReasonNotApplied), Message: v.Withdrawing})
+		pending = append(pending, condition{Type: typeReconciling, Status: isTrue, Reason: string(v1alpha1.ReasonNotApplied), Message: v.Withdrawing})
 	}
-	if len(open) == 0 {
+	if len(pending) == 0 {
 		return condition{}
 	}
-	return open[max(slices.IndexFunc(open, func(c condition) bool { return c.Type == typeStalled }), 0)]
+	return pending[max(slices.IndexFunc(pending, func(c condition) bool { return c.Type == typeStalled }), 0)]
 }
 
 // needsAction is progress.NeedsAction for the reasons of composite resources.
 func needsAction(reason string) bool {
-	passes := []string{reasonLookingUp, reasonDeleting, reasonNotAccepted, reasonNotReady, reasonProductNotReady, reasonAPIUnknown, reasonPlanUnknown}
-	return !slices.Contains(passes, reason) && progress.NeedsAction(xpv2.ConditionReason(reason))
+	temporary := []string{reasonLookingUp, reasonDeleting, reasonNotAccepted, reasonNotReady, reasonProductNotReady, reasonAPIUnknown, reasonPlanUnknown}
+	return !slices.Contains(temporary, reason) && progress.NeedsAction(xpv2.ConditionReason(reason))
 }

@@ -54,8 +54,11 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	case applied.Status == corev1.ConditionFalse && NeedsAction(applied.Reason):
 		return stalled(applied.Reason, applied.Message)
 	case ended && !failed && withdrawal != "":
-		// Applied says that access has ended, which is not yet true at the router.
-		return reconciling(v1alpha1.ReasonNotApplied, withdrawal)
+		// The reason of Applied says that access has ended, which is not yet true at the router.
+		if stale := mg.GetCondition(v1alpha1.TypeStaleAtRouter); stale.Status == corev1.ConditionTrue {
+			return reconciling(stale.Reason, stale.Message)
+		}
+		return reconciling(v1alpha1.ReasonNotApplied, applied.Message)
 	case applied.Status == corev1.ConditionFalse, applied.Status == corev1.ConditionUnknown:
 		return reconciling(applied.Reason, applied.Message)
 	case failed && meta.WasDeleted(mg):
@@ -96,13 +99,13 @@ func AwaitsObject(r xpv2.ConditionReason) bool {
 }
 
 // NeedsAction reports whether a reason of a false Applied lasts until somebody acts. Any other reason
-// passes with time, or with another object of the same commit, so a deployment should wait.
+// ends by itself, or with another object of the same commit, so a deployment should wait.
 func NeedsAction(r xpv2.ConditionReason) bool {
-	passes := []xpv2.ConditionReason{
+	temporary := []xpv2.ConditionReason{
 		v1alpha1.ReasonReplacing, v1alpha1.ReasonCredentialLeaked, v1alpha1.ReasonCertificateNotYetValid, v1alpha1.ReasonGatewayUnavailable,
 		v1alpha1.ReasonRouteConflict, v1alpha1.ReasonKeyExpired, v1alpha1.ReasonAuthMissing, v1alpha1.ReasonAuthHeaderMismatch,
 	}
-	return !slices.Contains(passes, r) && !AwaitsObject(r) && !EndsAccess(r)
+	return !slices.Contains(temporary, r) && !AwaitsObject(r) && !EndsAccess(r)
 }
 
 func reconciling(r xpv2.ConditionReason, message string) *xpv2.Condition {

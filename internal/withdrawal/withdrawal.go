@@ -20,6 +20,7 @@ package withdrawal
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -29,10 +30,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
+// prefix begins each description of a pending withdrawal.
+const prefix = "the gateway may still "
+
 // RemovedCA describes the pending withdrawal of a Certificate whose source has lost a CA.
-const RemovedCA = "the gateway may still trust a CA that has left the source"
+const RemovedCA = prefix + "trust a CA that has left the source"
 
 const (
 	deleted = "the resource is being deleted"
@@ -45,28 +50,40 @@ func Pending(mg v1alpha1.Managed, veto bool, now time.Time) string {
 	switch mg := mg.(type) {
 	case *v1alpha1.Subscription:
 		if hasOpenLeak(mg, mg.Status.Leaks) {
-			return "the gateway may still accept a token that has leaked"
+			return prefix + "accept a token that has leaked"
 		}
-		return although("the gateway may still accept the token", tokenMayWork(mg), tokenEnd(mg, veto, now))
+		return describe(prefix+"accept the token", tokenMayWork(mg), tokenEnd(mg, veto, now))
 	case *v1alpha1.ApiKey:
 		if hasOpenLeak(mg, mg.Status.Leaks) {
-			return "the gateway may still accept a key that has leaked"
+			return prefix + "accept a key that has leaked"
 		}
-		return although("the gateway may still accept the key", keyMayWork(mg, now), keyEnd(mg, veto, now))
+		return describe(prefix+"accept the key", keyMayWork(mg, now), keyEnd(mg, veto, now))
 	case *v1alpha1.Certificate:
 		if slices.ContainsFunc(mg.Status.AtProvider.RemovedAuthorities, func(r v1alpha1.RemovedCertificateAuthority) bool { return r.Pending }) {
 			return RemovedCA
 		}
 		isCA := mg.Spec.ForProvider.Usage != v1alpha1.CertificateUsageIdentity
-		return although("the gateway may still trust the CA", isCA && mayOwn(mg), deletion(mg))
+		return describe(prefix+"trust the CA", isCA && mayOwn(mg), deletion(mg))
 	case v1alpha1.KeyParent, *v1alpha1.Mcp:
-		return although("the gateway may still serve calls", mayOwn(mg), deletion(mg))
+		return describe(prefix+"serve calls", mayOwn(mg), deletion(mg))
 	}
 	// Plans, templates and secrets grant no access by themselves.
 	return ""
 }
 
-func although(effect string, mayHold bool, cause string) string {
+// Stored returns the pending withdrawal that the provider has added to the message of Reconciling or Stalled. The
+// provider may have seen more than the resource shows: a CA's source, or the product of a paused resource.
+func Stored(mg v1alpha1.Managed) string {
+	for _, t := range []xpv2.ConditionType{v1alpha1.TypeReconciling, v1alpha1.TypeStalled} {
+		c := mg.GetCondition(t)
+		if i := strings.LastIndex(c.Message, prefix); i >= 0 && c.ObservedGeneration == mg.GetGeneration() {
+			return c.Message[i:]
+		}
+	}
+	return ""
+}
+
+func describe(effect string, mayHold bool, cause string) string {
 	if !mayHold || cause == "" {
 		return ""
 	}
@@ -83,9 +100,9 @@ func deletion(mg v1alpha1.Managed) string {
 	return ""
 }
 
-// mayOwn includes a resource that was restored without its status.
+// mayOwn includes a resource that was restored without its status, or whose create got no response.
 func mayOwn(mg v1alpha1.Managed) bool {
-	return *mg.CommonStatus().Deployed || mg.GetAnnotations()[v1alpha1.AnnotationBaseline] != ""
+	return *mg.CommonStatus().Deployed || record.MayOwn(mg, nil)
 }
 
 func hasOpenLeak(mg v1alpha1.Managed, recorded leak.Record) bool {

@@ -117,7 +117,7 @@ func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Cond
 	if err != nil || !ok {
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonRefused, Message: "the plugin cannot read the resource; use the plugin of the provider's version"}, ""
 	}
-	pending = withdrawal.Pending(mg, false, now)
+	pending = cmp.Or(withdrawal.Pending(mg, false, now), withdrawal.Stored(mg))
 	cause = progress.Decide(mg, pending)
 	if cause != nil && cause.Message == pending {
 		cause.Message = "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions"
@@ -129,7 +129,7 @@ func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Cond
 func judgeComposite(s *xpv2.ConditionedStatus) *xpv2.Condition {
 	intended := []string{
 		grant.ReasonApprovalPending, grant.ReasonApprovalWithdrawn, grant.ReasonApprovalExpired, grant.ReasonDenied, grant.ReasonSunset,
-		string(gatewayv1alpha1.ReasonExpired),
+		grant.ReasonRemoved, string(gatewayv1alpha1.ReasonExpired),
 	}
 	if c := s.GetCondition(xpv2.TypeSynced); c.Status == corev1.ConditionFalse {
 		return &c

@@ -18,11 +18,13 @@ package certificate
 
 import (
 	"context"
+	"errors"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
@@ -40,9 +42,13 @@ func unreportedRemoval(ctx context.Context, kube client.Reader, mg certificate, 
 		return ""
 	}
 	s, err := readSource(ctx, kube, mg)
-	if err != nil {
+	if p := (*rules.Problem)(nil); errors.As(err, &p) {
 		// An unusable source removes nothing: the gateway keeps the former certificates.
 		return ""
+	}
+	if err != nil {
+		// A failed read must not resolve the alert.
+		return withdrawal.Stored(mg)
 	}
 	if f := (facts{now: now, published: mg.Status.AtProvider, source: s}); len(f.removedNow()) == 0 {
 		return ""

@@ -43,7 +43,7 @@ func TestRemovedCAIsPending(t *testing.T) {
 		stored, now := w.Get(mg), w.Clock.Now()
 		shown := withdrawal.Pending(stored, false, now) != "" || w.Kind.Withdrawal(t.Context(), stored, now) != ""
 		current := w.KStatus(stored).Status == kstatus.CurrentStatus
-		if shown != pending || current == pending {
+		if doctorSees := withdrawal.Stored(stored) != ""; shown != pending || doctorSees != pending || current == pending {
 			t.Fatalf("want pending %t, got %t, and current %t: %+v", pending, shown, current, stored.Status)
 		}
 	}

@@ -85,7 +85,7 @@ func describe(c plan.Change) string {
 func explain(s plan.Step) string {
 	switch {
 	case s.Reason == plan.Leaked:
-		return "Took a step to end a leaked token or key"
+		return "Took the next step to disable a leaked token or key"
 	case s.Reason == plan.OverlapEnded:
 		return "Ended the old token or key, because the overlap is over"
 	case s.Reason == plan.Suspended:

@@ -19,6 +19,7 @@ package scheduling
 import (
 	"context"
 	"iter"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -44,18 +45,23 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 	status := ours.CommonStatus()
 	*status.ObservedGeneration = mg.GetGeneration()
 
-	open := progress.Decide(mg, c.kind.pendingWithdrawal(ctx, c.options, mg))
+	withdrawing := c.kind.pendingWithdrawal(ctx, c.options, mg)
+	cause := progress.Decide(mg, withdrawing)
+	if cause != nil && !strings.HasSuffix(cause.Message, withdrawing) {
+		// Helm and Flux print this message, and doctor reads it.
+		cause.Message = strings.TrimPrefix(cause.Message+"; "+withdrawing, "; ")
+	}
 	for _, t := range []xpv2.ConditionType{v1alpha1.TypeReconciling, v1alpha1.TypeStalled} {
-		if open != nil && open.Type == t {
-			conditions.Set(mg, *open)
+		if cause != nil && cause.Type == t {
+			conditions.Set(mg, *cause)
 		} else {
 			conditions.Drop(status.Conditions, t)
 		}
 	}
-	if open == nil {
+	if cause == nil {
 		c.logFor(mg).Debug("The gateway has the spec")
 	} else {
-		c.logFor(mg).Debug("The gateway lacks a part of the spec", "condition", open.Type, "reason", open.Reason, "message", open.Message)
+		c.logFor(mg).Debug("The gateway lacks a part of the spec", "condition", cause.Type, "reason", cause.Reason, "message", cause.Message)
 	}
 }
 
@@ -65,10 +71,9 @@ func (k *Kind[T]) pendingWithdrawal(ctx context.Context, o Options, mg T) string
 	if !ok {
 		return ""
 	}
-	// A reconcile that succeeds has recorded the product's answer, and all else that it has read, in status.
+	pending := withdrawal.Pending(ours, k.judge(ctx, o, mg).Cause != "", o.Clock.Now())
+	// A reconcile that succeeds has recorded all that it has read in status.
 	recorded := mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue && mg.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionTrue
-	veto := !recorded && k.judge(ctx, o, mg).Cause != ""
-	pending := withdrawal.Pending(ours, veto, o.Clock.Now())
 	if pending == "" && !recorded && k.Withdrawal != nil {
 		return k.Withdrawal(ctx, mg, o.Clock.Now())
 	}
