@@ -40,13 +40,13 @@ func TestAProductWarnsOfAnEmptySelector(t *testing.T) {
 func TestAProductSaysHowToKeepADeletedPlan(t *testing.T) {
 	const inUse = `delete failed: the plan is in use by 1 subscription and is deleted once they are gone or have another plan, even if its manifest is applied again; ` +
 		`to keep the plan, set spec.adoptionPolicy to IfUnique in its manifest or Composition, then patch spec.managementPolicies of SubscriptionPlan "books.gold" to [Observe], ` +
-		`which lets it go and be created again, or create a SubscriptionPlan with another metadata.name and the same planName in this namespace`
+		`and apply the manifest again once that resource is gone. Or create a SubscriptionPlan with another metadata.name and the same planName in this namespace`
 	deleted := patch(t, `{metadata: {deletionTimestamp: "2020-01-01T00:00:00Z"}, status: {conditions: [{type: Synced, status: "False", message: '`+inUse+`'}]}}`)
 	got := conditionIn(runArgs(t, testArgs{XR: "product", Observed: map[string]testObserved{
 		"plan-bronze": {testObject: testObject{Is: "planBronze"}},
 		"plan-gold":   {testObject: testObject{Is: "planGold", Change: deleted}},
 	}}), TypePlansReady).GetMessage()
-	const want = `to keep the plan, set its adoptionPolicy to IfUnique in the product, then patch spec.managementPolicies of SubscriptionPlan "books.gold" to [Observe], which lets it go and be created again`
+	const want = `to keep the plan, set its adoptionPolicy to IfUnique in the product, then patch spec.managementPolicies of SubscriptionPlan "books.gold" to [Observe], and wait for Crossplane to create that resource again`
 	if !strings.HasSuffix(got, want) {
 		t.Errorf("got %q", got)
 	}

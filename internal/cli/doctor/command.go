@@ -22,6 +22,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"sync"
 	"time"
@@ -46,7 +47,7 @@ type Command struct {
 
 // Help has the details for --help.
 func (*Command) Help() string {
-	return `The report begins with the resources that fail, grouped by cause. That part needs no gateway login. It covers the namespace of -n, or else all that you may list.
+	return `The report begins with the resources that fail, grouped by cause. That part needs no gateway login. It covers the namespace of -n. Without -n, it covers all namespaces, or that of the context if you may not list all.
 
 The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code.
 
@@ -97,6 +98,8 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	case readCluster && kerrors.IsForbidden(noGateway):
 		// A team has no gateway login, and still gets the report on its own resources.
 		findings{r, "access"}.skip("the gateway", "you may not read the provider config or its credentials", nil)
+	case kerrors.IsForbidden(noGateway) && env.Namespace == "":
+		return fmt.Errorf("%w; to check only your team's resources, name their namespace with -n", noGateway)
 	case len(r.Findings) > 0:
 		findings{r, "access"}.refused("the gateway", noGateway)
 	default:

@@ -117,6 +117,15 @@ Not checked [access]: the gateway: you may not read the provider config or its c
 	}
 }
 
+func TestRevocationOnAnOpenAPI(t *testing.T) {
+	s := reporting("default", "reader", v1alpha1.ReasonApplied, `the subscription is REVOKED, but calls to API "news" still pass; add the policy`)
+	s.Status.AtProvider.Status = "REVOKED"
+	run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(s)})
+	if run.Code != 1 || !strings.Contains(run.Stdout, `access has not ended: Applied: the subscription is REVOKED, but calls to API "news" still pass`) {
+		t.Errorf("got %+v", run)
+	}
+}
+
 func TestResourcesAndExitCode(t *testing.T) {
 	healthy, failing := reporting("default", "healthy", v1alpha1.ReasonApplied, ""), reporting("shop", "failing", v1alpha1.ReasonConflict, "the ID is taken")
 	// This cluster has no provider config.

@@ -163,7 +163,7 @@ func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, na
 	case err != nil:
 		return spec.Plan{Problem: remote.ProblemOf(err)}
 	case id == "":
-		return spec.Plan{Problem: rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; create the plan, or correct or remove the field", name)}
+		return spec.Plan{Problem: rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; correct or remove the field, or create the plan, and add it to the API's subscriptionPlans if the API lists plans", name)}
 	}
 	return spec.Plan{ID: id}
 }
