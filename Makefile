@@ -174,6 +174,8 @@ test-integration: tools-integration ## Run the tests that need a real API server
 
 .PHONY: test-e2e
 test-e2e: tools-e2e ## Run the tests that need Crossplane, Helm and the other tools
+	@# The tests build the packages, and wait ten minutes at most. Compiling their dependencies can take longer.
+	@GOGC=400 CGO_ENABLED=0 go build -trimpath ./cmd/...
 	@$(RUN) -p 3 -count=1 $(TESTFLAGS) $(E2E)
 
 .PHONY: test-all
