@@ -152,9 +152,10 @@ test-unit:
 	@packages=$$($(call needing,go,./...)); $(RUN) $(UNCACHED) $(TESTFLAGS) $$packages
 
 # Go's test cache does not see the programs that tests build and run, hence -count=1 here and below.
+# TESTFLAGS comes last, because go test reads no packages after a flag of the tests, such as -update.
 .PHONY: test-packages
 test-packages:
-	@more=$$($(call needing,more,$(PKG))); $(RUN) $(UNCACHED) $${more:+-count=1} $(TESTFLAGS) $(PKG)
+	@more=$$($(call needing,more,$(PKG))); $(RUN) $(UNCACHED) $${more:+-count=1} $(PKG) $(TESTFLAGS)
 
 .PHONY: test-fast
 test-fast: ## Run make test with a sample of the cases in large tables

@@ -137,7 +137,7 @@ func TestValueBecomesReference(t *testing.T) {
 		}
 
 		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIIDRef.Name = "other" })
-		if message := w.refused(s, gatewayv1alpha1.ReasonImmutableField); !strings.Contains(message, `from "books" to "other"`) {
+		if message := w.refused(s, gatewayv1alpha1.ReasonImmutableField); !strings.Contains(message, `apiIdRef now leads to the API "other", but the subscription exists on the API "books"`) {
 			t.Errorf("want both named, got: %s", message)
 		}
 		edit(w, s, func(s *gatewayv1alpha1.Subscription) {

@@ -237,7 +237,7 @@ func TestWaitsAPollAtMost(t *testing.T) {
 		w.refused(s, gatewayv1alpha1.ReasonPlanPending)
 		// What only a change can cure would be tried five times within a minute.
 		w.eventually("it is tried eight times", func() error {
-			if n := w.told(s, "CannotObserveExternalResource"); n < 8 {
+			if n := w.told(s, "Waiting"); n < 8 {
 				return fmt.Errorf("%d times", n)
 			}
 			return nil
@@ -259,7 +259,7 @@ func TestWaitsAPollAtMostForARestApi(t *testing.T) {
 		})
 		w.refused(s, gatewayv1alpha1.ReasonAPIMissing)
 		w.eventually("it is tried eight times", func() error {
-			if n := w.told(s, "CannotObserveExternalResource"); n < 8 {
+			if n := w.told(s, "Waiting"); n < 8 {
 				return fmt.Errorf("%d times", n)
 			}
 			return nil

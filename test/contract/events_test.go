@@ -175,7 +175,8 @@ func TestRefusalIsToldRarely(t *testing.T) {
 		edit(w, deployed, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr("no-such-plan") })
 		w.refused(deployed, gatewayv1alpha1.ReasonPlanMissing)
 		w.tells(conflict, "CannotCreateExternalResource")
-		w.tells(deployed, "CannotUpdateExternalResource")
+		// The plan may be in the same commit, so the first minute has no warning.
+		w.tells(deployed, "Waiting")
 
 		// After 1, 4 and 16 seconds: for the moment nothing.
 		for _, s := range []*gatewayv1alpha1.Subscription{conflict, deployed} {
@@ -204,7 +205,7 @@ func TestRefusalIsToldRarely(t *testing.T) {
 		if n := w.told(conflict, "CannotCreateExternalResource"); n > 5 {
 			t.Errorf("the conflict was recorded %d times", n)
 		}
-		if n := w.told(deployed, "CannotUpdateExternalResource"); n > 5 {
+		if n := w.told(deployed, "Waiting") + w.told(deployed, "CannotUpdateExternalResource"); n > 5 {
 			t.Errorf("the refusal was recorded %d times", n)
 		}
 		if n := w.gw.Count(emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}); n > 4 {

@@ -22,6 +22,7 @@ import (
 	"sync/atomic"
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -136,10 +137,15 @@ func TestReadMissesASubscription(t *testing.T) {
 		}))
 		w.prodded(s.DeepCopy())
 		w.eventually("the provider asks for it again", func() error {
-			if !refused.Load() {
-				return errNotYet
+			now := s.DeepCopy()
+			if err := w.get(now); err != nil || refused.Load() {
+				return err
 			}
-			return nil
+			// Beside a list that runs at the same moment, the reconcile can end without a create. Ask for another.
+			if requested, _ := meta.GetReconcileRequest(now); now.GetLastHandledReconcileAt() == requested {
+				w.prodded(now)
+			}
+			return errNotYet
 		})
 		w.polled(externalName(s), 3)
 		is := s.DeepCopy()

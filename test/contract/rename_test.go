@@ -41,7 +41,7 @@ func (w *world) blocked(clock *steppedClock, o resource.Managed) {
 	w.t.Helper()
 	w.says(o, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse)
 	refusals := func() int {
-		return w.told(o, "CannotObserveExternalResource") + w.told(o, "CannotCreateExternalResource") + w.told(o, "CannotUpdateExternalResource")
+		return w.told(o, "Waiting") + w.told(o, "CannotObserveExternalResource") + w.told(o, "CannotCreateExternalResource") + w.told(o, "CannotUpdateExternalResource")
 	}
 	for range 5 {
 		before := refusals()

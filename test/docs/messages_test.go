@@ -284,7 +284,9 @@ func TestReasons(t *testing.T) {
 	v, onPage := reported(t), spans(t)
 	// Those of Crossplane's runtime that the page explains.
 	v.conditions[string(xpv2.TypeReady)], v.conditions[string(xpv2.TypeSynced)] = true, true
-	v.reasons[string(xpv2.ReasonDeleting)] = true
+	for _, r := range []xpv2.ConditionReason{xpv2.ReasonCreating, xpv2.ReasonDeleting, xpv2.ReasonReconcileError, xpv2.ReasonReconcilePaused} {
+		v.reasons[string(r)] = true
+	}
 
 	columns := map[string]map[string]bool{"Condition": v.conditions, "Reason": v.reasons, "Event": v.events}
 	// Outside these columns the page may also name the value of a field.

@@ -154,7 +154,7 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 	if !ok {
 		w.t.Fatalf("%T is none of our kinds", o)
 	}
-	pending := withdrawal.Pending(mg, false, w.Clock.Now())
+	pending := withdrawal.Pending(mg, false, w.Now())
 	// The subscription or key of a resource that owns none is not that resource's to end.
 	withdrawn := w.kind.view(o).closed && *mg.CommonStatus().Deployed && !w.hasForeignSecret(c) || c.reported[value] && stateOf(w.kind.view(o).leaks, value) != ""
 	if withdrawn && value != "" && w.passes(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {

@@ -47,6 +47,7 @@ func reporting(namespace, name string, reason xpv2.ConditionReason, message stri
 		applied.Status, ready = corev1.ConditionTrue, xpv2.Available()
 	case v1alpha1.ReasonGatewayUnavailable:
 		applied.Status, ready = corev1.ConditionUnknown, xpv2.Available()
+	default:
 	}
 	s.SetConditions(applied.WithObservedGeneration(1), ready.WithObservedGeneration(1))
 	s.Status.ObservedGeneration, s.Status.AtProvider.ID, s.Status.AtProvider.Status = 1, name, "ACTIVE"

@@ -40,7 +40,7 @@ func TestRemovedCAIsPending(t *testing.T) {
 	follow := func() { w.deploy("orders", fmt.Sprintf(acceptsCA, w.Get(mg).Status.AtProvider.Name)) }
 	want := func(pending bool) {
 		t.Helper()
-		stored, now := w.Get(mg), w.Clock.Now()
+		stored, now := w.Get(mg), w.Now()
 		shown := withdrawal.Pending(stored, false, now) != "" || w.Kind.Withdrawal(t.Context(), stored, now) != ""
 		current := w.KStatus(stored).Status == kstatus.CurrentStatus
 		if doctorSees := withdrawal.Stored(stored) != ""; shown != pending || doctorSees != pending || current == pending {

@@ -47,7 +47,7 @@ func newUnrecordedWorld(t *testing.T, changes ...change) *world {
 
 func (w *world) wantPending(want bool) {
 	w.t.Helper()
-	if got := withdrawal.Pending(w.stored("a"), false, w.h.Clock.Now()); (got != "") != want {
+	if got := withdrawal.Pending(w.stored("a"), false, w.h.Now()); (got != "") != want {
 		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, want)
 	}
 }
@@ -63,7 +63,7 @@ func TestPendingWithdrawal(t *testing.T) {
 		"Deleted":   func(w *world) { w.remove("a") },
 		"Expired": func(w *world) {
 			w.edit("a", func(cr *v1alpha1.Subscription) {
-				cr.Spec.ExpiresAt = &metav1.Time{Time: w.h.Clock.Now().Add(-time.Second)}
+				cr.Spec.ExpiresAt = &metav1.Time{Time: w.h.Now().Add(-time.Second)}
 			})
 		},
 	}

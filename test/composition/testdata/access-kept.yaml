@@ -52,6 +52,13 @@ status:
     status: Unknown
     type: TokenInForce
   - lastTransitionTime: "2024-01-01T00:00:00Z"
+    message: there is no APIProduct "books" in namespace "default"; name an existing
+      product and its namespace in spec.productRef, or ask the platform team to create
+      it; until then, this access keeps API "v1" and plan "bronze"
+    reason: ProductMissing
+    status: "True"
+    type: Reconciling
+  - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: ReconcileSuccess
     status: "True"
     type: Synced
@@ -63,6 +70,7 @@ status:
   message: there is no APIProduct "books" in namespace "default"; name an existing
     product and its namespace in spec.productRef, or ask the platform team to create
     it; until then, this access keeps API "v1" and plan "bronze"
+  observedGeneration: 0
   plan: bronze
   reason: ProductMissing
   secret:

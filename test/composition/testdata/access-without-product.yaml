@@ -44,6 +44,13 @@ status:
     status: Unknown
     type: TokenInForce
   - lastTransitionTime: "2024-01-01T00:00:00Z"
+    message: there is no APIProduct "books" in namespace "default"; name an existing
+      product and its namespace in spec.productRef, or ask the platform team to create
+      it
+    reason: ProductMissing
+    status: "True"
+    type: Reconciling
+  - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: ReconcileSuccess
     status: "True"
     type: Synced
@@ -55,6 +62,7 @@ status:
   message: there is no APIProduct "books" in namespace "default"; name an existing
     product and its namespace in spec.productRef, or ask the platform team to create
     it
+  observedGeneration: 0
   reason: ProductMissing
   summary: 'no access: ProductMissing'
 ---

@@ -45,6 +45,11 @@ status:
     status: Unknown
     type: TokenInForce
   - lastTransitionTime: "2024-01-01T00:00:00Z"
+    message: the managed resource is being created
+    reason: Creating
+    status: "True"
+    type: Reconciling
+  - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: ReconcileSuccess
     status: "True"
     type: Synced
@@ -54,6 +59,7 @@ status:
     status: "False"
     type: Ready
   message: the managed resource is being created
+  observedGeneration: 0
   reason: Creating
   secret:
     name: web-shop

@@ -29,6 +29,7 @@ status:
   - Applied
   - SecretPublished
   - TokenInForce
+  - Reconciling
   conditions:
   - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: WatchCircuitClosed
@@ -56,6 +57,11 @@ status:
     reason: Unknown
     status: Unknown
     type: TokenInForce
+  - lastTransitionTime: "2024-01-01T00:00:00Z"
+    message: the managed resource is being created
+    reason: Creating
+    status: "True"
+    type: Reconciling
   - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: ReconcileSuccess
     status: "True"

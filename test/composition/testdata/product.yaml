@@ -118,6 +118,12 @@ status:
     status: "False"
     type: Protected
   - lastTransitionTime: "2024-01-01T00:00:00Z"
+    message: 'API "v1": Creating: the managed resource is being created; API "v2":
+      Creating: the managed resource is being created'
+    reason: NotReady
+    status: "True"
+    type: Reconciling
+  - lastTransitionTime: "2024-01-01T00:00:00Z"
     reason: ReconcileSuccess
     status: "True"
     type: Synced
@@ -126,6 +132,9 @@ status:
     reason: Creating
     status: "False"
     type: Ready
+  message: 'API "v1": Creating: the managed resource is being created; API "v2": Creating:
+    the managed resource is being created'
+  observedGeneration: 0
   plans:
   - accesses: 0
     message: the managed resource is being created
@@ -137,6 +146,7 @@ status:
     name: gold
     ready: false
     subscriptionPlan: books.gold
+  reason: NotReady
   summary: 0 of 2 APIs, 0 of 2 plans ready
 ---
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
