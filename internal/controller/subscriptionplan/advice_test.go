@@ -66,7 +66,7 @@ func TestAdviceForAPrunedPlan(t *testing.T) {
 				"delete failed: the plan is in use",
 				"set spec.adoptionPolicy to IfUnique in its manifest or Composition",
 				`patch spec.managementPolicies of SubscriptionPlan "gold" to [Observe]`,
-				", or create a SubscriptionPlan with another metadata.name and the same planName in this namespace")
+				". Or create a SubscriptionPlan with another metadata.name and the same planName in this namespace")
 
 			next := follow(s, pruned)
 			s.Add(next)
