@@ -58,8 +58,10 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 				subscriptions, plans, apis, writes := w.gw.Subscriptions(), w.gw.Plans(), w.gw.APIs(), w.writes()
 				var failing atomic.Bool
 				failing.Store(true)
+				// The gateway's goroutines must not read the objects, which this test keeps overwriting.
+				ids := map[string]bool{externalName(s): true, externalName(p): true, externalName(a): true}
 				w.gw.Inject(emulator.While(failing.Load, emulator.Match{Method: http.MethodGet, Where: func(r emulator.Request) bool {
-					return r.ID == externalName(s) || r.ID == externalName(p) || r.ID == externalName(a) || r.IsList()
+					return ids[r.ID] || r.IsList()
 				}}, fault))
 				if name == "OtherID" {
 					// An API's own ID is its name, which stands elsewhere in its answers.
