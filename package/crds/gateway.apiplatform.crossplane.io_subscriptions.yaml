@@ -887,6 +887,26 @@ spec:
                 - secondId
                 - since
                 type: object
+              tokenCheck:
+                description: Record of a token check whose subscription may still
+                  be at the gateway, for the provider's own use.
+                properties:
+                  apiId:
+                    description: Handle of the API in the create request.
+                    type: string
+                  applicationId:
+                    description: Application ID in the create request.
+                    type: string
+                  time:
+                    description: Time at which the create request was about to be
+                      sent.
+                    format: date-time
+                    type: string
+                required:
+                - apiId
+                - applicationId
+                - time
+                type: object
               unownedIds:
                 description: IDs of up to five ACTIVE subscriptions of the same application
                   and API that no resource owns. Their tokens keep working when this

@@ -165,19 +165,12 @@ func leakReplaced(c *scene) error {
 	return nil
 }
 
-// A kill between the deletion of the leaked subscription and the next create ends the overlap. With both
-// subscriptions gone, the gateway looks restored, so nothing proves that the twin lacks the leaked token.
+// leakReplacedInOverlap also wants the old token of the overlap to go on working, wherever the provider is killed.
 func leakReplacedInOverlap(c *scene) error {
-	if _, overlaps := c.gw.Subscription(c.oldID); overlaps {
-		return leakReplaced(c)
+	if _, overlaps := c.gw.Subscription(c.oldID); !overlaps {
+		return fmt.Errorf("subscription %q, with the old token, is gone", c.oldID)
 	}
-	if err := all(c.fresh(), c.ready(), c.tokenApplied()); err != nil {
-		return err
-	}
-	if s := c.s.Status; len(s.Leaks) != 1 || !s.Leaks[0].Confirmed || c.gw.LetThrough(s.AtProvider.APIID, c.oldToken) {
-		return fmt.Errorf("the resource's own subscriptions may have the leaked token: %v", s.Leaks)
-	}
-	return nil
+	return leakReplaced(c)
 }
 
 func leakEnded(c *scene) error {

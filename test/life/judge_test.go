@@ -27,6 +27,7 @@ import (
 	kstatus "sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
@@ -37,6 +38,7 @@ func (w *world) judge() {
 		return
 	}
 	w.catchUp()
+	w.countUnowned()
 	for _, check := range w.expect {
 		check()
 	}
@@ -50,6 +52,9 @@ func (w *world) judge() {
 		w.wantLeaksRefused(c)
 		w.wantReadyToWork(c)
 		w.wantOpenWithdrawalsShown(c)
+		w.wantValidToRest(c)
+		w.wantGoodValuesKept(c)
+		w.wantNoTokenCheck(c)
 	}
 }
 
@@ -74,7 +79,7 @@ func (w *world) wantTrueStates(c *consumer) {
 	leaks := w.kind.view(w.get(c)).leaks
 	for _, value := range w.values {
 		state := stateOf(leaks, value)
-		if (state == v1alpha1.LeakRemoved || state == v1alpha1.LeakSuspended) && w.passes(c, value) {
+		if (state == v1alpha1.LeakRemoved || state == v1alpha1.LeakSuspended) && w.passesAsOurs(c, value) {
 			w.fail(c, "a value passes although its leak is "+string(state), value)
 		}
 		if state == v1alpha1.LeakRemoved {
@@ -88,8 +93,10 @@ func (w *world) wantTrueStates(c *consumer) {
 func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 	o := w.get(c)
 	v, message := w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message
-	asks := strings.Contains(message, "no resource owns") || strings.Contains(message, "delete that key at the gateway")
-	if len(leak.Record(v.leaks).Open()) == 0 || !mayDelete(o) || !asks {
+	asks := slices.ContainsFunc([]string{"no resource owns", "delete that subscription", "delete the unused subscriptions", "delete that key at the gateway"}, func(advice string) bool {
+		return strings.Contains(message, advice)
+	})
+	if len(leak.Record(v.leaks).Open()) == 0 || !asks {
 		return false
 	}
 	for _, k := range w.Gateway.APIKeys() {
@@ -102,7 +109,7 @@ func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 		if s.APIHandle != c.api || slices.Contains(v.ids, s.ID) {
 			continue
 		}
-		if slices.Contains(v.formerIDs, s.ID) {
+		if slices.Contains(v.formerIDs, s.ID) && mayDelete(o) {
 			w.fail(c, "the user has to delete a subscription that the resource has replaced")
 		}
 		status, _ := w.Gateway.Do(http.MethodDelete, "/subscriptions/"+s.ID, nil)
@@ -112,13 +119,13 @@ func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 }
 
 // wantLeaksRefused checks that a reported value is refused, and a value whose leak was Removed from then on.
-// A resource that may not write can only say that the leak is open, which wantTrueStates checks.
+// If the policies forbid every way to end a value, the leak can only stay open, which wantTrueStates checks.
 func (w *world) wantLeaksRefused(c *consumer) {
 	o := w.get(c)
 	for _, value := range w.values {
 		switch {
-		case !w.passes(c, value):
-		case c.reported[value] && !mayDelete(o):
+		case !w.passesAsOurs(c, value):
+		case c.reported[value] && !w.mayEnd(c):
 		case c.removed[value]:
 			w.fail(c, "a value whose leak was Removed passes again", value)
 		case c.reported[value]:
@@ -129,6 +136,14 @@ func (w *world) wantLeaksRefused(c *consumer) {
 	if isReady(o) && mayDelete(o) && len(leak.Record(w.kind.view(o).leaks).Open()) > 0 {
 		w.fail(c, "the resource is Ready, and a leak is still open")
 	}
+}
+
+// mayEnd reports whether the policies allow a way to end a consumer's value. An update suspends a subscription.
+// A key has to be deleted, which the policy Update allows only if another key replaces it.
+func (w *world) mayEnd(c *consumer) bool {
+	o := w.get(c)
+	replaceable := !w.hasForeignSecret(c) && !c.reported[w.own()]
+	return may(o, xpv2.ManagementActionUpdate) && (!w.Keys || mayDelete(o) || replaceable)
 }
 
 // wantReadyToWork checks that a call with the published value of a Ready resource passes.
@@ -143,6 +158,9 @@ func (w *world) wantReadyToWork(c *consumer) {
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
 	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.passes(c, value):
 		w.fail(c, "the resource is Ready, and its published value is refused", value)
+	case !w.Exclusive && w.Own && mayDelete(o) && !w.hasForeignSecret(c) && w.isTaken(c, value):
+		// Only a takeover may count any subscription's 409 as proof.
+		w.fail(c, "the resource is Ready, and has published a stranger's value", value)
 	}
 }
 
@@ -155,9 +173,9 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 		w.t.Fatalf("%T is none of our kinds", o)
 	}
 	pending := withdrawal.Pending(mg, false, w.Now())
-	// The subscription or key of a resource that owns none is not that resource's to end.
+	// A subscription or key that the resource does not own is not that resource's to end.
 	withdrawn := w.kind.view(o).closed && *mg.CommonStatus().Deployed && !w.hasForeignSecret(c) || c.reported[value] && stateOf(w.kind.view(o).leaks, value) != ""
-	if withdrawn && value != "" && w.passes(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {
+	if withdrawn && value != "" && w.passes(c, value) && !w.isTaken(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {
 		w.fail(c, "a withdrawn value passes, and the resource does not show that", value)
 	}
 	if pending != "" && isReady(o) && mayDelete(o) && o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
@@ -170,19 +188,34 @@ func (w *world) expectOthersSpared(c *consumer, reported string) {
 	if w.hasForeignSecret(c) || w.kind.view(w.get(c)).closed {
 		return
 	}
+	if w.needsDeleteToTell(c) && !mayDelete(w.get(c)) {
+		return
+	}
 	spared := w.inSecrets(c)
 	if slices.Contains(spared, reported) && !w.gatewayHas(c, reported) {
 		spared = w.values // The provider can ask the gateway about this value, and so knows that it is no other.
 	}
 	for _, value := range spared {
-		if value != reported && !c.reported[value] && w.passes(c, value) {
-			w.expect = append(w.expect, func() {
-				if !w.passes(c, value) {
-					w.fail(c, "the report of one value has ended another", reported, value)
-				}
-			})
+		if value != reported && !c.reported[value] && w.passesAsOurs(c, value) {
+			w.expectToPass(c, value, "the report of another value has ended a value")
 		}
 	}
+}
+
+// needsDeleteToTell reports whether a reported leak may cost a consumer's good token a suspension. On a legacy
+// gateway, only a delete shows whether the subscription has the user's token, or a sibling has it.
+func (w *world) needsDeleteToTell(c *consumer) bool {
+	owned := w.kind.view(w.get(c)).ids
+	hasSibling := slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return s.APIHandle == c.api && !slices.Contains(owned, s.ID) })
+	return w.Legacy && w.Own && hasSibling
+}
+
+func (w *world) expectToPass(c *consumer, value, otherwise string) {
+	w.expect = append(w.expect, func() {
+		if !w.passes(c, value) {
+			w.fail(c, otherwise, value)
+		}
+	})
 }
 
 // hasForeignSecret reports whether a resource has refused the Secret that its spec names, which it then neither
@@ -208,10 +241,6 @@ func (w *world) expectValueKept(c *consumer, was object) {
 
 // gatewayHas also finds the token of a suspended subscription.
 func (w *world) gatewayHas(c *consumer, value string) bool {
-	for _, s := range w.Gateway.Subscriptions() {
-		if s.APIHandle == c.api && w.Gateway.HoldsToken(s.ID, value) {
-			return true
-		}
-	}
-	return w.passes(c, value)
+	_, held := w.holder(c, value)
+	return held || w.passes(c, value)
 }

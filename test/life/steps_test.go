@@ -18,9 +18,9 @@ package life
 
 import (
 	"cmp"
-	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -63,6 +63,13 @@ var steps = map[string]func(*world) bool{
 	"restore":                   (*world).restore,
 	"rebuild from Git":          (*world).rebuild,
 	"restore the gateway":       (*world).restoreDatabase,
+	"restore the gateway while the provider is down": (*world).restoreDatabaseUnseen,
+	"wipe the gateway":            (*world).wipe,
+	"fail a write":                (*world).failWrite,
+	"lose a create in a burst":    (*world).loseCreateInBurst,
+	"add a rival":                 (*world).addRival,
+	"add an unowned subscription": (*world).addUnowned,
+	"choose a taken value":        (*world).chooseTakenValue,
 }
 
 func (w *world) flip(name string) bool { return rapid.Bool().Draw(w.t, name) }
@@ -81,6 +88,7 @@ func annotate(key, value string) func(object) {
 }
 
 func (w *world) rotate() bool {
+	w.giveCause()
 	if w.Own {
 		w.setOwn(w.newValue())
 	} else {
@@ -91,6 +99,7 @@ func (w *world) rotate() bool {
 
 func (w *world) revertSecret() bool {
 	if w.Own {
+		w.giveCause()
 		w.setOwn(w.drawValue())
 	}
 	return w.Own
@@ -122,6 +131,7 @@ func (w *world) changePlan() bool {
 
 func (w *world) suspend() bool {
 	c := w.drawConsumer()
+	c.good = nil
 	suspended := !w.kind.view(w.get(c)).closed
 	w.commit(c, func(o object) { w.kind.suspend(o, suspended) })
 	return true
@@ -129,6 +139,7 @@ func (w *world) suspend() bool {
 
 func (w *world) expire() bool {
 	c := w.drawConsumer()
+	c.good = nil
 	var at *metav1.Time
 	if !w.kind.view(w.get(c)).closed {
 		at = new(metav1.NewTime(w.Now()))
@@ -145,7 +156,7 @@ func (w *world) report(value string) bool {
 		annotate(v1alpha1.AnnotationLeaked, leak.Join(o.GetAnnotations()[v1alpha1.AnnotationLeaked], leak.Fingerprint(value)))(o)
 	}
 	for _, c := range w.consumers {
-		if !w.down {
+		if c.good = nil; !w.down {
 			w.expectOthersSpared(c, value)
 		}
 		if w.patch(c, add); committed {
@@ -163,7 +174,9 @@ func (w *world) report(value string) bool {
 }
 
 func (w *world) switchPolicies(policies xpv2.ManagementPolicies) bool {
-	w.commit(w.drawConsumer(), func(o object) { o.SetManagementPolicies(policies) })
+	c := w.drawConsumer()
+	c.good = nil // The old policies may have held back a change.
+	w.commit(c, func(o object) { o.SetManagementPolicies(policies) })
 	return true
 }
 
@@ -209,6 +222,7 @@ func (w *world) rename() bool {
 
 // wait ends any overlap.
 func (w *world) wait() bool {
+	w.dropOldValues()
 	w.Advance(overlap + time.Hour)
 	return true
 }
@@ -244,29 +258,15 @@ func (w *world) upgrade() bool {
 	return w.restart()
 }
 
-// deleteAtGateway is another client's deletion of all of a consumer's subscriptions or keys.
-func (w *world) deleteAtGateway() bool {
-	c := w.drawConsumer()
-	for _, s := range w.Gateway.Subscriptions() {
-		if s.APIHandle == c.api {
-			w.Gateway.DeleteSubscription(s.ID)
-		}
-	}
-	for _, k := range w.Gateway.APIKeys() {
-		if k.Parent == "/rest-apis/"+c.api {
-			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
-		}
-	}
-	// An hour lets the provider recreate without the pause that follows repeated deletions.
-	w.Advance(time.Hour)
-	return true
-}
-
 // restoreSecrets puts back the Secrets of the backup, and leaves the resources as they are.
 func (w *world) restoreSecrets() bool {
+	w.giveCause()
 	for _, s := range w.clusterBackup.secrets {
 		w.must(client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: s.Name}})))
 		w.recreate(s.DeepCopy())
+	}
+	for _, c := range w.consumers {
+		w.noteSecretsRestored(c)
 	}
 	return true
 }
@@ -275,8 +275,8 @@ func (w *world) restoreSecrets() bool {
 type clusterBackup struct {
 	resources, git []object
 	secrets        []corev1.Secret
-	// caughtUp is true if the provider had no work left.
-	caughtUp bool
+	// caughtUp is true if the provider had no work left, and beforeWipe if the gateway has lost its APIs since.
+	caughtUp, beforeWipe bool
 }
 
 func (w *world) backUp() bool {
@@ -330,6 +330,7 @@ func (w *world) restore() bool {
 		stored.SetResourceVersion(o.GetResourceVersion())
 		w.must(w.Kube.Status().Update(w.t.Context(), stored))
 		w.noteLostReports(c)
+		w.noteSecretsRestored(c)
 		if b.caughtUp && !w.down {
 			w.expectValueKept(c, b.resources[i])
 		}
@@ -354,17 +355,6 @@ func (w *world) rebuild() bool {
 	return true
 }
 
-func (w *world) restoreDatabase() bool {
-	w.restoreGateway()
-	w.deleteKeysOfOtherNames()
-	for _, c := range w.consumers {
-		c.foundInactive = c.foundInactive || w.hasInactive(c)
-		// Neither the cluster nor the gateway knows of such a leak any more.
-		maps.DeleteFunc(c.removed, func(value string, _ bool) bool { return !c.reported[value] })
-	}
-	return true
-}
-
 // deleteKeysOfOtherNames does what the manual asks after a restore: it deletes the keys of resources that the
 // cluster does not have, which here are those under an earlier or a later name.
 func (w *world) deleteKeysOfOtherNames() {
@@ -373,7 +363,7 @@ func (w *world) deleteKeysOfOtherNames() {
 			name := cmp.Or(meta.GetExternalName(c.git), c.git.GetName())
 			return k.Parent == "/rest-apis/"+c.api && gateway.APIKeyFamily(k.Name) == name
 		})
-		if !owned {
+		if !owned && !strings.HasPrefix(k.Name, rival) {
 			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
 		}
 	}
@@ -389,12 +379,40 @@ func (w *world) hasInactive(c *consumer) bool {
 // then on": nothing tells a user's own value whose report is lost from a good value.
 func (w *world) noteLostReports(c *consumer) {
 	o := w.get(c)
+	c.good = nil
 	// A restored status counts too, because a recreate keeps the status that was last seen.
 	c.foundInactive = w.hasInactive(c) || w.kind.view(o).keepsStatus && !w.kind.view(o).active
 	known, _ := leak.Parse(o.GetAnnotations()[v1alpha1.AnnotationLeaked] + "," + leak.Record(w.kind.view(o).leaks).Annotation())
 	for _, value := range w.values {
-		if c.reported[value] = slices.Contains(known, leak.Fingerprint(value)); !c.reported[value] && (w.Own || w.passes(c, value)) {
+		if c.reported[value] = slices.Contains(known, leak.Fingerprint(value)); !c.reported[value] && (w.Own || c.predatesWipe[value] || w.passes(c, value)) {
 			delete(c.removed, value)
 		}
+	}
+}
+
+// noteSecretsRestored has the other exception: if the gateway has lost the API since a backup, nothing tells a
+// generated value of that backup from a good value, once its report is lost too.
+func (w *world) noteSecretsRestored(c *consumer) {
+	if !w.clusterBackup.beforeWipe {
+		return
+	}
+	for _, value := range w.inSecrets(c) {
+		if c.predatesWipe[value] = true; !c.reported[value] {
+			delete(c.removed, value)
+		}
+	}
+}
+
+// giveCause notes that a user has asked for another value.
+func (w *world) giveCause() {
+	for _, c := range w.consumers {
+		c.good = nil
+	}
+}
+
+// dropOldValues notes that the old value of an overlap may end.
+func (w *world) dropOldValues() {
+	for _, c := range w.consumers {
+		c.good = c.good[:min(len(c.good), 1)]
 	}
 }

@@ -24,6 +24,7 @@ import (
 	"regexp"
 	"slices"
 	"sync"
+	"sync/atomic"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -36,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -78,6 +80,13 @@ type consumer struct {
 	// foundInactive is true if the resource may have found its subscription inactive. An import whose spec
 	// has no status leaves it so.
 	foundInactive bool
+	// good are the current value, and then any old value of an overlap, that passed at the last judgement. It is
+	// empty once a user has given a cause to end them.
+	good []string
+	// wasPublished is true if the connection Secret had a value at the last judgement.
+	wasPublished bool
+	// predatesWipe has the values that were restored from a backup of before a wipe of the gateway.
+	predatesWipe map[string]bool
 }
 
 // A world is a cluster, a gateway, and what their user remembers.
@@ -97,6 +106,11 @@ type world struct {
 	// down is true while the provider is stopped.
 	down bool
 
+	// strangers are the values of subscriptions and keys that other clients have made.
+	strangers []string
+	// ahead is how far the clock of the gateway's replica that takes the next write is ahead.
+	ahead atomic.Int64
+
 	clusterBackup  *clusterBackup
 	restoreGateway func()
 	// expect holds the checks that the last steps have asked of the next judgement.
@@ -109,7 +123,7 @@ func newWorld(t *rapid.T, s setup) *world {
 		w.kind = keys{}
 	}
 	o := scenario.Options{Clock: scenario.NewClock(), Gateway: emulator.Options{Generation: emulator.InPlace}}
-	if o.Gateway.Now = gatewayClock(o.Clock); s.Legacy {
+	if o.Gateway.Now = w.gatewayClock(o.Clock); s.Legacy {
 		o.Gateway.Generation = emulator.Legacy
 	}
 	w.Env, w.provider = w.kind.start(w, o)
@@ -130,7 +144,7 @@ func newWorld(t *rapid.T, s setup) *world {
 	}
 	for i, api := range apis {
 		w.addAPI(api)
-		c := &consumer{api: api, git: w.kind.manifest(s, api), reported: map[string]bool{}, removed: map[string]bool{}}
+		c := &consumer{api: api, git: w.kind.manifest(s, api), reported: map[string]bool{}, removed: map[string]bool{}, predatesWipe: map[string]bool{}}
 		c.git.SetNamespace(team)
 		c.git.SetName(api)
 		c.git.SetManagementPolicies(manageAll)
@@ -152,14 +166,14 @@ func newWorld(t *rapid.T, s setup) *world {
 }
 
 // gatewayClock follows the cluster's clock, and gives each of the gateway's writes a millisecond of its own.
-func gatewayClock(cluster *scenario.Clock) func() time.Time {
+func (w *world) gatewayClock(cluster *scenario.Clock) func() time.Time {
 	var mu sync.Mutex
 	var last time.Time
 	return func() time.Time {
 		mu.Lock()
 		defer mu.Unlock()
 		last = slices.MaxFunc([]time.Time{last, cluster.Now()}, time.Time.Compare).Add(time.Millisecond)
-		return last
+		return last.Add(time.Duration(w.ahead.Load()))
 	}
 }
 
@@ -239,6 +253,9 @@ func (w *world) published(c *consumer) string {
 	return string(w.secret(c.api).Data[w.kind.secretKey()])
 }
 
+// own returns the value in the user's Secret, or "".
+func (w *world) own() string { return string(w.secret(ownSecret).Data[w.kind.secretKey()]) }
+
 // inSecrets returns the values that a consumer's Secrets hold.
 func (w *world) inSecrets(c *consumer) (values []string) {
 	for _, name := range []string{c.api, ownSecret} {
@@ -259,6 +276,7 @@ func (w *world) passes(c *consumer, value string) bool {
 
 // lose removes a resource without its finalizer.
 func (w *world) lose(c *consumer) {
+	w.deleteTokenChecks(c)
 	w.patch(c, func(o object) { o.SetFinalizers(nil) })
 	w.must(w.Kube.Delete(w.t.Context(), w.get(c)))
 }
@@ -294,12 +312,23 @@ func (w *world) catchUp() {
 // reconcile reconciles each resource once, and lets a round pass.
 func (w *world) reconcile() {
 	for _, c := range w.consumers {
-		if err := w.provider.reconcile(client.ObjectKeyFromObject(c.git)); err != nil {
-			w.t.Logf("  %s: %v", c.git.GetName(), err)
-		}
-		w.noteValues(c)
+		w.reconcileOne(c)
 	}
 	w.Advance(round)
+}
+
+func (w *world) reconcileOne(c *consumer) {
+	granted := slices.DeleteFunc(slices.Clone(c.good), func(value string) bool { return !w.passes(c, value) })
+	before := w.Gateway.Writes()
+	err := w.provider.reconcile(client.ObjectKeyFromObject(c.git))
+	for _, r := range w.Gateway.Requests(emulator.Match{Writes: true})[before:] {
+		w.t.Logf("  %s: %s %s: %d, committed: %t", c.git.GetName(), r.Method, r.ID, r.Status, r.Committed)
+	}
+	if err != nil {
+		w.t.Logf("  %s: %v", c.git.GetName(), err)
+	}
+	w.noteValues(c)
+	w.wantNoSuspension(c, granted)
 }
 
 func (w *world) noteValues(c *consumer) {
@@ -342,7 +371,8 @@ func (w *world) fail(c *consumer, problem string, values ...string) {
 	w.t.Helper()
 	w.t.Logf("setup: %+v\nresource: %s\nSecrets: %q\nsubscriptions: %+v\nkeys: %+v", w.setup, w.describe(w.get(c)), w.inSecrets(c), w.Gateway.Subscriptions(), w.Gateway.APIKeys())
 	for _, value := range values {
-		w.t.Logf("value %d is %q", slices.Index(w.values, value), value)
+		holder, _ := w.holder(c, value)
+		w.t.Logf("value %d is %q, with the hash %.4s, in subscription %q", slices.Index(w.values, value), value, leak.Fingerprint(value), holder.ID)
 	}
 	w.t.Fatalf("%s: %s", c.api, problem)
 }

@@ -313,7 +313,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "replaced-token-goes-unnoticed", promise: "S22",
-		pkg: subscription + "/update", fn: "decideUpdate", edit: forces("writtenSince", false),
+		pkg: subscription + "/update", fn: "decideUpdate", edit: forces("Changed", false),
 		test: "TestExternalWrites", testPkg: subscription,
 	},
 	{
@@ -491,7 +491,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "leak-ends-good-token", promise: "S50",
-		pkg: subscription + "/leaks", fn: "facts.isAbsent", edit: returns("false"),
+		pkg: subscription + "/leaks", fn: "facts.holdersOf", edit: returns("verdict.Holders{}"),
 		test: "TestShortLives", testPkg: life,
 	},
 	{
@@ -508,6 +508,26 @@ var mutants = []mutant{
 		name: "restored-token-is-created", promise: "S53",
 		pkg: subscription, fn: "external.observeRestoredToken", edit: returns("nil", "nil"),
 		test: "TestShortLives", testPkg: life,
+	},
+	{
+		name: "restored-gateway-costs-token", promise: "S53",
+		pkg: subscription + "/secrets", fn: "doubtFacts.gatewayIsBehind", edit: returns("false"),
+		test: "TestRestoredGatewayGetsTheTokenBack", testPkg: subscription,
+	},
+	{
+		name: "restored-gateway-reopens-no-leak", promise: "S53",
+		pkg: subscription + "/leaks", fn: "Guard.Reopen", edit: returns(),
+		test: "TestRestoredGatewayGetsTheTokenBack", testPkg: subscription,
+	},
+	{
+		name: "clock-follows-unanswered-create", promise: "S11",
+		pkg: subscription, fn: "external.newAttempt", edit: forces("earlierPending", false),
+		test: "TestCreateAfterUnansweredCreateLists",
+	},
+	{
+		name: "sibling-counts-as-proof", promise: "S50",
+		pkg: subscription + "/verdict", fn: "Of", edit: forces("NeedsProof", false),
+		test: "TestSiblingIsNoProof", testPkg: subscription,
 	},
 	{
 		name: "restored-key-is-posted", promise: "S53",

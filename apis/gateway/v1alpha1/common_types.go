@@ -44,6 +44,9 @@ const (
 	// AnnotationOverlapSince, on the connection Secret of an ApiKey, is when its value replaced
 	// another that still worked.
 	AnnotationOverlapSince = Group + "/overlap-since"
+	// AnnotationAPISeenAt, on a connection Secret, is a time at which the gateway had the API of its generated
+	// value. After a restore, it shows whether the gateway has lost that API since.
+	AnnotationAPISeenAt = Group + "/api-seen-at"
 	// AnnotationSecondSubscription, on a connection Secret, is the ID of the other subscription of
 	// the last overlap.
 	AnnotationSecondSubscription = Group + "/second-subscription"

@@ -414,6 +414,11 @@ type SubscriptionStatus struct {
 	// +optional
 	CreateAttempt *CreateAttempt `json:"createAttempt,omitempty"`
 
+	// Record of a token check whose subscription may still be at the gateway, for the
+	// provider's own use.
+	// +optional
+	TokenCheck *TokenCheck `json:"tokenCheck,omitempty"`
+
 	// Record of a second subscription during a rotation, for the provider's own use.
 	// +optional
 	Replacement *Replacement `json:"replacement,omitempty"`
@@ -457,6 +462,19 @@ type SubscriptionStatus struct {
 	// State of the subscription as observed on the gateway.
 	// +optional
 	AtProvider SubscriptionObservation `json:"atProvider,omitempty"`
+}
+
+// A TokenCheck is a create of an INACTIVE subscription, by which the provider asks
+// whether the gateway has a token.
+type TokenCheck struct {
+	// Handle of the API in the create request.
+	APIID string `json:"apiId"`
+
+	// Application ID in the create request.
+	ApplicationID string `json:"applicationId"`
+
+	// Time at which the create request was about to be sent.
+	Time metav1.Time `json:"time"`
 }
 
 // A Subscription gives an application access to an API, with a token and an

@@ -190,7 +190,7 @@ func TestRotateOwnValue(t *testing.T) {
 
 	w.setOwn(second)
 	w.Restart()
-	if w.ready(k, 1) != second {
+	if w.ready(k, ownValueWrites) != second {
 		t.Error("the connection Secret has the old value")
 	}
 	w.wantCalls(false, first)
@@ -342,23 +342,23 @@ func TestPolicies(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			k := newKey(own, policies(set.Policies...))
 			w := startWith(t, scenario.Options{Unrecorded: true}, k)
-			step := func(action string, allowed bool) {
+			step := func(action string, writes int, allowed bool) {
 				t.Helper()
 				w.Gateway.ResetJournal()
 				w.ReconcileTimes(2, k)
-				if got := w.writes(); got > 1 || (got == 1) != allowed {
+				if got := w.writes(); allowed && got != writes || !allowed && got != 0 {
 					t.Errorf("%s: %d writes, allowed: %t", action, got, allowed)
 				}
 			}
-			step("create", set.Create)
+			step("create", 1, set.Create)
 			w.Edit(k, policies(xpv2.ManagementActionAll))
 			w.Settle(k)
 			w.Edit(k, policies(set.Policies...))
 			w.setOwn(second)
-			step("update", set.Update)
+			step("update", ownValueWrites, set.Update)
 			w.holder(w.published())
 			w.Delete(k)
-			step("delete", set.Delete)
+			step("delete", 1, set.Delete)
 		})
 	}
 }

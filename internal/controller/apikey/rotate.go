@@ -95,9 +95,14 @@ func (e *external) nameFor(s step) string {
 	stale := staleEntry(e.cr, s.keys.name)
 	hadOther := stale != nil && stale.ValueChecksum != "" && stale.ValueChecksum != ownChecksum(e.cr, s.value)
 	if hadOther || s.keys.isNew && (e.cr.Spec.Rotation != nil && len(s.keys.old) > 0 || stale != nil) {
-		return gateway.APIKeySuccessor(s.id.Name, fmt.Sprint(s.record.Owner, e.Now().UnixNano(), s.keys.name, names(s.location.keys)))
+		return e.newName(s, s.keys.name)
 	}
 	return s.keys.name
+}
+
+// newName returns a name with a rotation's suffix that differs from after.
+func (e *external) newName(s step, after string) string {
+	return gateway.APIKeySuccessor(s.id.Name, fmt.Sprint(s.record.Owner, e.Now().UnixNano(), after, names(s.location.keys)))
 }
 
 // prepareWrite chooses the name to post, and the keys to delete before.
@@ -112,6 +117,11 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 		}
 	case e.cr.Spec.Rotation == nil:
 		s.remove = names(s.keys.old)
+		// Another key may have a user's value. Under a stale name, the router may have that value already.
+		mayBeTaken := e.cr.Spec.ForProvider.APIKeySecretRef != nil && staleEntry(e.cr, s.name) == nil
+		if mayBeTaken && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
+			s.probe = e.newName(s, "probe for "+s.name)
+		}
 	case s.keys.isNew:
 		s.remove = s.keys.superseded()
 		if len(s.remove) == 0 {

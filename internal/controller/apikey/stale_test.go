@@ -100,7 +100,7 @@ func TestOverwrittenKeyOfLLMProvider(t *testing.T) {
 	// A new value works under a new name, but the old one cannot be ended.
 	w.Advance(time.Hour)
 	w.setOwn(second)
-	w.ready(k, 1)
+	w.ready(k, ownValueWrites)
 	w.Edit(k, func(k key) { k.Annotations = nil })
 	w.Restart()
 	w.wantStale(k, v1alpha1.ReasonRestartNeeded)

@@ -234,8 +234,9 @@ func (e *external) dropLeaked(ctx context.Context, l location, v value) (value, 
 // missing keys. It returns the desired value after that.
 func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (value, error) {
 	restored := v.connection != nil && metav1.GetControllerOf(v.connection) == nil
-	if !restored || v.secret == "" || e.cr.Spec.ForProvider.APIKeySecretRef != nil || !e.Policies.ShouldCreate() ||
-		slices.ContainsFunc(l.keys, func(k gateway.APIKey) bool { return mayHave(k, v.secret, nil) }) {
+	generated := v.secret != "" && e.cr.Spec.ForProvider.APIKeySecretRef == nil
+	hasKey := slices.ContainsFunc(l.keys, func(k gateway.APIKey) bool { return mayHave(k, v.secret, nil) })
+	if !restored || !generated || hasKey || !e.Policies.ShouldCreate() {
 		return v, nil
 	}
 	// A staged value is the one case in which the published value may still have a key.
@@ -245,7 +246,7 @@ func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (valu
 	} else {
 		c.Annotations = map[string]string{v1alpha1.AnnotationRotateToken: e.cr.Status.AtProvider.HandledRotation} // The rotation starts again.
 	}
-	if survived, err := e.Gateway.ParentPredates(ctx, l.id.Parent, recordedIssue(e.cr, step{location: l, value: v})); err != nil || !survived {
+	if lost, err := e.lostWithParent(ctx, l, v); err != nil || lost {
 		return v, rules.Unavailable(err)
 	}
 	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
@@ -253,6 +254,19 @@ func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (valu
 	}
 	e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the value in the restored Secret %q, which may have leaked since the backup; a new value replaces it", connectionsecret.Name(e.cr))))
 	return e.readValue(ctx, l)
+}
+
+// lostWithParent reports whether the loss of the whole parent explains why no key has a restored value.
+func (e *external) lostWithParent(ctx context.Context, l location, v value) (bool, error) {
+	expiresAt := e.cr.Spec.ForProvider.ExpiresAt
+	if e.cr.Spec.Suspended || expiresAt != nil && !expiresAt.After(e.Now()) {
+		// The value had no key at the time of the backup, so its Secret may not show a rebuild of the gateway from
+		// before that time. No caller uses the value.
+		return false, nil
+	}
+	seenAt := slices.MaxFunc([]time.Time{recordedIssue(e.cr, step{location: l, value: v}), connectionsecret.APISeenAt(v.connection)}, time.Time.Compare)
+	survived, err := e.Gateway.ParentPredates(ctx, l.id.Parent, seenAt)
+	return !survived, err
 }
 
 // staysExpired reports whether a generated value has expired and is also lost, as after a rebuild from Git.
@@ -288,6 +302,7 @@ func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, err
 		secret, change.Annotations = e.Gateway.NewCredential(), map[string]string{v1alpha1.AnnotationRotateToken: e.cr.Annotations[v1alpha1.AnnotationRotateToken]}
 		if change.Data[keyNext] = []byte(secret.Reveal()); recordedIssue(e.cr, s).IsZero() {
 			change.Data[keyValue], change.Data[keyNext] = change.Data[keyNext], nil
+			change.Annotations[v1alpha1.AnnotationAPISeenAt] = e.Now().UTC().Format(time.RFC3339)
 		}
 	}
 	if len(change.Data) == 0 {
@@ -345,6 +360,9 @@ func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, er
 	issuedAt := s.record.IssuedAt.UTC().Format(time.RFC3339)
 	c := connectionsecret.Change{Data: e.callDetails(ctx, s), Annotations: map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt}}
 	c.Data[keyValue], c.Data[keyNext], c.Data[keyPrevious] = []byte(s.value.secret.Reveal()), nil, nil
+	if e.cr.Spec.ForProvider.APIKeySecretRef == nil {
+		c.APISeenAt = s.keys.desired.CreatedAt
+	}
 	previous := s.value.stored(keyPrevious)
 	if s.keys.unpublished && !s.keys.onlyPrevious {
 		// If the Secret was lost in an overlap, the overlap counts from the key's record.

@@ -49,6 +49,10 @@ const (
 	// The two values end alike, so the gateway's mask does not tell them apart.
 	first, second = "the-first-value-of-a-key-for-production", "the-second-value-of-a-key-for-production"
 	theirs        = "the-value-of-a-key-of-somebody-else-1234"
+
+	// ownValueWrites are those for a user's new value without spec.rotation: the POST and the DELETE of the key that
+	// tries the value, and the update.
+	ownValueWrites = 3
 )
 
 // A world has the API books, and a Secret "own" with the first value.

@@ -111,6 +111,9 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 			return false, err
 		}
 	}
+	if s.remove, unknown, err = e.tryValue(ctx, s, secret); err != nil {
+		return unknown, err
+	}
 	for _, name := range s.remove {
 		e.refused = e.refused || s.keys.published != nil && s.keys.published.Name == name
 		if err := resource.Ignore(gateway.IsNotFound, e.Gateway.DeleteAPIKey(ctx, s.id.Parent, name)); err != nil {
@@ -128,8 +131,42 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 		e.refused = e.refused && secret != s.value.stored(keyValue)
 		return false, nil
 	}
+	unknown, explained := e.postFailed(ctx, s, err)
+	lockedOut := s.exists && len(s.remove) >= len(s.keys.all()) || !s.exists && e.cr.Status.Deployed
+	if p := (*rules.Problem)(nil); gateway.IsConflict(err) && lockedOut && errors.As(explained, &p) {
+		p.Message = "callers are locked out, because the gateway has no key for this ApiKey: " + p.Message
+	}
+	return unknown, explained
+}
+
+// postFailed explains a failed POST. Unknown is true if it may still have had an effect.
+func (e *external) postFailed(ctx context.Context, s step, err error) (unknown bool, explained error) {
 	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
 	return gateway.MayHaveBeenApplied(err) && (!errors.As(explained, &p) || p.Reason == v1alpha1.ReasonRefused), explained
+}
+
+const keepsOldValue = "the key keeps its old value, which still works: "
+
+// tryValue posts a user's new value under the step's further name, so that the key that works is not deleted for a
+// value that the gateway refuses. It returns the keys to delete, of which the new key is the first. After a crash,
+// that key simply is the key with the desired value.
+func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) (remove []string, unknown bool, err error) {
+	if s.probe == "" {
+		return s.remove, false, nil
+	}
+	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.probe, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
+		return slices.Concat([]string{s.probe}, s.remove), false, nil
+	}
+	unknown, err = e.postFailed(ctx, s, err)
+	switch p := (*rules.Problem)(nil); {
+	case !errors.As(err, &p):
+	case p.Reason == v1alpha1.ReasonQuotaExceeded:
+		// Only the deletion of the old key makes room for the value.
+		return s.remove, false, nil
+	case !e.refused:
+		p.Message = keepsOldValue + p.Message
+	}
+	return nil, unknown, err
 }
 
 // putExpiry changes an expiry with a PUT, because the router refuses calls if it polls between a DELETE and a
@@ -248,7 +285,7 @@ func (e *external) stepFailed(ctx context.Context, s step, unknown bool, err err
 	case e.cr.Spec.Rotation == nil || !s.keys.isNew:
 		e.found.postFailed, e.found.differences = true, s.differences
 	case errors.As(err, &p) && s.exists && !s.keys.onlyPrevious && !e.refused && worksAt(e.Now())(*s.keys.current()):
-		p.Message = "the key keeps its old value, which still works: " + p.Message
+		p.Message = keepsOldValue + p.Message
 	}
 	return err
 }

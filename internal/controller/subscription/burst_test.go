@@ -83,32 +83,36 @@ func (w *world) loseCreate(f emulator.Fault) {
 	w.wait(2 * time.Minute)
 }
 
-// Without a list, the gateway's clock tells a stranger's subscription from the result of a lost create.
+// Without a list, only the token tells a stranger's subscription from the result of a lost create, because the clock
+// of the stranger's replica may be ahead.
 //
 // contract: S11
 func TestLostCreateInBurst(t *testing.T) {
 	cases := map[string]struct {
-		strangersAge time.Duration
-		fault        emulator.Fault
-		ambiguous    bool
+		// ahead is added to the gateway's clock when the stranger's subscription is created.
+		ahead     time.Duration
+		fault     emulator.Fault
+		ambiguous bool
 	}{
-		"RequestLost":                 {strangersAge: 1500 * time.Millisecond, fault: emulator.Cut()},
-		"ResponseLost":                {strangersAge: 100 * time.Millisecond, fault: emulator.Cut().After()},
-		"RequestLostJustAfterAnother": {strangersAge: 100 * time.Millisecond, fault: emulator.Cut(), ambiguous: true},
+		"RequestLost":                {fault: emulator.Cut()},
+		"RequestLostReplicaAhead":    {ahead: 3 * time.Second, fault: emulator.Cut()},
+		"RequestLostReplicaFarAhead": {ahead: time.Minute, fault: emulator.Cut()},
+		"ResponseLost":               {fault: emulator.Cut().After(), ambiguous: true},
 	}
 	for name, tc := range sorted(cases) {
 		t.Run(name, func(t *testing.T) {
-			w, _ := newBurst(t)
+			w, behind := newBurst(t)
+			behind.Add(-int64(tc.ahead))
 			w.byHand(map[string]any{"apiId": "books", "applicationId": "app", "subscriptionToken": otherToken})
-			w.wait(tc.strangersAge)
+			behind.Add(int64(tc.ahead))
+			w.wait(100 * time.Millisecond)
 			w.loseCreate(tc.fault)
 			if tc.ambiguous {
+				_, _ = w.reconcile("s")
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, v1alpha1.ReasonAmbiguousAttempt)
 				// This is the way out that the message gives.
-				w.remove("s")
-				w.awaitGone("s")
-				w.add(subscription("s", application("app")))
+				w.edit("s", externalName(w.Subscriptions()[0].ID))
 			}
 			cr := w.settle("s")
 			wantApplied(t, cr)
@@ -116,6 +120,44 @@ func TestLostCreateInBurst(t *testing.T) {
 				t.Errorf("%d subscriptions, want 7, of which %q has the token", n, id)
 			}
 		})
+	}
+}
+
+// contract: S11
+func TestOnlyResultOfLostCreateInBurst(t *testing.T) {
+	t.Run("Recovered", func(t *testing.T) {
+		w, behind := newBurst(t)
+		behind.Add(int64(time.Minute))
+		w.loseCreate(emulator.Cut().After())
+		wantApplied(t, w.settle("s"))
+		w.wantWorking(true, secretToken)
+		if n := len(w.Subscriptions()); n != 6 {
+			t.Errorf("%d subscriptions, want 6", n)
+		}
+	})
+	t.Run("Deleted", func(t *testing.T) {
+		w, _ := newBurst(t)
+		w.loseCreate(emulator.Cut().After())
+		w.remove("s")
+		w.awaitGone("s")
+		w.wantWorking(false, secretToken)
+	})
+}
+
+// The late result of an unanswered create may be among the subscriptions that a time would stand for.
+//
+// contract: S11
+func TestCreateAfterUnansweredCreateLists(t *testing.T) {
+	w, _ := newBurst(t)
+	w.loseCreate(emulator.Cut())
+	for i := range 5 {
+		name := fmt.Sprint("later-", i)
+		w.add(tokenSecret(name, "token-of-"+name), subscription(name, application(name), tokenIn(name)))
+		w.settle(name)
+	}
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
+	if cr, err := w.reconcile("s"); err == nil || attemptOf(t, cr).ByClock {
+		t.Errorf("want an unanswered create whose record has a list, got error %v and %+v", err, attemptOf(t, cr))
 	}
 }
 

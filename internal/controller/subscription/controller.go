@@ -75,7 +75,6 @@ type external struct {
 
 	contests *flapping.Tracker
 	memory   *memory
-	started  time.Time
 
 	// observation is set by Observe, and only read afterwards.
 	observation observation
@@ -89,11 +88,11 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, giv
 	c.start.Do(func() { c.started = base.Now() })
 	env := remote.NewEnv(base, cr, &c.gateways)
 	m := c.memoryOf(env)
-	e := &external{Env: env, contests: &c.contests, memory: m, started: c.started}
+	e := &external{Env: env, contests: &c.contests, memory: m}
 	e.references = references.Resolver{Env: env}
 	e.records = records.Writer{Env: env}
-	e.owners = owner.NewJudge(env, &c.registry, c.started)
 	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)
+	e.owners = owner.NewJudge(env, &c.registry, e.tokens, c.started)
 	e.leaks = leaks.NewGuard(env, e.owners, e.tokens, &m.leaks)
 	e.updater = update.NewUpdater(env, e.owners, e.tokens, &c.contests, &m.updates)
 	e.replacer = replacement.NewReplacer(env, e.owners, e.tokens, e.updater, e.leaks, c.key, &m.replacement)
@@ -127,8 +126,6 @@ type memory struct {
 	// hadSubscription is true once this process has seen the resource's subscription at the gateway. Until
 	// then, the records may be from a backup.
 	hadSubscription bool
-	// checkedBesideUnowned is true if an unowned subscription may have caused the 409 of the last token check.
-	checkedBesideUnowned bool
 }
 
 // memoryOf returns the memory of a resource, which only one reconcile at a time uses.

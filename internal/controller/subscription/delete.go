@@ -42,13 +42,21 @@ type deletion struct {
 
 // observeDeleted is the phase for a resource that is being deleted.
 func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observation, error) {
+	if o := e.askAboutLostCreate(ctx, in); o != nil {
+		return o, nil
+	}
 	find := e.findBothToDelete
 	if in.Baseline == nil {
 		find = e.findPendingToDelete
 	}
 	live, err := find(ctx, in)
-	if live == nil && err == nil && !e.memory.deleted {
-		e.owners.ReportLeftBehind()
+	if live == nil && err == nil {
+		if ids := e.tokens.FindLeftovers(ctx); len(ids) > 0 {
+			return &observation{exists: true, strays: &strays{leftovers: ids}}, nil
+		}
+		if !e.memory.deleted {
+			e.owners.ReportLeftBehind()
+		}
 	}
 	if live == nil || err != nil {
 		return &observation{}, err

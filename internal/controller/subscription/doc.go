@@ -24,12 +24,13 @@ limitations under the License.
 // part that imports only the parts above it in this list. Each field of status has one writer:
 //
 //	part         job                                                     writes in status
-//	token        a token, and whether the gateway has it; no I/O
+//	token        a token, and how it relates to the last applied token
 //	spec         the desired state and the findings, as values
+//	verdict      whether a subscription has a token; no I/O
 //	remote       the gateway: lists, missing APIs, and reads that lag
 //	records      every write to Kubernetes, in a crash-safe order        the subscription, the pending create
 //	references   resolves the API and the plan
-//	secrets      reads, schedules and publishes the token                token, its times, handledRotation
+//	secrets      reads, checks, schedules and publishes the token        token, its times, handledRotation, tokenCheck
 //	owner        decides whether a subscription is this resource's       unownedIds
 //	leaks        decides which subscriptions to suspend for a leak       leaks
 //	update       changes a subscription, and gets a revocation through   updatedAt, ignoredUpdate
@@ -53,5 +54,5 @@ limitations under the License.
 //   - Before an update, with fresh reads, because the first run may have read a stale cache. See
 //     scheduling.recordingClient.
 //   - After a create, to write status in the same reconcile. Env.Confirming is then true. See package shims.
-//   - Inside Update, from observeExisting on, once the gateway has said whether it has the token. See checkToken.
+//   - Inside Update, from observeExisting on, once the gateway has said whether it has the token. See checkTokens.
 package subscription

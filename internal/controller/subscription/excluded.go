@@ -26,7 +26,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -99,7 +98,7 @@ func (e *external) closeOne(ctx context.Context, id string, created *metav1.Micr
 		return closed, nil
 	case err != nil:
 		return "", err
-	case !records.MatchesBaseline(b, live), created != nil && !remote.SameMillisecond(created.Time, live.CreatedAt):
+	case !records.MatchesBaseline(b, live), created != nil && !spec.SameMillisecond(created.Time, live.CreatedAt):
 		return "", scheduling.Unproven()
 	case live.Status != gateway.SubscriptionActive:
 		return live.Status, nil

@@ -26,7 +26,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -57,7 +56,7 @@ var (
 	overlaps             = spec.Overlaps
 	replaceable          = spec.Replaceable
 	rotationRequested    = secrets.RotationRequested
-	sameMillisecond      = remote.SameMillisecond
+	sameMillisecond      = spec.SameMillisecond
 	secondID             = records.SecondID
 	tokenSource          = spec.TokenSource
 	connectionSecretName = connectionsecret.Name

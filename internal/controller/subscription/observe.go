@@ -69,7 +69,10 @@ func (e *external) resolve(ctx context.Context, in spec.Inputs, opts connection.
 
 // observeNew runs the phases for a resource that owns no subscription yet.
 func (e *external) observeNew(ctx context.Context, in spec.Inputs) (o *observation, err error) {
-	e.tokens.ResetCheck()
+	e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
+	if o = e.observeStrays(ctx); o != nil {
+		return o, nil
+	}
 	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err
 	}
@@ -88,16 +91,20 @@ func (e *external) observeNew(ctx context.Context, in spec.Inputs) (o *observati
 // observeGone runs the phases for an owned subscription that the gateway lacks.
 func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observation, error) {
 	// A replacement may have deleted the subscription.
+	in, err := e.observeLeakInOverlap(ctx, in)
+	if err != nil {
+		return nil, err
+	}
 	in, step, err := e.replacer.Observe(ctx, in, nil)
 	if step != nil || err != nil {
 		return &observation{exists: true, replace: step}, err
 	}
 	// The gateway's database may have been restored, with other subscriptions in place of this one.
-	e.tokens.ForgetOutdatedAnswers()
+	e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
 	e.leaks.Reopen()
 	e.leaks.FindRevived(ctx, in)
-	if len(e.leaks.State().Revived) > 0 {
-		return &observation{exists: true, revived: true}, nil
+	if o := e.observeStrays(ctx); o != nil {
+		return o, nil
 	}
 	keepToken, o, err := e.checkRecreate(ctx, in)
 	if o != nil && o.create == nil {

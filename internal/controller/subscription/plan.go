@@ -27,7 +27,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
@@ -38,17 +37,15 @@ type observation struct {
 	// exists is true if the resource has a subscription at the gateway.
 	exists bool
 
-	// At most one of the next seven fields is set. If none is, there is nothing to send.
+	// At most one of the next six fields is set. If none is, there is nothing to send.
 	create  *creation
 	change  *update.Change
 	replace *replacement.Step
 	remove  *deletion
-	// check has Update ask the gateway about the token, and then decide.
-	check *update.Change
-	// ask has Update ask whether the gateway has a token. The next reconcile uses the answer.
-	ask *secrets.Question
-	// revived has Update delete replaced subscriptions that are back at the gateway.
-	revived bool
+	// check has Update ask the gateway about a token, and then decide.
+	check *tokenCheck
+	// strays has Update delete subscriptions that the resource made and does not own.
+	strays *strays
 
 	// adopted is set if Observe has made the resource the owner of an existing subscription.
 	adopted plan.Reason
@@ -63,7 +60,7 @@ func (o *observation) result() managed.ExternalObservation {
 	case o.create != nil, o.remove != nil:
 	case o.change != nil:
 		r.Diff = strings.Join(o.change.Differences(), ", ")
-	case o.check != nil, o.ask != nil, o.revived:
+	case o.check != nil, o.strays != nil:
 		r.Diff = spec.FieldToken
 	case o.replace != nil && !o.replace.Waits():
 		r.Diff = "replacement"
@@ -92,11 +89,13 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 		}
 	case o.change != nil:
 		e.updater.Describe(&p, *o.change)
+	case o.check != nil && o.check.ofSpec != nil:
+		update.Change{Inputs: o.check.in, Live: *o.check.Owned, Token: *o.check.ofSpec}.Describe(&p, plan.Step{Action: plan.Update}, true)
 	case o.check != nil:
-		o.check.Describe(&p, plan.Step{Action: plan.Update}, true)
-	case o.ask != nil:
 		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.Unverified, Notes: []string{"the provider first asks the gateway which token it has, and may then replace the token"}})
-	case o.revived:
+	case o.strays != nil && !o.strays.revived:
+		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
+	case o.strays != nil:
 		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.Leaked, Notes: []string{"a replaced subscription is back at the gateway, and may have a leaked token"}})
 	case o.replace != nil && !o.replace.Waits():
 		e.replacer.Describe(&p, *o.replace)

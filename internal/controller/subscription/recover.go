@@ -24,7 +24,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -41,9 +43,29 @@ func (e *external) recoverPending(ctx context.Context, in spec.Inputs) (*observa
 	case found != nil:
 		return recovered(in, found), nil
 	case ambiguous != nil && e.records.PendingHere(in):
+		if o := e.askAboutLostCreate(ctx, in); o != nil {
+			return o, nil
+		}
 		return nil, ambiguous
 	}
 	return nil, err
+}
+
+// askAboutLostCreate checks the token of an unanswered create whose record has the gateway's time in place of a list.
+// A time cannot tell the create's result from a stranger's subscription, because the clocks of replicas differ.
+// It returns nil if there is nothing to ask.
+func (e *external) askAboutLostCreate(ctx context.Context, in spec.Inputs) *observation {
+	if !e.records.PendingHere(in) || !in.Attempt.ByClock || !e.tokens.MayAsk() {
+		return nil
+	}
+	// A deletion has no desired state, and the spec may have changed since the create.
+	in.Desired.APIID, in.Desired.ApplicationID = in.Attempt.APIID, in.Attempt.ApplicationID
+	e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
+	value, landed := e.tokens.WeighLostCreate(ctx)
+	if landed != verdict.Ask {
+		return nil
+	}
+	return &observation{exists: true, check: e.newCheck(in, secrets.Seen{}, value)}
 }
 
 // recovered has the runtime call Create, which records the subscription without a request.

@@ -64,6 +64,9 @@ func (c *controller) shouldRetry(ctx context.Context, cr *v1alpha1.Subscription,
 	if cr.Status.Deployed && owner.UnownedChanged(e.Gateway, cr) || len(leak.Record(cr.Status.Leaks).Open()) > 0 {
 		return true, nil
 	}
+	if cr.Status.TokenCheck != nil {
+		return true, nil
+	}
 	// Plans come last: a list of plans that hangs must not delay a revocation.
 	if retry, err := e.gatewayChangeMatters(ctx, in); retry || err != nil {
 		return retry, err
@@ -134,7 +137,8 @@ func (e *external) ownedChanged(ctx context.Context, in spec.Inputs) (bool, erro
 	}
 	isCopy := e.owners.IsCopy(b, live)
 	gatewayIsBack := !isCopy && e.Previous.Reason == v1alpha1.ReasonGatewayChanged && records.MatchesBaseline(b, live)
-	if gatewayIsBack || e.Previous.TokenInForce && e.records.AsRecorded(b, live) && e.updater.MayHaveOtherToken(live) {
+	tokenMayDiffer := e.Previous.TokenInForce && e.records.AsRecorded(b, live) && e.updater.HistoryOf(live).Changed()
+	if gatewayIsBack || tokenMayDiffer {
 		return true, nil
 	}
 	status := e.references.DesiredStatus(b)

@@ -122,16 +122,18 @@ func (e *external) Update(ctx context.Context, _ *v1alpha1.Subscription) (manage
 
 func (e *external) update(ctx context.Context, o *observation) (err error) {
 	if o.check != nil {
-		if o, err = e.checkToken(ctx, *o.check); err != nil || o.check != nil || o.result().ResourceUpToDate {
-			return err
+		var failed error
+		if o, failed = e.checkTokens(ctx, o); o == nil {
+			return failed
 		}
+		// After a failed check, the rest only suspends a token that has leaked. The error has the check repeated.
+		defer func() { err = cmp.Or(failed, err) }()
 		// The check has run the phases of Observe again. A replacement stores status before Update ends.
 		_ = e.finish(ctx, nil, false)
 	}
-	if o.ask != nil || o.revived {
-		return e.prepareNext(ctx, o)
+	if o.strays != nil {
+		return e.deleteStrays(ctx, *o.strays)
 	}
-
 	var b *record.Baseline
 	if o.replace != nil {
 		b, err = o.replace.Baseline, e.replacer.Take(ctx, *o.replace)
@@ -153,6 +155,11 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 
 // Delete deletes the subscription that Observe found.
 func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
+	if o := e.observation; o.check != nil {
+		return managed.ExternalDelete{}, e.ask(ctx, *o.check)
+	} else if o.strays != nil {
+		return managed.ExternalDelete{}, e.DeleteAll(ctx, o.strays.leftovers)
+	}
 	d := e.observation.remove
 	err := e.Gateway.DeleteSubscription(ctx, d.id)
 	if err != nil && !gateway.IsNotFound(err) {
@@ -236,6 +243,7 @@ func immutable(field, was, is string) *rules.Problem {
 // post sends the create, and records its outcome.
 func (e *external) post(ctx context.Context, c creation, t token.Token, fingerprint string) error {
 	d, sent := c.Desired, e.Now()
+	e.tokens.ForgetAnswers()
 	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
 		ExternalRefID:         c.Attempt.RequestedID,
 		APIID:                 d.APIID,
@@ -278,6 +286,8 @@ func (e *external) post(ctx context.Context, c creation, t token.Token, fingerpr
 func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 	if c.earlierPending {
 		// The create may have conflicted with the late result of this resource's earlier create.
+		e.tokens.NoteTaken(t.Value)
+		defer e.tokens.ForgetAnswers()
 		switch found, ambiguous, err := e.owners.FindResult(ctx, c.Inputs); {
 		case err != nil:
 			return err

@@ -59,6 +59,10 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	if err != nil {
 		return in, nil, err
 	}
+	if in.Baseline != nil && e.memory.hadSubscription && !secret.Abandoned() {
+		// This process has seen the recorded subscription and has not replaced it, so only a user can name a successor.
+		listed = slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return s.ID != secret.ID && s.ID != meta.GetExternalName(e.CR) })
+	}
 	v, unowned, err := e.owners.FindPredecessor(ctx, in, listed, secret)
 	if err != nil {
 		return in, nil, err
@@ -150,7 +154,6 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 
 	records.RemoveCreateToken(e.CR)
 	e.forgetSubscription()
-	e.tokens.ResetCheck()
 	if secret.ID == v.Ours.ID {
 		if err := e.tokens.Inherit(ctx, secret); err != nil {
 			return nil, err

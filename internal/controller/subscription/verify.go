@@ -17,70 +17,70 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
-	"slices"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"fmt"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// The gateway never returns a token, and a restore makes the cluster's records older than the gateway. The
-// phases in this file ask the gateway before a leak counts as ended, and before an old token is sent again.
+// The phases in this file get the verdicts on a resource's tokens: before a leak counts as ended, and before a token
+// is sent or published whose record is missing or may be from a backup. Package verdict has the rules.
+
+// A tokenCheck is a question to the gateway, with the inputs to run observeExisting again once it is answered.
+type tokenCheck struct {
+	secrets.Question
+	in spec.Inputs
+	// ofSpec is the spec's token, if the check is for a takeover or a restore and not for a leak.
+	ofSpec *token.Token
+}
+
+// strays are subscriptions that the resource has made, and does not own.
+type strays struct {
+	// leftovers are the IDs from failed token checks. revived is true if replaced subscriptions are back.
+	leftovers []string
+	revived   bool
+}
 
 // observeToken is the phase that suspends a subscription whose token has leaked, and that asks the gateway
 // which token the subscription has when the records cannot say. It returns a nil observation if neither is
 // needed. If the spec revokes the subscription, the revocation is sent without waiting for the gateway's answer.
-func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, _ *observation, err error) {
-	seen := leaks.Observed{Owned: live, Accepted: e.updater.AcceptedUpdatedAt(), PhaseOver: e.replacer.PhaseIsOver()}
-	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() {
-		if seen.Second, err = e.replacer.ReadSecond(ctx, given.Baseline, given.Desired.Revokes()); err != nil {
-			// Replacer.Observe reports the error. Here, assume that the second subscription is active.
-			seen.Second = &gateway.Subscription{ID: records.SecondID(e.CR), Status: gateway.SubscriptionActive}
-		}
-	}
-	e.tokens.ForgetOutdatedAnswers(live, seen.Second)
-	if in, err = e.leaks.Observe(ctx, given, seen); err != nil {
+func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *gateway.Subscription) (in spec.Inputs, o *observation, err error) {
+	seen := e.see(ctx, given, live)
+	e.forgetOutdatedAnswers(ctx, given, seen)
+	if in, err = e.leaks.Observe(ctx, given, seen, e.replacer.PhaseIsOver()); err != nil {
 		return in, nil, err
 	}
-	if len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
+	if e.hasOpenLeak() {
 		// A leak changes the desired state without a new generation. Do not blame the difference on another client.
 		e.contests.Settled(e.CR.GetUID())
 	}
-	found := e.leaks.State()
-	revokes := found.Closing || given.Desired.Revokes() && slices.ContainsFunc([]*gateway.Subscription{live, seen.Second}, func(s *gateway.Subscription) bool {
-		return s != nil && s.Status == gateway.SubscriptionActive
-	})
+	isActive := func(s *gateway.Subscription) bool { return s != nil && s.Status == gateway.SubscriptionActive }
+	revokes := e.leaks.State().Closing || given.Desired.Revokes() && (isActive(live) || isActive(seen.Second))
 
-	t, err := e.tokens.Doubted(ctx, in, live, seen.Second, seen.Accepted)
-	if t != nil && (revokes || !e.tokens.MayAsk()) {
-		in.TokenInDoubt, t = e.tokens.HoldBack(), nil
-	} else if t == nil && err == nil && !revokes {
-		t, err = e.unproven(ctx, in, live)
-	}
-
-	o := &observation{exists: true}
-	switch {
-	case err != nil, revokes:
+	var unasked *token.Token
+	if unasked, in.TokenInDoubt, err = e.checkSpecToken(ctx, in, seen, revokes); err != nil || revokes {
 		return in, nil, err
-	case len(found.Revived) > 0:
-		o.revived = true
-	case found.Ask != "":
-		o.ask = question(e.CR, in, found.Ask)
-	case t != nil:
-		o.check = &update.Change{Inputs: given, Live: *live, Token: *t}
+	}
+	given.Baseline = in.Baseline // The leaks may have stored another.
+	switch o = e.observeStrays(ctx); {
+	case o != nil:
+	case e.leaks.State().Ask != "":
+		o = &observation{exists: true, check: e.newCheck(given, seen, e.leaks.State().Ask)}
+	case unasked != nil:
+		o = &observation{exists: true, check: e.newCheck(given, seen, unasked.Value)}
+		o.check.ofSpec = unasked
 	default:
 		return in, nil, nil
 	}
@@ -89,22 +89,43 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 	return in, o, nil
 }
 
-// unproven returns the token to check after a takeover, or nil. An unowned subscription, such as the leftover of an
-// overlap, may have caused the check's 409. So the check is repeated once no unowned subscription is left.
-func (e *external) unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
-	if e.memory.checkedBesideUnowned {
-		if unowned, err := e.owners.ListUnowned(ctx, in); err == nil && len(unowned) == 0 {
-			e.memory.checkedBesideUnowned = false
-			e.tokens.ForgetApplied()
-			e.tokens.CheckAgain()
+// see adds the second subscription to the owned subscription, if a verdict may depend on it.
+func (e *external) see(ctx context.Context, in spec.Inputs, live *gateway.Subscription) secrets.Seen {
+	seen := secrets.Seen{Owned: live, History: e.updater.HistoryOf(live)}
+	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() {
+		var err error
+		if seen.Second, err = e.replacer.ReadSecond(ctx, in.Baseline, in.Desired.Revokes()); err != nil {
+			// Replacer.Observe reports the error. Here, assume that the second subscription is active.
+			seen.Second = &gateway.Subscription{ID: records.SecondID(e.CR), Status: gateway.SubscriptionActive}
 		}
 	}
-	t, err := e.tokens.Unproven(ctx, in, live)
-	if t != nil && !spec.GeneratesToken(e.CR) {
-		unowned, _ := e.owners.ListUnowned(ctx, in) // The check goes ahead without this list.
-		e.memory.checkedBesideUnowned = len(unowned) > 0
+	return seen
+}
+
+func (e *external) hasOpenLeak() bool { return len(leak.Record(e.CR.Status.Leaks).Open()) > 0 }
+
+// checkSpecToken acts on the verdict on the spec's token after a restore or a takeover. It returns the token if the
+// gateway has to be asked first, or the problem that holds the token back if the gateway cannot be asked now.
+func (e *external) checkSpecToken(ctx context.Context, in spec.Inputs, seen secrets.Seen, revokes bool) (*token.Token, *rules.Problem, error) {
+	t, err := e.tokens.Doubted(ctx, in, seen)
+	switch {
+	case t != nil && (revokes || !e.tokens.MayAsk()):
+		return nil, e.tokens.HoldBack(), nil
+	case t == nil && err == nil && !revokes:
+		t, err = e.tokens.Unproven(ctx, in, seen.Owned)
 	}
-	return t, err
+	if t == nil {
+		return nil, nil, err
+	}
+	switch v, err := e.tokens.Check(ctx, *t); v { //nolint:exhaustive // Otherwise the later phases send the token.
+	case verdict.Ask:
+		return t, nil, err
+	case verdict.Has:
+		e.updater.ForgetIgnored()
+		return nil, nil, err
+	default:
+		return nil, nil, err
+	}
 }
 
 // observeLeaksWithout is the phase that settles the leaks of a resource without a subscription. It returns no
@@ -112,102 +133,121 @@ func (e *external) unproven(ctx context.Context, in spec.Inputs, live *gateway.S
 func (e *external) observeLeaksWithout(ctx context.Context, in spec.Inputs) *observation {
 	e.leaks.ObserveAbsent(ctx, in)
 	if value := e.leaks.State().Ask; value != "" {
-		return &observation{exists: true, ask: question(e.CR, in, value)}
+		return &observation{exists: true, check: e.newCheck(in, secrets.Seen{}, value)}
 	}
 	return nil
 }
 
-func question(cr *v1alpha1.Subscription, in spec.Inputs, value gateway.Secret) *secrets.Question {
-	if in.Baseline == nil {
-		return &secrets.Question{APIID: in.Desired.APIID, SubscriptionID: string(cr.GetUID()), Token: value}
+// observeLeakInOverlap is the phase for a legacy overlap whose owned subscription is gone. The provider deletes that
+// subscription if its token leaks, and the next create may fail. The old token then has to go on working, so the
+// leaks are weighed as if the subscription were still there.
+func (e *external) observeLeakInOverlap(ctx context.Context, in spec.Inputs) (spec.Inputs, error) {
+	state := e.CR.Status.Replacement
+	overlaps := state != nil && state.Phase == v1alpha1.ReplacementRetiring
+	replacesGenerated := spec.GeneratesToken(e.CR) && e.Policies.ShouldUpdate()
+	if !overlaps || !replacesGenerated || !e.hasOpenLeak() {
+		return in, nil
 	}
-	return &secrets.Question{APIID: in.Baseline.Fields[spec.FieldAPIID], SubscriptionID: in.Baseline.ID, Token: value}
+	deleted := records.InStatus(e.CR)
+	deleted.Status = spec.Suspended(deleted.Status)
+	// After a restart, only the read of the second subscription reveals the gateway's generation.
+	if seen := e.see(ctx, in, deleted); e.Gateway.UpdatesOnlyStatus() {
+		seen.History = verdict.Untouched
+		return e.leaks.Observe(ctx, in, seen, e.replacer.PhaseIsOver())
+	}
+	return in, nil
 }
 
-// checkToken asks the gateway whether it has the token, and then runs observeExisting again with the answer.
-func (e *external) checkToken(ctx context.Context, c update.Change) (*observation, error) {
-	if err := e.tokens.Check(ctx, c.Baseline, c.Token, e.started); err != nil {
-		return nil, err
+// observeStrays is the phase that finds subscriptions to delete before a token is checked or sent. It returns nil
+// if there are none.
+func (e *external) observeStrays(ctx context.Context) *observation {
+	if !e.Policies.ShouldUpdate() {
+		return nil
 	}
-	if e.tokens.Answer(c.Token.Value) == token.Present {
-		e.updater.ForgetIgnored()
+	s := strays{leftovers: e.tokens.FindLeftovers(ctx), revived: len(e.leaks.State().Revived) > 0}
+	if len(s.leftovers) == 0 && !s.revived {
+		return nil
 	}
-	return e.observeExisting(ctx, c.Inputs, &c.Live)
+	return &observation{exists: true, strays: &s}
 }
 
-// prepareNext deletes revived subscriptions or asks about a token, and schedules the reconcile that uses the result.
-func (e *external) prepareNext(ctx context.Context, o *observation) (err error) {
-	if o.revived {
-		err = e.leaks.DeleteRevived(ctx)
-	} else {
-		_, err = e.tokens.Ask(ctx, *o.ask)
-	}
+func (e *external) deleteStrays(ctx context.Context, s strays) error {
+	err := cmp.Or(e.leaks.DeleteRevived(ctx), e.DeleteAll(ctx, s.leftovers))
 	if err == nil {
 		scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
 	}
 	return err
 }
 
-// observeRestoredToken is the phase that keeps a recreate from sending a generated token that was withdrawn
-// after a backup. It returns no observation if the create is next.
-func (e *external) observeRestoredToken(ctx context.Context, in spec.Inputs) (*observation, error) {
-	if e.memory.hadSubscription || !spec.GeneratesToken(e.CR) || in.Desired.APIProblem != nil || e.records.PendingHere(in) {
-		return nil, nil //nolint:nilerr // The create reports an API that does not resolve.
+func (e *external) newCheck(in spec.Inputs, seen secrets.Seen, value gateway.Secret) *tokenCheck {
+	q := secrets.Question{APIID: in.Desired.APIID, SubscriptionID: string(e.CR.GetUID()), Token: value, Seen: seen}
+	if b := in.Baseline; b != nil {
+		q.APIID, q.SubscriptionID = b.Fields[spec.FieldAPIID], b.ID
 	}
-	secret, err := e.records.ReadRestoredSecret(ctx, in)
-	if err != nil || secret.ID != in.Baseline.ID || secret.Token() == "" {
-		return nil, err
-	}
-	unowned, err := e.owners.ListUnowned(ctx, in)
-	if err != nil {
-		return nil, err
-	}
-	if !slices.ContainsFunc(unowned, secret.Predates) {
-		_, err = e.dropIfWithdrawn(ctx, in, secret)
-		return nil, err
-	}
-	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
-		return nil, err
-	}
-	// A newer unowned subscription has a newer token or, after a rename, this token. If it has this token, the
-	// create adopts it; otherwise this token was withdrawn.
-	switch e.tokens.Answer(secret.Token()) {
-	case token.Unasked:
-		if e.tokens.MayAsk() {
-			return &observation{exists: true, ask: question(e.CR, in, secret.Token())}, nil
+	return &tokenCheck{Question: q, in: in}
+}
+
+func (e *external) forgetOutdatedAnswers(ctx context.Context, in spec.Inputs, seen secrets.Seen) {
+	e.tokens.ForgetOutdatedAnswers(ctx, seen, e.rivals(in, seen))
+}
+
+// rivals identifies the subscriptions whose 409 must not be taken for this resource's.
+func (e *external) rivals(in spec.Inputs, seen secrets.Seen) secrets.Rivals {
+	return func(ctx context.Context, all bool) (key string, err error) {
+		var listed []gateway.Subscription
+		switch {
+		case all:
+			listed, err = e.owners.ListOthers(ctx, in)
+		case !spec.GeneratesToken(e.CR), seen.Owned == nil:
+			// After a takeover, the leftover of an overlap may have the user's token. So may the result of a lost create.
+			listed, err = e.owners.ListUnowned(ctx, in)
 		}
-	case token.Present:
-		return nil, nil
-	case token.Absent, token.Refused:
+		if len(listed) > 0 {
+			key = owner.Obstacles{Listed: listed}.Key()
+		}
+		return key, err
 	}
-	return nil, e.dropToken(ctx, secret)
 }
 
-// dropIfWithdrawn removes the generated token from a restored Secret whose subscription the gateway lacks,
-// and reports whether it did. The token stays if the gateway has lost the whole API: then nobody withdrew it.
-func (e *external) dropIfWithdrawn(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
-	if !secret.Abandoned() || !spec.GeneratesToken(e.CR) || secret.Token() == "" {
-		return false, nil
+// maxChecks is the number of tokens that a resource's Secrets can hold.
+const maxChecks = 3
+
+// checkTokens asks the gateway, and runs observeExisting again with each answer. It returns the observation to
+// carry out next, or nil. After a failed check, it returns the error too.
+func (e *external) checkTokens(ctx context.Context, o *observation) (_ *observation, err error) {
+	for range maxChecks {
+		c := *o.check
+		failed := e.ask(ctx, c)
+		if failed != nil && c.ofSpec != nil && c.ofSpec.MayBeWithdrawn {
+			e.Found.Unready = "the gateway may have another token than the connection Secret, and checking that has failed; the provider retries"
+		}
+		if failed != nil && (c.Owned == nil || c.ofSpec != nil) {
+			return nil, failed
+		}
+		if c.Owned == nil {
+			break
+		}
+		c.in.CheckFailed = failed != nil
+		switch o, err = e.observeExisting(ctx, c.in, c.Owned); {
+		case failed != nil && (err != nil || !e.leaks.State().Closing):
+			return nil, failed
+		case err != nil || o.result().ResourceUpToDate:
+			return nil, err
+		case o.check == nil:
+			return o, failed
+		}
 	}
-	if survived, err := e.apiSurvived(ctx, in, secret); err != nil || !survived {
-		return false, err
-	}
-	return true, e.dropToken(ctx, secret)
+	scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
+	return nil, nil
 }
 
-// apiSurvived reports whether the gateway still has the very API that a restored token was issued for.
-func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
-	if b := in.Baseline; b != nil && b.APIInternalID != "" {
-		_, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.APIInternalID, ApplicationID: in.Desired.ApplicationID})
-		return err == nil, resource.Ignore(gateway.IsAPIMissing, err)
+func (e *external) ask(ctx context.Context, c tokenCheck) error {
+	if wait := e.tokens.UntilCheckExpires(); wait > 0 && c.ofSpec != nil && !c.ofSpec.MayBeWithdrawn {
+		// If the gateway lacks the token, it is sent next, and would get a 409 if an earlier check's create arrived late.
+		return rules.WaitFor(wait, fmt.Sprintf("waiting to check the token of subscription %q, because the gateway may still carry out a request of an earlier check", c.SubscriptionID))
 	}
-	return e.Gateway.ParentPredates(ctx, gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: in.Desired.APIID}, secret.IssuedAt())
-}
-
-func (e *external) dropToken(ctx context.Context, secret records.RestoredSecret) error {
-	if err := e.records.ClaimSecretWithoutToken(ctx, secret); err != nil {
-		return err
+	if c.Owned != nil && e.hasOpenLeak() && e.Gateway.UpdatesToken() {
+		e.updater.ExpectUpdatedAt(c.Owned, nil) // The check may trace a 409 by an update.
 	}
-	e.Recorder.Event(e.CR, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the token in the restored Secret %q, which may have leaked since the backup; a new token replaces it", connectionsecret.Name(e.CR))))
-	return nil
+	return e.tokens.Ask(ctx, c.Question, e.rivals(c.in, c.Seen))
 }

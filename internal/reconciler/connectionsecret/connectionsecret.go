@@ -20,8 +20,10 @@ package connectionsecret
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"maps"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -89,6 +91,31 @@ func Foreign(name string) *rules.Problem {
 type Change struct {
 	Data        map[string][]byte
 	Annotations map[string]string
+	// APISeenAt is when the gateway created the subscription or key of a generated value, or zero. It is written
+	// if the Secret shows only much earlier times, as when the value was sent again to a rebuilt gateway.
+	APISeenAt time.Time
+}
+
+// APISeenAt returns the latest time at which a Secret shows that the gateway had the API of its generated
+// value, or zero.
+func APISeenAt(s *corev1.Secret) (latest time.Time) {
+	for _, key := range []string{v1alpha1.AnnotationTokenIssuedAt, v1alpha1.AnnotationAPISeenAt} {
+		if t, _ := time.Parse(time.RFC3339Nano, s.Annotations[key]); t.After(latest) {
+			latest = t
+		}
+	}
+	return latest
+}
+
+// noteAPISeen annotates a Secret with Change.APISeenAt, and reports whether it had to.
+func noteAPISeen(s *corev1.Secret, at time.Time) bool {
+	// gateway.Client.ParentPredates allows for twice as much, so a shorter time is not worth a write.
+	const slack = 5 * time.Minute
+	if !at.After(cmp.Or(APISeenAt(s), s.CreationTimestamp.Time).Add(slack)) {
+		return false
+	}
+	meta.AddAnnotations(s, map[string]string{v1alpha1.AnnotationAPISeenAt: at.UTC().Format(time.RFC3339)})
+	return true
 }
 
 // Write applies a change to the Secret that Read returned, which must belong to the resource, or
@@ -108,10 +135,12 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 	relabeled := applyMetadata(s, Metadata(mg))
 	described := maps.Clone(s.Annotations)
 	if c.apply(s); !restored && maps.EqualFunc(was.Data, s.Data, bytes.Equal) {
-		if !relabeled {
-			return s, nil
+		unchanged := s.DeepCopy()
+		if s.Annotations = described; !noteAPISeen(s, c.APISeenAt) && !relabeled {
+			return unchanged, nil
 		}
-		s.Annotations = described
+	} else {
+		noteAPISeen(s, c.APISeenAt)
 	}
 	return s, unwritable(kube.Patch(ctx, s, client.MergeFrom(was)), Name(mg))
 }

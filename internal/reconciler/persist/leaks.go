@@ -33,3 +33,11 @@ func StoreLeaks(ctx context.Context, c client.Client, o client.Object, leaks []g
 		return c.Status().Patch(ctx, written, p)
 	}), "cannot record the leaks in status")
 }
+
+// StoreTokenCheck stores a Subscription's status.tokenCheck, like StoreLeaks.
+func StoreTokenCheck(ctx context.Context, c client.Client, s *gatewayv1alpha1.Subscription) error {
+	merge := map[string]any{"metadata": map[string]any{"uid": s.GetUID()}, "status": map[string]any{"tokenCheck": s.Status.TokenCheck}}
+	return errors.Wrap(patch(s, merge, func(written client.Object, p client.Patch) error {
+		return c.Status().Patch(ctx, written, p)
+	}), "cannot record the token check in status")
+}

@@ -17,37 +17,26 @@ limitations under the License.
 package leaks
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
-// A candidate is a token in one of the resource's Secrets. Its value is empty if the Secret has none.
-type candidate struct {
-	token.Token
-
-	Answer token.Answer
-}
-
-// facts describe a Subscription with open leaks. Consumers were last given the current token. The other
-// token is the old token of an overlap, or a new token that is not published yet.
+// facts describe a Subscription with leaks.
 type facts struct {
+	secrets.Verdicts
 	Leaks     leak.Record
 	Generated bool
-	// Phase is empty if there is no other token. Due is true if the phase would end now even without a leak.
-	Phase v1alpha1.ReplacementPhase
-	Due   bool
-
-	// Spec is the token that the spec names. Published and Previous are in the connection Secret.
-	Spec, Published, Previous candidate
-	// SpecIsCurrent is true if the gateway has acknowledged the spec's token, and no write has followed.
-	// SpecIsOther is true if a replacement has sent the spec's token, and has yet to publish it.
-	SpecIsCurrent, SpecIsOther bool
-	// AskFailed is true if the gateway did not answer the last Keeper.Ask.
-	AskFailed bool
+	// Due is true if the replacement's phase would end now even without a leak.
+	Due bool
+	// MayAsk is true if a token check can be sent.
+	MayAsk bool
 }
 
 // A Response is the decision about leaks. The zero value changes nothing.
@@ -61,106 +50,80 @@ type Response struct {
 	Ask       gateway.Secret
 }
 
-// A holding says which token one subscription has. The zero value means that its token is in no Secret.
-type holding struct {
-	candidate
+func (f facts) leaked(c secrets.Candidate) bool { return slices.ContainsFunc(f.Leaks, c.Is) }
 
-	// known is true if the subscription has the candidate. undecided is true if the gateway must be asked first.
-	known, undecided bool
-	// certain is true if the resource's other subscription cannot have the candidate instead.
-	certain bool
-}
-
-func (f facts) leaked(c candidate) bool { return slices.ContainsFunc(f.Leaks, c.Is) }
-
-// current finds the current token. The gateway's 409 does not say which subscription has a token, so the
-// published token goes first: the spec's token may be new, and another subscription's.
-func (f facts) current() holding {
-	if f.SpecIsCurrent || f.Generated && f.leaked(f.Spec) {
-		// A generated token that has leaked is replaced wherever it is, so no answer would change anything.
-		return holding{candidate: f.Spec, known: true, certain: f.SpecIsCurrent}
-	}
-	candidates := []candidate{f.Published}
-	if !token.Unpublished(f.Phase) {
-		candidates = append(candidates, f.Spec)
-	}
-	for _, c := range candidates {
-		suspended := slices.ContainsFunc(f.Leaks, func(l v1alpha1.Leak) bool { return c.Is(l) && l.State == v1alpha1.LeakSuspended })
-		switch {
-		case c.Value == "", c.Answer == token.Absent:
-		case c.Answer == token.Present, suspended, f.leaked(c) && (c.Answer == token.Refused || f.AskFailed):
-			// A leaked token that cannot be asked about is taken to be in use.
-			otherDiffers := f.Phase == "" || f.Generated || f.SpecIsOther && c.Value != f.Spec.Value
-			return holding{candidate: c, known: true, certain: otherDiffers}
-		default:
-			return holding{candidate: c, undecided: true}
+// holdersOf returns the verdicts on a leak's token. They are unknown if that token is in no Secret.
+func (f facts) holdersOf(l v1alpha1.Leak) verdict.Holders {
+	for _, c := range []secrets.Candidate{f.Published, f.Spec, f.Previous} {
+		if c.Is(l) {
+			return c.Holders
 		}
 	}
-	return holding{}
+	return verdict.Holders{}
 }
 
-// other finds the old token of an overlap, or the new token that is not published yet.
-func (f facts) other() holding {
-	unpublished := token.Unpublished(f.Phase)
-	switch previous := f.Previous; {
-	case f.Phase == "", unpublished && f.Generated:
-		// Nobody has seen a generated token before it is published.
-		return holding{known: true, certain: true}
-	case unpublished && (f.SpecIsOther || f.leaked(f.Spec)):
-		return holding{candidate: f.Spec, known: true, certain: f.SpecIsOther}
-	case unpublished, previous.Value == "":
-	case previous.Answer == token.Present, f.leaked(previous):
-		return holding{candidate: previous, known: true, certain: true}
-	case previous.Answer == token.Unasked:
-		return holding{candidate: previous, undecided: true}
+// A finding says whether one of the resource's subscriptions has a leaked token.
+type finding struct {
+	// leaked is true if it has to count as having one. undecided is true if a token check can still tell, and ask is
+	// then the token to check, if a check can be sent.
+	leaked, undecided bool
+	ask               gateway.Secret
+	// guessed is true if leaked rests only on the 409 of a good token, which could not be traced.
+	guessed bool
+}
+
+// weigh judges one subscription, whose verdict on a token is picked by of. The likeliest candidate comes first.
+func (f facts) weigh(of func(verdict.Holders) verdict.Verdict, candidates ...secrets.Candidate) finding {
+	with := func(v verdict.Verdict) []secrets.Candidate {
+		return slices.DeleteFunc(slices.Clone(candidates), func(c secrets.Candidate) bool { return c.Value == "" || of(c.Holders) != v })
 	}
-	return holding{}
+	if has := with(verdict.Has); len(has) > 0 {
+		return finding{leaked: slices.ContainsFunc(has, f.leaked)}
+	}
+	if !slices.ContainsFunc(f.Leaks.Unconfirmed(), func(l v1alpha1.Leak) bool { return of(f.holdersOf(l)) != verdict.Lacks }) {
+		return finding{}
+	}
+	unasked, unknown := with(verdict.Ask), with(verdict.Unknown)
+	suspected := slices.ContainsFunc(slices.Concat(unasked, unknown), f.leaked)
+	switch {
+	case len(unasked) > 0 && f.MayAsk:
+		return finding{undecided: true, ask: unasked[0].Value}
+	case len(unasked) > 0 && !f.leaked(unasked[0]):
+		// The subscription probably has that good token, which a guess must not end.
+		return finding{undecided: true}
+	}
+	// The gateway reveals no token. So a token that is in no Secret counts as leaked, and so does a leaked token
+	// that the subscription may have.
+	return finding{leaked: true, guessed: !suspected && len(unknown) > 0}
 }
 
-// isAbsent reports whether the gateway has answered that no subscription to the API has the token of leak l.
-func (f facts) isAbsent(l v1alpha1.Leak) bool {
-	return slices.ContainsFunc([]candidate{f.Spec, f.Published}, func(c candidate) bool { return c.Is(l) && c.Answer == token.Absent })
-}
-
-// decide closes the subscriptions that have a leaked token. The gateway reveals no token, so a token that is
-// in no Secret counts as leaked unless the tokens in the Secrets account for every open leak.
+// decide closes the subscriptions that have a leaked token.
 func decide(f facts) (r Response) {
-	current, other := f.current(), f.other()
-	unexplained := slices.DeleteFunc(f.Leaks.Unconfirmed(), func(l v1alpha1.Leak) bool {
-		return f.isAbsent(l) || current.certain && current.Is(l) || other.certain && other.Is(l)
-	})
-	ask := func(c candidate) {
-		r.Undecided = true
-		if r.Ask == "" && c.Answer == token.Unasked {
-			r.Ask = c.Value
-		}
+	var current, other finding
+	switch {
+	case f.Generated && f.leaked(f.Spec):
+		// A generated token that has leaked is replaced wherever it is, so no answer would change anything.
+		current.leaked = true
+	case f.Current != nil:
+		current = f.weigh(func(h verdict.Holders) verdict.Verdict { return h.Current }, f.Published, f.Spec, f.Previous)
 	}
-	endsPhase := false
-	closes := func(h holding) bool {
-		switch {
-		case h.known && f.leaked(h.candidate):
-			return true
-		case h.certain, len(unexplained) == 0:
-			return false
-		case h.known:
-			// Either subscription may have the candidate. That is settled once the replacement has ended.
-			r.Undecided, endsPhase = true, true
-			return false
-		case h.undecided:
-			ask(h.candidate)
-			return false
-		case !f.Generated && f.Spec.Answer == token.Unasked && slices.ContainsFunc(unexplained, f.Spec.Is):
-			// The user's leaked token may never have reached the gateway.
-			ask(f.Spec)
-			return false
-		}
-		return true
+	// Nobody has seen a generated token before it is published.
+	unseen := f.Generated && token.Unpublished(f.Phase) && f.Published.Other != verdict.Has
+	if f.Other != nil && !unseen {
+		other = f.weigh(func(h verdict.Holders) verdict.Verdict { return h.Other }, f.Previous, f.Published, f.Spec)
 	}
-	r.ClosesCurrent = closes(current)
-	// A leak of the current token ends the replacement's phase now. Only a running overlap keeps its old token.
+	r = Response{ClosesCurrent: current.leaked, ClosesOther: other.leaked, Undecided: current.undecided || other.undecided, Ask: cmp.Or(current.ask, other.ask)}
+
 	overlapRuns := !token.Unpublished(f.Phase) && !f.Due
-	endsPhase = endsPhase || f.Phase != "" && r.ClosesCurrent && !overlapRuns
-	r.ClosesOther = closes(other) || endsPhase
+	switch {
+	case f.Phase == "":
+	case current.guessed:
+		// The other subscription may have caused the 409. That is clear once the replacement has ended.
+		r.ClosesCurrent, r.ClosesOther, r.Undecided = false, true, true
+	case r.ClosesCurrent && !overlapRuns:
+		// A leak of the current token ends the replacement's phase now. Only a running overlap keeps its old token.
+		r.ClosesOther = true
+	}
 	return r
 }
 

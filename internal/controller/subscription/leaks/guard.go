@@ -17,8 +17,8 @@ limitations under the License.
 // Package leaks disables a Subscription's leaked tokens, and reports the progress in status.leaks.
 //
 // A leak is Removed only on proof: the gateway has shown another token for each of the resource's
-// subscriptions, and no subscription without an owner can have the leaked token. decide.go weighs the tokens,
-// and states.go sets the states.
+// subscriptions, and no subscription without an owner can have the leaked token. decide.go chooses the
+// subscriptions to close from the verdicts on their tokens, and states.go sets the states.
 package leaks
 
 import (
@@ -26,11 +26,13 @@ import (
 	"context"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
@@ -56,10 +58,6 @@ type Guard struct {
 type Memory struct {
 	// unmatched is true while a newly reported leak has matched none of the resource's tokens.
 	unmatched bool
-	// others identifies the API's other subscriptions when the gateway was last asked. A change voids the answer.
-	others string
-	// askedBesideOthers is true if another subscription may have caused a 409 that the guard relies on.
-	askedBesideOthers bool
 }
 
 // NewGuard returns the guard for one reconcile.
@@ -73,6 +71,8 @@ type State struct {
 
 	// Replaces is true if the current token is to be replaced, whatever spec.replacementPolicy says.
 	Replaces bool
+	// SpecIsGood is true if the spec names a user's token that has not leaked.
+	SpecIsGood bool
 	// ClosesOwned and ClosesSecond say which subscriptions are to be suspended. Closing is true while one
 	// of them is active.
 	ClosesOwned, ClosesSecond, Closing bool
@@ -103,7 +103,9 @@ func (g *Guard) Reopen() {
 // Observe is the phase that ends leaked tokens. It suspends each subscription that has such a token, and has
 // the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
 // being applied again.
-func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.Inputs, error) {
+//
+// phaseOver is true if the phase of a replacement ends now, even without a leak.
+func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, phaseOver bool) (spec.Inputs, error) {
 	g.found, g.unproven = State{}, ""
 	if len(g.CR.Status.Leaks) == 0 {
 		return in, nil
@@ -111,9 +113,19 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.I
 	if !in.Desired.Revokes() || o.Owned.Status == in.Desired.Status {
 		g.FindRevived(ctx, in)
 	}
+	if o.History == verdict.RolledBack {
+		g.Reopen()
+	}
 	f, err := g.gatherFacts(ctx, in, o)
 	if err != nil {
 		return in, err
+	}
+	f.Due = phaseOver
+	for i, l := range f.Leaks {
+		if l.Confirmed && f.Spec.Is(l) && f.Spec.Current != verdict.Lacks {
+			// The token is back in its Secret, and after a restore it may be back at the gateway too.
+			leak.Set(&f.Leaks[i], v1alpha1.LeakReported)
+		}
 	}
 	s := &g.found
 	if len(f.Leaks.Unconfirmed()) > 0 {
@@ -121,6 +133,11 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.I
 	}
 	in.TokenLeaked = f.leaked(f.Spec)
 	s.Replaces = s.ClosesCurrent || f.Generated && in.TokenLeaked
+	s.SpecIsGood = !f.Generated && f.Spec.Value != "" && !in.TokenLeaked
+	if s.ClosesCurrent && s.SpecIsGood {
+		// The spec's token may count as applied since a takeover, and has to be sent after all.
+		g.tokens.CheckAgain()
+	}
 	// Generate a token only if the Secret's token has leaked or is missing. A good token is sent again instead.
 	in.RotationDue = s.Replaces && (in.TokenLeaked || f.Spec.Value == "")
 	s.ClosesOwned, s.ClosesSecond = s.closes(g.CR.Status.Replacement)
@@ -137,6 +154,13 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o Observed) (spec.I
 	}
 	g.setStates(ctx, in, f)
 	return in, nil
+}
+
+func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o secrets.Seen) (facts, error) {
+	v, err := g.tokens.Weigh(ctx, in, o)
+	f := facts{Verdicts: v, Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), MayAsk: g.tokens.MayAsk() && !in.CheckFailed}
+	f.Leaks.NoteMatches(v.Spec.Value.Reveal(), v.Spec.Uncleaned.Reveal(), v.Published.Value.Reveal(), v.Previous.Value.Reveal())
+	return f, err
 }
 
 func isActive(s *gateway.Subscription) bool {

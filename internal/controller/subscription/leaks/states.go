@@ -19,18 +19,18 @@ package leaks
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
@@ -39,7 +39,7 @@ import (
 func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
 	for i, l := range f.Leaks {
-		if l.State != v1alpha1.LeakRemoved && !l.Located && f.Spec.Is(l) && g.isAcknowledged(f) {
+		if l.State != v1alpha1.LeakRemoved && !l.Located && f.holdersOf(l).Ours() {
 			// Store this at once: after the token is replaced, nothing shows that this subscription had it.
 			f.Leaks[i].Located = true
 			_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
@@ -54,53 +54,26 @@ func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 		state = v1alpha1.LeakSuspended
 	}
 	m.unmatched = m.unmatched && !closes && !in.TokenLeaked
-	before := slices.Clone(f.Leaks)
 	g.setOpen(ctx, in, f, state)
-	if state == v1alpha1.LeakRemoved && !g.isAcknowledged(f) {
-		g.distrustAnswers(f, before)
-	}
 	if m.unmatched && len(f.Leaks.Open()) == 0 {
 		m.unmatched = false
 		g.Recorder.Event(g.CR, event.Warning("LeakUnknown", errors.New("the reported hash matches none of this Subscription's tokens, so no token was disabled; to find the token's owner, run kubectl apiplatform whose")))
 	}
 }
 
-// isAcknowledged reports whether the gateway has accepted the spec's token for this very subscription. After a
-// takeover the only proof is a 409, which another subscription may have caused.
-func (g *Guard) isAcknowledged(f facts) bool {
-	return f.SpecIsCurrent && (!g.Gateway.Exclusive() || f.Generated || records.CreateToken(g.CR) != nil)
-}
-
-// distrustAnswers keeps leaks open while the only proof of a good token is a 409 that an unowned subscription
-// may have caused. Once that subscription is gone, the gateway is asked again.
-func (g *Guard) distrustAnswers(f facts, before leak.Record) {
-	wasBeside := g.memory.askedBesideOthers
-	g.memory.askedBesideOthers = g.unproven != "" && (f.Spec.Answer == token.Present && !f.leaked(f.Spec) || f.Published.Answer == token.Present || f.SpecIsCurrent)
-	if !wasBeside && !g.memory.askedBesideOthers {
-		return
-	}
-	for i, l := range before {
-		if !l.Confirmed && !f.isAbsent(l) {
-			leak.Set(&f.Leaks[i], v1alpha1.LeakReported)
-		}
-	}
-	if !g.memory.askedBesideOthers {
-		g.tokens.ForgetAnswer(f.Spec.Value)
-		g.tokens.ForgetAnswer(f.Published.Value)
-	}
-}
-
 // ObserveAbsent is Observe for a resource that has no subscription at the gateway.
 func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
-	// A pending create may yet bring a leaked token to the gateway.
-	if len(g.CR.Status.Leaks) == 0 || g.records.PendingHere(in) || in.Desired.APIProblem != nil {
+	g.found, g.unproven = State{}, ""
+	// A pending create may yet bring a leaked token to the gateway, and a second subscription may still have one.
+	mayHaveToken := g.records.PendingHere(in) || records.SecondID(g.CR) != ""
+	if len(g.CR.Status.Leaks) == 0 || mayHaveToken || in.Desired.APIProblem != nil {
 		return
 	}
-	inSpec, err := g.readSpec(ctx)
+	f, err := g.gatherFacts(ctx, in, secrets.Seen{})
 	if err != nil {
 		return
 	}
-	g.setOpen(ctx, in, facts{Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), Spec: inSpec}, v1alpha1.LeakRemoved)
+	g.setOpen(ctx, in, f, v1alpha1.LeakRemoved)
 	for i := range g.CR.Status.Leaks {
 		// A restore of the gateway can bring a subscription back, so the next reconcile must check again.
 		g.CR.Status.Leaks[i].Confirmed = false
@@ -120,15 +93,16 @@ func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alph
 			continue // A suspension does not wait for a list.
 		}
 		leak.Set(&f.Leaks[i], state)
-		if state == v1alpha1.LeakReported || l.Located || l.State == v1alpha1.LeakSuspended || f.isAbsent(l) {
+		strangersLack := l.Located || f.holdersOf(l).Strangers == verdict.Lacks
+		if state == v1alpha1.LeakReported || strangersLack {
 			continue
 		}
 		if !listed {
 			listed = true
 			g.unproven = g.describeUnowned(ctx, in)
 		}
-		if g.unproven == "" && state == v1alpha1.LeakRemoved && !f.Generated && f.Spec.Is(l) {
-			g.unproven = g.describeOthers(ctx, in, f.Spec.Token)
+		if g.unproven == "" && !f.Generated && f.Spec.Is(l) {
+			g.unproven = g.describeOthers(ctx, in, f)
 		}
 		if g.unproven != "" {
 			f.Leaks[i].State = v1alpha1.LeakReported
@@ -157,27 +131,15 @@ func (g *Guard) describeActive(unowned []gateway.Subscription) string {
 
 // describeOthers returns a warning if another active subscription to the API may have a user's leaked token, or "".
 // A user's token can be older than the resource, and be in use under another application.
-func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, t token.Token) string {
-	d, ours := in.Desired, []string{records.SecondID(g.CR)}
-	if in.Baseline != nil {
-		d, ours = d.WithBaseline(in.Baseline), append(ours, in.Baseline.ID)
-	}
-	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
-	defer cancel()
-	listed, err := g.ListAPI(ctx, d.APIID)
-	if err != nil {
+func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, f facts) string {
+	others, err := g.owners.ListOthers(ctx, in)
+	switch {
+	case err != nil:
 		return listFailed
-	}
-	others := slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return !isActive(&s) || slices.Contains(ours, s.ID) })
-	if len(others) == 0 {
+	case !slices.ContainsFunc(others, func(s gateway.Subscription) bool { return isActive(&s) }):
 		return ""
-	}
-	if key := (owner.Obstacles{Listed: others}).Key(); key != g.memory.others && g.tokens.Answer(t.Value) != token.Absent {
-		g.memory.others = key
-		g.tokens.ForgetAnswer(t.Value)
-	}
-	if g.withAnswer(t).Answer == token.Unasked {
-		g.found.Ask = cmp.Or(g.found.Ask, t.Value)
+	case f.Spec.Strangers == verdict.Ask && f.MayAsk:
+		g.found.Ask = cmp.Or(g.found.Ask, f.Spec.Value)
 	}
 	return "another subscription to the API may have it; before you change the token's Secret, delete that subscription, or report the leak on the Subscription that manages it"
 }
@@ -217,10 +179,10 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 
 // DeleteRevived deletes the subscriptions that FindRevived has found.
 func (g *Guard) DeleteRevived(ctx context.Context) error {
+	if err := g.DeleteAll(ctx, g.found.Revived); err != nil {
+		return err
+	}
 	for _, id := range g.found.Revived {
-		if err := g.Gateway.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
-			return err
-		}
 		g.Recorder.Event(g.CR, event.Warning("Replaced", errors.Errorf("deleted the replaced subscription %q again: it was back at the gateway, and may have had a leaked token", id)))
 	}
 	return nil
@@ -238,6 +200,9 @@ func (g *Guard) Explain() (problem, unproven string) {
 	switch s := g.found; {
 	case (s.Replaces || s.ClosesOther || s.Undecided) && !g.Policies.ShouldUpdate():
 		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete and, for a new token, spec.writeConnectionSecretToRef", g.unproven
+	case s.Replaces && s.SpecIsGood:
+		source, _ := spec.TokenSource(g.CR)
+		return fmt.Sprintf("the subscription may have a leaked token, so it stays suspended until it has the token in Secret %q; on a legacy gateway, that needs Create and Delete in spec.managementPolicies", source), g.unproven
 	case s.Replaces:
 		return secrets.LeakProblem(g.CR).Message, g.unproven
 	case s.Undecided && s.Ask == "" && !s.ClosesOther:

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -71,7 +72,7 @@ func (o Obstacles) Key() string {
 	ids := make([]string, 0, len(o.Listed))
 	for _, s := range o.Listed {
 		id := fmt.Sprint(s.ID, " ", o.taken.Has(s.ID))
-		if s.ExternalRefID != "" && !remote.SameMillisecond(s.CreatedAt, s.UpdatedAt) {
+		if verdict.HistoryOf(s.CreatedAt, &s, s.ExternalRefID == "").Changed() {
 			// On an in-place gateway, any update may have freed a token.
 			id += fmt.Sprint(" ", s.UpdatedAt.UnixMilli())
 		}

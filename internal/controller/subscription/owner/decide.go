@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -121,10 +122,14 @@ type lostCreate struct {
 	// Born is when the resource was created.
 	Born       time.Time
 	AcceptsIDs bool
+	// Landed says whether any subscription to the API has the create's token. It matters only if the record has
+	// the gateway's time in place of a list.
+	Landed verdict.Verdict
 }
 
 func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
-	var results, justBefore []gateway.Subscription
+	var results []gateway.Subscription
+	needsProof := false
 	for _, s := range candidates {
 		switch a := c.Attempt; {
 		case !a.MayHavePlan(s.SubscriptionPlanID), s.BillingCustomerID != a.BillingCustomerID, s.BillingSubscriptionID != a.BillingSubscriptionID:
@@ -132,29 +137,43 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 			if a.AbsentBefore {
 				return Verdict{Ours: &s}
 			}
-		case c.AcceptsIDs, a.Known == nil, predates(s, c.Born):
-		case !existedBefore(a, s.ID, s.CreatedAt):
-			results = append(results, s)
-		case a.ByClock && !existedBefore(a, s.ID, s.CreatedAt.Add(replicaSkew)):
-			justBefore = append(justBefore, s)
+		case c.AcceptsIDs, a.Known == nil, predates(s, c.Born), existedBefore(a, s.ID, s.CreatedAt):
+		default:
+			// A replica whose clock is ahead makes a stranger's earlier subscription look like the result.
+			results, needsProof = append(results, s), needsProof || !cameAfter(a, s.ID, s.CreatedAt)
 		}
 	}
-	switch len(results) {
-	case 0:
-		// A replica whose clock is behind may have created one of these. Only a user can tell.
-		return Verdict{Candidates: justBefore}
-	case 1:
+	switch {
+	case needsProof && c.Landed == verdict.Lacks:
+		return Verdict{}
+	case len(results) == 1 && (!needsProof || c.Landed == verdict.Has):
 		return Verdict{Ours: &results[0]}
 	}
 	return Verdict{Candidates: results}
 }
 
-// replicaSkew is how far apart the clocks of a gateway's replicas may be.
-const replicaSkew = time.Second
+// replicaSkew is how far apart the clocks of a gateway's replicas may be, with the delay of a response.
+const replicaSkew = time.Minute + 2*time.Second
 
-// existedBefore reports whether a subscription existed before a create. The create's record lists the existing
-// IDs, or has a time in their place: see CreatedUpTo.
+// existedBefore reports whether a subscription surely existed before a create, and cameAfter whether it surely did
+// not. Neither is so for a subscription that is dated near the gateway's time in the create's record.
 func existedBefore(a *record.Attempt, id string, createdAt time.Time) bool {
+	if a.ByClock {
+		createdAt = createdAt.Add(replicaSkew)
+	}
+	return isKnown(a, id, createdAt)
+}
+
+func cameAfter(a *record.Attempt, id string, createdAt time.Time) bool {
+	if a.ByClock {
+		createdAt = createdAt.Add(-replicaSkew)
+	}
+	return !isKnown(a, id, createdAt)
+}
+
+// isKnown reports whether a create's record covers a subscription. The record lists the existing IDs, or has a
+// time in their place: see CreatedUpTo.
+func isKnown(a *record.Attempt, id string, createdAt time.Time) bool {
 	if len(a.Known) == 1 {
 		if newest, err := time.Parse(time.RFC3339Nano, a.Known[0]); err == nil && !createdAt.After(newest) {
 			return true

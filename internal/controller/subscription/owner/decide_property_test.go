@@ -122,14 +122,14 @@ func TestDecideRecoveryInvariants(t *testing.T) {
 		}
 		listed, inPlace, held := drawListed(t), rapid.Bool().Draw(t, "in place"), drawTaken(t)
 		asked := time.Unix(rapid.Int64Range(0, 1000).Draw(t, "asked"), 0)
-		s, p := decideRecovery(a, asked, listed, inPlace, held)
+		s, p := decideRecovery(lostCreate{Attempt: a, Born: asked, AcceptsIDs: inPlace}, listed, held)
 		check := func(ok bool, rule string) {
 			t.Helper()
 			if !ok {
 				t.Fatalf("%s:\n%+v among\n%+v, in place %t, gives\n%+v, %v", rule, a, listed, inPlace, s, p)
 			}
 		}
-		other, otherP := decideRecovery(a, asked, rapid.Permutation(listed).Draw(t, "other order"), inPlace, held)
+		other, otherP := decideRecovery(lostCreate{Attempt: a, Born: asked, AcceptsIDs: inPlace}, rapid.Permutation(listed).Draw(t, "other order"), held)
 		check((s == nil) == (other == nil) && (s == nil || s.ID == other.ID) && reflect.DeepEqual(p, otherP), "the order of a list means nothing")
 		check(s == nil || p == nil, "what is found is no problem")
 		check(p == nil || !inPlace && a.Known != nil, "only where the gateway chooses IDs is there doubt")

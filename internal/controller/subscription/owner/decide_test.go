@@ -199,7 +199,7 @@ func TestDecideRecovery(t *testing.T) {
 			if tc.held == nil {
 				tc.held = noneTaken
 			}
-			got, p := decideRecovery(&tc.a, day(5), tc.listed, tc.inPlace, tc.held)
+			got, p := decideRecovery(lostCreate{Attempt: &tc.a, Born: day(5), AcceptsIDs: tc.inPlace}, tc.listed, tc.held)
 			id := ""
 			if got != nil {
 				id = got.ID

@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -36,6 +37,7 @@ type Judge struct {
 	*remote.Env
 
 	registry   *Registry
+	tokens     *secrets.Keeper
 	records    records.Writer
 	references references.Resolver
 
@@ -44,8 +46,8 @@ type Judge struct {
 }
 
 // NewJudge returns the judge for one reconcile.
-func NewJudge(env *remote.Env, r *Registry, started time.Time) *Judge {
-	return &Judge{Env: env, registry: r, records: records.Writer{Env: env}, references: references.Resolver{Env: env}, started: started}
+func NewJudge(env *remote.Env, r *Registry, tokens *secrets.Keeper, started time.Time) *Judge {
+	return &Judge{Env: env, registry: r, tokens: tokens, records: records.Writer{Env: env}, references: references.Resolver{Env: env}, started: started}
 }
 
 // A Registry holds, in memory, the claims on subscriptions that annotations and status may not show yet.

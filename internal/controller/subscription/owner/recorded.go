@@ -21,7 +21,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -45,7 +44,7 @@ func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gate
 func (j *Judge) IsCopy(b *record.Baseline, s *gateway.Subscription) bool {
 	created := j.CR.Status.AtProvider.CreationStamp
 	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || records.ConfirmedCreate(j.CR) != nil
-	original := created != nil && remote.SameMillisecond(created.Time, s.CreatedAt)
+	original := created != nil && spec.SameMillisecond(created.Time, s.CreatedAt)
 	return recreated && !original && j.Target.Unconfirmed(b, s.GatewayID)
 }
 

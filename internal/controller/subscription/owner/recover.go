@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -44,12 +45,19 @@ func (j *Judge) FindResult(ctx context.Context, in spec.Inputs) (*gateway.Subscr
 	if err != nil {
 		return nil, nil, err
 	}
-	a, born := in.Attempt, j.CR.GetCreationTimestamp().Time
-	found, ambiguous := decideRecovery(a, born, listed, j.Gateway.AcceptsIDs(), lost.Has)
+	a := in.Attempt
+	c := lostCreate{Attempt: a, Born: j.CR.GetCreationTimestamp().Time, AcceptsIDs: j.Gateway.AcceptsIDs()}
+	if a.ByClock {
+		if _, c.Landed = j.tokens.WeighLostCreate(ctx); c.Landed == verdict.Lacks && j.records.UntilSettled() > 0 {
+			j.tokens.ForgetAnswers() // The create may still land.
+		}
+	}
+	found, ambiguous := decideRecovery(c, listed, lost.Has)
 	if name := meta.GetExternalName(j.CR); ambiguous != nil && in.Baseline != nil && name != in.Baseline.ID {
 		// The user names the right candidate.
 		unnamed := func(id string) bool { return id != name || lost.Has(id) }
-		if named, _ := decideRecovery(a, born, listed, j.Gateway.AcceptsIDs(), unnamed); named != nil {
+		c.Landed = verdict.Has
+		if named, _ := decideRecovery(c, listed, unnamed); named != nil {
 			found, ambiguous = named, nil
 		}
 	}
@@ -76,8 +84,8 @@ func (j *Judge) FindResult(ctx context.Context, in spec.Inputs) (*gateway.Subscr
 }
 
 // decideRecovery returns the result of a pending create, or a problem that names the candidates.
-func decideRecovery(a *record.Attempt, born time.Time, listed []gateway.Subscription, acceptsIDs bool, taken func(id string) bool) (*gateway.Subscription, *rules.Problem) {
-	v := Decide(spec.Desired{ApplicationID: a.ApplicationID}, listed, taken, lostCreate{Attempt: a, Born: born, AcceptsIDs: acceptsIDs})
+func decideRecovery(c lostCreate, listed []gateway.Subscription, taken func(id string) bool) (*gateway.Subscription, *rules.Problem) {
+	v := Decide(spec.Desired{ApplicationID: c.Attempt.ApplicationID}, listed, taken, c)
 	if len(v.Candidates) == 0 {
 		return v.Ours, nil
 	}
@@ -135,7 +143,7 @@ func (j *Judge) listCandidates(ctx context.Context, in spec.Inputs) ([]gateway.S
 // subscriptions appeared after the pending create had timed out for good, so that create did not make them.
 func withoutResultsOf(later []*record.Attempt, a *record.Attempt, listed []gateway.Subscription) []gateway.Subscription {
 	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool {
-		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && !existedBefore(o, s.ID, s.CreatedAt) })
+		return s.ID != a.RequestedID && slices.ContainsFunc(later, func(o *record.Attempt) bool { return o.Known != nil && cameAfter(o, s.ID, s.CreatedAt) })
 	})
 }
 
@@ -262,7 +270,7 @@ func (j *Judge) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription, s 
 		return b != nil && b.ID == s.ID && !onAnotherAPI(b.APIInternalID, s.APIID) &&
 			(v.ID == s.ID || v.APIID != "" && spec.ApplicationOf(s) == v.ApplicationID), nil
 	}
-	switch found, _ := decideRecovery(a, o.GetCreationTimestamp().Time, []gateway.Subscription{*s}, false, nil); {
+	switch found, _ := decideRecovery(lostCreate{Attempt: a, Born: o.GetCreationTimestamp().Time, Landed: verdict.Has}, []gateway.Subscription{*s}, nil); {
 	case found == nil:
 		return false, nil
 	case s.ID == a.RequestedID, v.APIID != "" && (v.APIID == api || v.APIID == s.APIID):

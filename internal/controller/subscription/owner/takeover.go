@@ -45,7 +45,7 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 		p.Chosen = meta.GetExternalName(j.CR)
 	}
 	for _, s := range listed {
-		if in.Baseline != nil && !maySucceed(j.CR, in.Baseline, s, secret) {
+		if in.Baseline != nil && !MaySucceed(j.CR, in.Baseline, s, secret) {
 			continue
 		}
 		if taken, err := j.Loses(ctx, in, Candidate, &s); err != nil {
@@ -62,10 +62,14 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 	return Decide(in.Desired, unowned, nil, p), unowned, nil
 }
 
-// maySucceed reports whether a subscription may have replaced the recorded subscription. It rules out older
+// MaySucceed reports whether a subscription may have replaced the recorded subscription. It rules out older
 // subscriptions, which a restore of the gateway's database can bring back with a withdrawn token.
-func maySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret records.RestoredSecret) bool {
+func MaySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret records.RestoredSecret) bool {
 	if s.ID == b.ID || slices.Contains(b.FormerIDs, s.ID) {
+		return false
+	}
+	if named := s.ID == secret.ID || s.ID == meta.GetExternalName(cr); !named && slices.Contains(cr.Status.UnownedIDs, s.ID) {
+		// The provider has seen both subscriptions side by side, so another client made this one.
 		return false
 	}
 	created := meta.GetExternalCreatePending(cr)

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
@@ -197,6 +198,19 @@ func (j *Judge) ListUnowned(ctx context.Context, in spec.Inputs) (unowned []gate
 		}
 	}
 	return unowned, err
+}
+
+// ListOthers lists the subscriptions to a resource's API, without its own. It waits only briefly, so that a hanging
+// list cannot delay a revocation.
+func (j *Judge) ListOthers(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
+	api, own := in.Desired.APIID, []string{records.SecondID(j.CR)}
+	if b := in.Baseline; b != nil {
+		api, own = b.Fields[spec.FieldAPIID], append(own, b.ID)
+	}
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	listed, err := j.ListAPI(ctx, api)
+	return slices.DeleteFunc(listed, func(s gateway.Subscription) bool { return slices.Contains(own, s.ID) }), err
 }
 
 // DescribeUnowned returns a warning that names up to maxNamedIDs unowned subscriptions, and the remedy.

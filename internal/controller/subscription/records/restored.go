@@ -52,6 +52,9 @@ func (r RestoredSecret) Token() gateway.Secret { return gateway.Secret(r.secret.
 // IssuedAt returns the time that the Secret gives for its token, or zero.
 func (r RestoredSecret) IssuedAt() time.Time { return IssuedAtOf(r.secret) }
 
+// APISeenAt returns the latest time at which the Secret shows that the gateway had its API, or zero.
+func (r RestoredSecret) APISeenAt() time.Time { return connectionsecret.APISeenAt(r.secret) }
+
 // Predates reports whether a subscription was created after the Secret's token.
 func (r RestoredSecret) Predates(s gateway.Subscription) bool { return s.CreatedAt.After(r.IssuedAt()) }
 

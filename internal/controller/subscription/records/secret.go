@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -83,6 +84,9 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 	change := connectionsecret.Change{Data: details, Annotations: map[string]string{}}
 	if !issuedAt.IsZero() {
 		change.Annotations = issueAnnotations(cr, issuedAt)
+	}
+	if spec.GeneratesToken(cr) {
+		change.APISeenAt = CreatedAt(cr)
 	}
 	if other := SecondID(cr); other != "" {
 		// After a rebuild, this annotation tells the provider which subscription to delete when the overlap ends.

@@ -19,6 +19,10 @@ package records
 import (
 	"cmp"
 	"context"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -66,6 +70,27 @@ func ReportRefusedID(cr *v1alpha1.Subscription, id string) {
 // StoreLeaks stores status.leaks at once, even if the resource is out of date.
 func (w Writer) StoreLeaks(ctx context.Context) error {
 	return persist.StoreLeaks(ctx, w.Kube, w.CR, w.CR.Status.Leaks)
+}
+
+// StoreTokenCheck stores status.tokenCheck at once, even if the resource is out of date.
+func (w Writer) StoreTokenCheck(ctx context.Context, check *v1alpha1.TokenCheck) error {
+	w.CR.Status.TokenCheck = check
+	return persist.StoreTokenCheck(ctx, w.Kube, w.CR)
+}
+
+// CreatedAt returns when the gateway created the subscription in status, or zero.
+func CreatedAt(cr *v1alpha1.Subscription) time.Time {
+	return ptr.Deref(cr.Status.AtProvider.CreationStamp, metav1.MicroTime{}).Time
+}
+
+// InStatus returns the owned subscription as status describes it, without its updatedAt.
+func InStatus(cr *v1alpha1.Subscription) *gateway.Subscription {
+	at := cr.Status.AtProvider
+	return &gateway.Subscription{
+		ID: at.ID, ExternalRefID: at.ExternalRefID, APIID: at.APIInternalID, ApplicationID: at.ApplicationID,
+		SubscriptionPlanID: at.SubscriptionPlanID, BillingCustomerID: at.BillingCustomerID, BillingSubscriptionID: at.BillingSubscriptionID,
+		GatewayID: at.GatewayID, Status: at.Status, CreatedAt: CreatedAt(cr),
+	}
 }
 
 func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {

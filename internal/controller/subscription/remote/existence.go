@@ -83,3 +83,13 @@ func GatewayChanged(b *record.Baseline, endpoint, gatewayID string) *rules.Probl
 	return rules.Problemf(v1alpha1.ReasonGatewayChanged,
 		"subscription %q is recorded at %s, and was not found at the provider config's new endpoint %s; restore the endpoint, or accept the new gateway by setting the provider config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.Endpoint, endpoint, endpoint)
 }
+
+// DeleteAll deletes subscriptions that the resource has made and does not own.
+func (e *Env) DeleteAll(ctx context.Context, ids []string) error {
+	for _, id := range ids {
+		if err := e.Gateway.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
+			return err
+		}
+	}
+	return nil
+}

@@ -65,8 +65,3 @@ func (e *Env) ExistsShared(ctx context.Context, read connection.ReadOptions, id 
 	}
 	return e.Exists(ctx, id)
 }
-
-// SameMillisecond compares a gateway's times. Gateways differ in the finer digits that they keep.
-func SameMillisecond(a, b time.Time) bool {
-	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a.Truncate(time.Microsecond), b.Truncate(time.Microsecond))
-}

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -151,6 +152,10 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		return r.giveUpOnSecond(ctx, step)
 	case step.Token.State == token.Applied:
 		return r.deleteAndCreate(ctx, step)
+	case step.Token.State == token.Unknown && r.leaks.State().ClosesCurrent:
+		// The suspended subscription has either this token or a leaked token, and only its deletion shows which.
+		// If the create then gets another 409, the token is another subscription's.
+		return r.deleteAndCreate(ctx, step)
 	case step.Token.State == token.Changed:
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
@@ -158,14 +163,16 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step.Baseline), conflict))
 	}
 	listed, err := r.ListAPI(ctx, step.Attempt.APIID)
-	if err == nil && len(listed) > 1 && !spec.GeneratesToken(r.CR) {
+	if err != nil {
+		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+	}
+	// Only a user's token can be another subscription's.
+	hasRivals := len(listed) > 1 && !spec.GeneratesToken(r.CR)
+	if verdict.Of(verdict.Evidence{Answer: verdict.Untraceable, NeedsProof: hasRivals}) != verdict.Has {
 		return r.giveUpOnSecond(ctx, step)
 	}
-	if err == nil {
-		// No other subscription can have the token.
-		r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
-	}
-	return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+	r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
+	return r.forgetCreate(ctx, step.Baseline)
 }
 
 // giveUpOnSecond handles a refused create whose token the owned subscription may already have. An in-place
@@ -228,9 +235,17 @@ func (r *Replacer) createOrRestore(ctx context.Context, step Step, repeated bool
 	case refused(err):
 		// The subscription now counts as deleted externally, and is recreated from the spec.
 		return cmp.Or(r.forgetCreate(ctx, step.Baseline), refusal)
+	case gateway.IsConflict(err) && r.isStrangersToken(ctx, step):
+		err = cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 	}
 	r.Found.Unready = beingCreatedAgain(step.Baseline)
 	return err
+}
+
+// isStrangersToken reports whether the 409 of a create was not caused by the late result of an earlier create.
+func (r *Replacer) isStrangersToken(ctx context.Context, step Step) bool {
+	found, ambiguous, err := r.owners.FindResult(ctx, step.Inputs)
+	return found == nil && ambiguous == nil && err == nil
 }
 
 func beingCreatedAgain(b *record.Baseline) string {
@@ -258,6 +273,10 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 
 	r.endCreate()
 	r.StartReadLag()
+	if replaces.Token != nil {
+		records.SetCreateToken(r.CR, replaces.Token)
+		secrets.MarkUnchanged(r.CR, replaces.Token)
+	}
 	r.memory.sentToken = ""
 	r.Recorder.Event(r.CR, replacedEvent(replaces.ID, s.ID))
 	if s.SubscriptionPlanID != step.Attempt.PlanID {

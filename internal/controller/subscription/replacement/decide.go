@@ -130,8 +130,7 @@ func decideReplacement(f replacementFacts) stepKind {
 		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)
-	case f.LeakSparesOldToken && f.Phase != "" && !f.SecondGone && (f.bridging() || f.UpdatesOnlyStatus && f.Allowed):
-		// In phase Retiring on an in-place gateway, a normal update replaces the owned subscription's token instead.
+	case f.replacesLeaked():
 		return stepReplaceLeaked
 	case f.propagating() && (f.Due || f.Published):
 		return stepPublish
@@ -150,13 +149,22 @@ func (f replacementFacts) propagating() bool { return token.Unpublished(f.Phase)
 
 func (f replacementFacts) bridging() bool { return token.PublishedInSecond(f.Phase) }
 
+// replacesLeaked reports whether the current token of an overlap is replaced, while the old token stays. In phase
+// Retiring on an in-place gateway, a normal update does that instead.
+func (f replacementFacts) replacesLeaked() bool {
+	overlaps := f.Phase != "" && !f.SecondGone
+	mayReplace := f.bridging() || f.UpdatesOnlyStatus && f.Allowed
+	return f.LeakSparesOldToken && overlaps && mayReplace
+}
+
 func (f replacementFacts) secondIsObsolete() bool {
 	switch {
 	case f.Phase == "", f.Published && !f.SecondGone:
 		return false
 	case f.Gone:
-		// The owned subscription is then recreated with the spec's token.
-		return true
+		// The owned subscription is then recreated with the spec's token, which the second subscription may have.
+		// But if it was deleted for a leak, a failed create must not cost the old token its overlap.
+		return !f.replacesLeaked()
 	case f.Phase == v1alpha1.ReplacementPropagating:
 		// kubectl apply may change the plan just after the token. A legacy gateway cannot change it later, so start again.
 		return f.SecondGone || !f.HasSentToken || f.UpdatesOnlyStatus && f.SecondPlanDiffers

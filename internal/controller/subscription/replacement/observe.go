@@ -76,7 +76,11 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 
 // Wanted reports whether a new token gets a new subscription.
 func (r *Replacer) Wanted() bool {
-	return r.Gateway.UpdatesOnlyStatus() && (spec.Replaceable(r.CR) || r.leaks.State().Replaces) || r.Gateway.UpdatesToken() && spec.Overlaps(r.CR) && !r.leaks.State().ClosesCurrent
+	if r.Gateway.UpdatesOnlyStatus() {
+		return spec.Replaceable(r.CR) || r.leaks.State().Replaces
+	}
+	// A leaked token gets no overlap.
+	return r.Gateway.UpdatesToken() && spec.Overlaps(r.CR) && !r.leaks.State().ClosesCurrent
 }
 
 // gatherFacts reads the token, the second subscription and the result of a pending create.
@@ -96,6 +100,14 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		if err := r.ConfirmGone(ctx, b); err != nil {
 			return step, f, err
 		}
+		if f.LeakSparesOldToken {
+			// replaceLeaked goes on from the subscription that it has deleted.
+			step.Live = *records.InStatus(r.CR)
+			step.Live.Status = step.status
+			if step.Token, err = r.tokens.Observe(ctx, in, &step.Live, false); err != nil {
+				return step, f, err
+			}
+		}
 	} else {
 		if step.Token, err = r.tokens.Observe(ctx, in, live, false); err != nil {
 			return step, f, err
@@ -103,7 +115,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		r.tokens.Remember(ctx, step.Token)
 		step.Live, step.status = *live, statusForBoth(r.CR, in, live)
 		f.Blocked = step.Blocked(r.CR)
-		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token)
+		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token) && !r.leaks.State().ClosesCurrent
 		f.StatusDiffers = step.status != live.Status
 		f.MustRevoke = f.StatusDiffers && d.Revokes()
 		f.PlanDiffers = d.Plan.ID != live.SubscriptionPlanID

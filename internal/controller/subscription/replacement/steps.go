@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -152,7 +153,10 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	}
 	_, err = r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value})
 	if gateway.IsConflict(err) && t.State == token.Unknown {
-		// The Secret was edited but has the same token: the 409 comes from the second subscription.
+		// If the Secret was edited but has the same token, the 409 comes from the second subscription.
+		if v, traceErr := r.tokens.Trace(ctx, t.Value, step.second); v != verdict.Has {
+			return cmp.Or(traceErr, err)
+		}
 		r.tokens.MarkApplied(t.Value, t.Version)
 		return nil
 	}

@@ -18,138 +18,252 @@ package secrets
 
 import (
 	"context"
-	"fmt"
-	"slices"
+	"maps"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// A Question asks whether any subscription to an API has a token.
+// A Question asks which subscription to an API has a token.
 type Question struct {
 	APIID string
 	// SubscriptionID is the ID that the asking resource records.
 	SubscriptionID string
 	Token          gateway.Secret
+	// Seen has the resource's subscriptions.
+	Seen
+}
+
+// Rivals returns a text that identifies the subscriptions, other than the resource's own, that may cause a 409.
+// The text is empty if there are none. Unless all is true, only the likeliest rivals count.
+type Rivals func(ctx context.Context, all bool) (string, error)
+
+// An answer is the result of a token check. holder is the ID of the resource's subscription for verdict.Here.
+type answer struct {
+	verdict.Answer
+	holder string
 }
 
 // An askMemory has the gateway's answers, so that no poll repeats a question.
 type askMemory struct {
-	// answers are keyed by the token's MAC. The field about holds the IDs and updatedAt of the resource's
-	// subscriptions; when those change, the answers are dropped.
-	answers map[string]token.Answer
-	about   string
-
-	// finished is false if the create of an earlier Ask may have left a subscription, or may still make one.
-	// sent is when that create was sent, or zero if an earlier process sent it.
-	finished bool
-	sent     time.Time
-	// failed is true if the last question got no answer.
-	failed bool
+	// answers are keyed by the token's MAC.
+	answers map[string]answer
+	// own has the last change of each of the resource's subscriptions, by ID. rivals is the result of Rivals at the
+	// last 409, and allRivals its argument. The answers hold until own or rivals changes.
+	own       map[string]time.Time
+	rivals    string
+	allRivals bool
 }
 
 // MayAsk reports whether the management policies allow Ask. Ask does not need the Delete policy, because it
 // deletes only the subscription that it has just created.
 func (k *Keeper) MayAsk() bool { return k.Policies.ShouldCreate() && k.Policies.ShouldUpdate() }
 
-// Answer returns the gateway's last answer to whether it has a token.
-func (k *Keeper) Answer(value gateway.Secret) token.Answer {
-	return k.memory.asked.answers[string(k.key.MAC(value))]
-}
+// ForgetAnswers has the gateway asked again.
+func (k *Keeper) ForgetAnswers() { k.memory.asked.answers, k.memory.asked.rivals = nil, "" }
 
-// AskFailed reports whether the last question got no answer.
-func (k *Keeper) AskFailed() bool { return k.memory.asked.failed }
-
-// ForgetAnswer has the gateway asked about a token again.
-func (k *Keeper) ForgetAnswer(value gateway.Secret) {
-	delete(k.memory.asked.answers, string(k.key.MAC(value)))
-}
-
-// ForgetOutdatedAnswers drops the answers if a subscription of the resource may have got another token since
-// the last call. It skips nil subscriptions.
-func (k *Keeper) ForgetOutdatedAnswers(subscriptions ...*gateway.Subscription) {
-	about := ""
-	for _, s := range subscriptions {
-		switch {
-		case s == nil:
-		case k.Gateway.UpdatesOnlyStatus():
-			about += s.ID
-		default:
-			about += fmt.Sprint(s.ID, s.UpdatedAt.UnixMilli())
-		}
+// ForgetOutdatedAnswers drops the answers if a subscription has changed that they depend on.
+func (k *Keeper) ForgetOutdatedAnswers(ctx context.Context, seen Seen, rivals Rivals) {
+	m, own := &k.memory.asked, map[string]time.Time{}
+	for _, s := range seen.all() {
+		own[s.ID] = verdict.LastChange(s, k.Gateway.UpdatesOnlyStatus())
 	}
-	if m := &k.memory.asked; m.about != about {
-		m.answers, m.about = nil, about
+	if !maps.EqualFunc(m.own, own, spec.SameMillisecond) {
+		m.answers, m.own = nil, own
+	}
+	if m.rivals == "" || m.allRivals && !k.needsProof() {
+		return
+	}
+	if now, err := rivals(ctx, m.allRivals); err == nil && now != m.rivals {
+		// A rival may have caused a 409 that counted as proof, and may have taken the token with it.
+		k.ForgetAnswers()
+		k.CheckAgain()
 	}
 }
 
-// Ask finds out whether the gateway has a token by creating a subscription with it: a 409 means yes. If the create
-// succeeds, the subscription is deleted at once. That subscription is INACTIVE, so it grants no access, and its
-// application is "token-check-<ID>", so it can be found after a crash.
-func (k *Keeper) Ask(ctx context.Context, q Question) (token.Answer, error) {
-	m, application := &k.memory.asked, "token-check-"+q.SubscriptionID
-	earlierMayLand := !m.finished
-	m.failed = true
-	if _, err := k.deleteLeftovers(ctx, q.APIID, application); err != nil {
-		return token.Unasked, err
+// NoteTaken remembers the 409 of a create, which is as good as that of a token check.
+func (k *Keeper) NoteTaken(value gateway.Secret) {
+	k.remember(value, answer{Answer: verdict.Elsewhere})
+}
+
+func (k *Keeper) remember(value gateway.Secret, a answer) {
+	m := &k.memory.asked
+	if m.answers == nil {
+		m.answers = map[string]answer{}
 	}
-	m.finished, m.sent = false, k.Now()
+	m.answers[string(k.key.MAC(value))] = a
+}
+
+// Ask checks a token, and remembers the answer. If the check has updated one of the question's subscriptions, Ask
+// overwrites that subscription with the result.
+func (k *Keeper) Ask(ctx context.Context, q Question, rivals Rivals) error {
+	found, err := k.probe(ctx, q)
+	a := answer{Answer: found}
+	if found == verdict.Taken {
+		a, err = k.trace(ctx, q, rivals)
+	}
+	if err == nil {
+		k.remember(q.Token, a)
+	}
+	return err
+}
+
+// probe creates a subscription with the token, and deletes it at once if that succeeds. The subscription is
+// INACTIVE, so it grants no access. Status names it first, so that it is found after a failure or a crash.
+func (k *Keeper) probe(ctx context.Context, q Question) (found verdict.Answer, err error) {
+	check := v1alpha1.TokenCheck{APIID: q.APIID, ApplicationID: "token-check-" + q.SubscriptionID, Time: metav1.NewTime(k.Now())}
+	earlierMayLand := k.UntilCheckExpires() > 0
+	if earlier := k.CR.Status.TokenCheck; earlier != nil {
+		check.ApplicationID = earlier.ApplicationID
+	}
+	// A restore without status loses the record of a leftover, which would cause a 409.
+	if _, err := k.deleteLeftovers(ctx, check); err != nil {
+		return verdict.Unasked, err
+	}
+	if err := k.records.StoreTokenCheck(ctx, &check); err != nil {
+		return verdict.Unasked, err
+	}
 	s, err := k.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
-		APIID: q.APIID, ApplicationID: application, SubscriptionToken: q.Token, Status: gateway.SubscriptionInactive,
+		APIID: q.APIID, ApplicationID: check.ApplicationID, SubscriptionToken: q.Token, Status: gateway.SubscriptionInactive,
 	})
-	answer := token.Absent
 	switch {
 	case err == nil:
-		err = resource.Ignore(gateway.IsNotFound, k.Gateway.DeleteSubscription(ctx, s.ID))
-	case gateway.IsConflict(err):
-		answer, err = token.Present, nil
-		if earlierMayLand {
-			// The late result of an earlier question causes a 409 too.
-			var landed bool
-			if landed, err = k.deleteLeftovers(ctx, q.APIID, application); landed {
-				return token.Unasked, err
-			}
+		found, err = verdict.Nowhere, resource.Ignore(gateway.IsNotFound, k.Gateway.DeleteSubscription(ctx, s.ID))
+	case gateway.IsAPIMissing(err):
+		found, err = verdict.Nowhere, nil
+	case gateway.IsConflict(err) && earlierMayLand:
+		// The late result of the earlier check causes a 409 too.
+		if landed, err := k.deleteLeftovers(ctx, check); landed || err != nil {
+			return verdict.Unasked, err
 		}
+		found, err = verdict.Taken, nil
+	case gateway.IsConflict(err):
+		found, err = verdict.Taken, nil
 	case remote.Rejected(err):
-		answer, err = token.Refused, nil
+		found, err = verdict.Refused, nil
 	}
-	if err != nil {
-		return token.Unasked, err
+	if err == nil && !earlierMayLand {
+		k.CR.Status.TokenCheck = nil
 	}
-	m.finished, m.failed = true, false
-	if m.answers == nil {
-		m.answers = map[string]token.Answer{}
-	}
-	m.answers[string(k.key.MAC(q.Token))] = answer
-	return answer, nil
+	return found, err
 }
 
-// deleteLeftovers deletes the subscriptions of earlier questions, and reports whether there were any.
-func (k *Keeper) deleteLeftovers(ctx context.Context, apiID, application string) (found bool, err error) {
+// trace finds the subscription that caused a 409.
+func (k *Keeper) trace(ctx context.Context, q Question, rivals Rivals) (answer, error) {
+	own := q.all()
+	others, err := rivals(ctx, k.needsProof())
+	if err != nil {
+		return answer{}, err
+	}
+	k.memory.asked.rivals, k.memory.asked.allRivals = others, k.needsProof()
+	// An update with a leaked token would apply that token, should its holder be deleted just before.
+	mayUpdate := k.Gateway.UpdatesToken() && !leak.Record(k.CR.Status.Leaks).Has(q.Token.Reveal())
+	switch {
+	case len(own) == 0:
+		return answer{Answer: verdict.Elsewhere}, nil
+	case !k.needsProof():
+		return answer{Answer: verdict.Taken}, nil
+	case len(own) == 1 && others == "":
+		return answer{verdict.Here, own[0].ID}, nil
+	case !mayUpdate || q.Owned.ExternalRefID == "":
+		// A gateway without externalRefId ignores the token of an update, whatever its provider config declares.
+		return answer{Answer: verdict.Untraceable}, nil
+	}
+	return k.traceByUpdate(ctx, q.Token, own)
+}
+
+// Trace returns the verdict on a subscription of an in-place gateway, for a token that has just got a 409.
+func (k *Keeper) Trace(ctx context.Context, value gateway.Secret, s *gateway.Subscription) (verdict.Verdict, error) {
+	a, err := k.traceByUpdate(ctx, value, []*gateway.Subscription{s})
+	if err != nil {
+		return verdict.Unknown, err
+	}
+	k.remember(value, a)
+	return k.OursHave(value), nil
+}
+
+func (k *Keeper) traceByUpdate(ctx context.Context, value gateway.Secret, own []*gateway.Subscription) (answer, error) {
+	for _, s := range own {
+		// The token is taken, so the gateway accepts it only for the subscription that has it.
+		_, err := k.Gateway.UpdateSubscription(ctx, s.ID, gateway.SubscriptionUpdate{SubscriptionToken: value})
+		if gateway.IsConflict(err) {
+			continue
+		}
+		if err != nil {
+			return answer{}, err
+		}
+		// Some databases store another updatedAt than the response has, which would outdate the answer at once.
+		updated, err := k.Gateway.GetSubscription(ctx, s.ID)
+		if err != nil {
+			return answer{}, err
+		}
+		*s, k.memory.asked.own[s.ID] = *updated, updated.UpdatedAt
+		return answer{verdict.Here, s.ID}, nil
+	}
+	return answer{Answer: verdict.Elsewhere}, nil
+}
+
+// UntilCheckExpires returns how much longer the create of an earlier token check may still take effect.
+func (k *Keeper) UntilCheckExpires() time.Duration {
+	if check := k.CR.Status.TokenCheck; check != nil {
+		return k.Target.WriteDeadline(check.Time.Time).Sub(k.Now())
+	}
+	return 0
+}
+
+// FindLeftovers returns the IDs of the subscriptions that a failed token check has left. It ends the record of
+// that check once none is left, and none can appear.
+func (k *Keeper) FindLeftovers(ctx context.Context) []string {
+	check, wait := k.CR.Status.TokenCheck, k.UntilCheckExpires()
+	if check == nil {
+		return nil
+	}
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	switch ids, err := k.listLeftovers(ctx, *check); {
+	case len(ids) > 0:
+		return ids
+	case err != nil:
+		scheduling.KeepPolling(ctx)
+	case wait > 0:
+		scheduling.ReconcileAt(ctx, k.Now().Add(wait))
+	default:
+		k.CR.Status.TokenCheck = nil
+	}
+	return nil
+}
+
+func (k *Keeper) listLeftovers(ctx context.Context, check v1alpha1.TokenCheck) (ids []string, err error) {
 	read := k.Read
-	if !k.memory.asked.finished {
+	if k.CR.Status.TokenCheck != nil {
 		read = read.Live()
 	}
-	left, ok := k.Gateway.SharedSubscriptions(ctx, read, apiID, application)
+	left, ok := k.Gateway.SharedSubscriptions(ctx, read, check.APIID, check.ApplicationID)
 	if !ok {
-		if left, err = k.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: apiID, ApplicationID: application}); err != nil {
-			return false, err
+		left, err = k.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: check.APIID, ApplicationID: check.ApplicationID})
+	}
+	for _, s := range spec.OfApplication(left, check.ApplicationID) {
+		// A tenant can use this application name too, so take only INACTIVE subscriptions, as probe creates them.
+		if s.Status == gateway.SubscriptionInactive {
+			ids = append(ids, s.ID)
 		}
 	}
-	// A tenant can use this application name too, so delete only INACTIVE subscriptions, as Ask creates them.
-	left = slices.DeleteFunc(spec.OfApplication(left, application), func(s gateway.Subscription) bool { return s.Status != gateway.SubscriptionInactive })
-	for _, s := range left {
-		if err := k.Gateway.DeleteSubscription(ctx, s.ID); resource.Ignore(gateway.IsNotFound, err) != nil {
-			return true, err
-		}
-	}
-	return len(left) > 0, nil
+	return ids, resource.Ignore(gateway.IsAPIMissing, err)
 }
 
-// ResetCheck notes that no earlier Ask is pending, so that the first Check of a new subscription need not wait.
-func (k *Keeper) ResetCheck() { k.memory.asked.finished = true }
+func (k *Keeper) deleteLeftovers(ctx context.Context, check v1alpha1.TokenCheck) (found bool, err error) {
+	ids, err := k.listLeftovers(ctx, check)
+	if err == nil {
+		err = k.DeleteAll(ctx, ids)
+	}
+	return len(ids) > 0, err
+}

@@ -18,8 +18,6 @@ package secrets
 
 import (
 	"context"
-	"fmt"
-	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -27,16 +25,16 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// A check asks the gateway whether it has the spec's token, and records the answer. It is needed after a takeover,
-// which has no proof of the token, and for a restored Secret, which may have a withdrawn token.
+// The spec's token needs a verdict before it is sent or published in two cases: after a takeover, which has no proof
+// of the token, and for a restored Secret, which may have a withdrawn token.
 
 // Unproven returns the token of a subscription that was taken over without proof of that token, or nil.
-// Without the check, the resource could be Ready and publish a token that the gateway never got.
+// Without a check, the resource could be Ready and publish a token that the gateway never got.
 func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	state := k.CR.Status.Replacement
 	allowed := k.Gateway.Exclusive() && k.MayAsk() && k.Policies.ShouldDelete()
@@ -48,72 +46,66 @@ func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		return nil, nil
 	}
 	t, err := k.Observe(ctx, in, live, false)
-	if err != nil || t.Value == "" || k.Answer(t.Value) == token.Refused || k.Answer(t.Value) == token.Absent && !spec.GeneratesToken(k.CR) {
+	if err != nil || t.Value == "" {
 		return nil, err
 	}
 	if ignored := k.CR.Status.AtProvider.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, t.Version) {
 		return nil, nil
 	}
-	if t.MayBeWithdrawn = spec.GeneratesToken(k.CR) && !t.IssuedAt.After(k.lastTokenChange(live)); !t.MayBeWithdrawn && k.Answer(t.Value) == token.Absent {
-		return nil, nil
-	}
+	t.MayBeWithdrawn = spec.GeneratesToken(k.CR) && !t.IssuedAt.After(verdict.LastChange(live, k.Gateway.UpdatesOnlyStatus()))
 	return &t, nil
 }
 
-// lastTokenChange returns the latest time at which a subscription may have got its token.
-func (k *Keeper) lastTokenChange(s *gateway.Subscription) time.Time {
-	if k.Gateway.UpdatesOnlyStatus() {
-		return s.CreatedAt
-	}
-	return s.UpdatedAt
-}
-
 // MayDoubt reports whether Doubted needs the second subscription.
-func (k *Keeper) MayDoubt() bool {
-	return k.Gateway.UpdatesToken() && spec.GeneratesToken(k.CR) && k.Policies.ShouldUpdate() && !k.memory.trusted
+func (k *Keeper) MayDoubt() bool { return k.sendsGenerated() && !k.memory.trusted }
+
+// sendsGenerated reports whether an update can replace the gateway's token by the generated token in the Secret.
+func (k *Keeper) sendsGenerated() bool {
+	return k.Gateway.UpdatesToken() && spec.GeneratesToken(k.CR) && k.Policies.ShouldUpdate()
 }
 
 // Doubted returns a generated token that a later token may have replaced, or nil. After a restore, the
 // connection Secret can be older than the gateway, and an update would bring back a leaked token and end its
-// replacement. accepted is the updatedAt that the resource last accepted.
-func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, live, second *gateway.Subscription, accepted time.Time) (*token.Token, error) {
-	if !k.Gateway.UpdatesToken() || !spec.GeneratesToken(k.CR) || !k.Policies.ShouldUpdate() {
+// replacement.
+func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, seen Seen) (*token.Token, error) {
+	if !k.sendsGenerated() {
 		return nil, nil
 	}
-	t, err := k.Observe(ctx, in, live, false)
+	t, err := k.Observe(ctx, in, seen.Owned, false)
 	if err != nil || t.Rotate {
 		return nil, err
 	}
+	applied := t.State == token.Applied
+	f := doubtFacts{Trusted: k.memory.trusted, History: seen.History}
+	if applied && f.History == verdict.Unrecorded {
+		f.History = verdict.Untouched // LastApplied has compared updatedAt with the create.
+	}
 	// The usual case, also after a restart, needs no read of the Secret.
-	unchanged := accepted.IsZero() && t.State == token.Applied || remote.SameMillisecond(accepted, live.UpdatedAt)
-	if t.State == token.Applied && (k.memory.trusted || unchanged && second == nil) {
+	if applied && (f.Trusted || f.History == verdict.Untouched && seen.Second == nil) {
 		k.memory.trusted = true
 		return nil, nil
 	}
 	if t, err = k.Load(ctx, t); err != nil || t.Value == "" {
 		return nil, err
 	}
-	at := k.CR.Status.AtProvider
-	f := doubtFacts{
-		Trusted:         k.memory.trusted,
-		Unchanged:       unchanged,
-		Restored:        t.State != token.Applied && (at.Token == nil || at.Token.UID != t.Version.UID),
-		OlderThanStatus: at.TokenIssuedAt != nil && !t.IssuedAt.IsZero() && t.IssuedAt.Before(at.TokenIssuedAt.Time),
-		IssuedAt:        t.IssuedAt, UpdatedAt: live.UpdatedAt, Accepted: accepted,
-	}
-	if state := k.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) && second != nil {
+	at, holder := k.CR.Status.AtProvider, seen.Owned
+	f.Restored = !applied && (at.Token == nil || at.Token.UID != t.Version.UID)
+	f.OlderThanStatus = at.TokenIssuedAt != nil && !t.IssuedAt.IsZero() && t.IssuedAt.Before(at.TokenIssuedAt.Time)
+	if state := k.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) && seen.Second != nil {
 		// The second subscription has the published token, and its ID is new in each overlap.
-		f.Accepted, f.UpdatedAt, f.Unchanged = time.Time{}, second.UpdatedAt, remote.SameMillisecond(second.CreatedAt, second.UpdatedAt)
-		f.Restored = f.Restored && (t.SecondID != second.ID || !f.Unchanged)
+		holder = seen.Second
+		f.History = verdict.HistoryOf(holder.CreatedAt, holder, false)
+		f.Restored = f.Restored && (t.SecondID != holder.ID || f.History != verdict.Untouched)
 	}
-	if t.MayBeWithdrawn = decideDoubt(f); t.MayBeWithdrawn && k.Answer(t.Value) != token.Refused {
+	f.IssuedSince = t.IssuedAt.After(verdict.LastChange(holder, false))
+	if t.MayBeWithdrawn = decideDoubt(f); t.MayBeWithdrawn {
 		return &t, nil
 	}
 	k.memory.trusted = true
 	return nil, nil
 }
 
-// HoldBack returns the problem that keeps a token from Doubted from being sent until Check has run.
+// HoldBack returns the problem that keeps a token from Doubted from being sent until there is a verdict.
 func (k *Keeper) HoldBack() *rules.Problem {
 	name, _ := spec.TokenSource(k.CR)
 	if k.MayAsk() {
@@ -123,29 +115,19 @@ func (k *Keeper) HoldBack() *rules.Problem {
 		"add Create to spec.managementPolicies to have the token checked, or change the annotation %s to get a new token", name, v1alpha1.AnnotationRotateToken)
 }
 
-// Check asks the gateway whether it has the spec's token, and records the answer. started is when
-// this process began to reconcile.
-func (k *Keeper) Check(ctx context.Context, b *record.Baseline, t token.Token, started time.Time) error {
-	if last := k.memory.asked; !last.finished && !t.MayBeWithdrawn {
-		// If the gateway lacks the token, it is sent next, and would get a 409 if an earlier check's create arrived late.
-		if wait := k.Target.WriteDeadline(slices.MaxFunc([]time.Time{last.sent, started}, time.Time.Compare)).Sub(k.Now()); wait > 0 {
-			return rules.WaitFor(wait, fmt.Sprintf("waiting to check the token of subscription %q, because the gateway may still carry out a request of an earlier check", b.ID))
-		}
-	}
-	answer, err := k.Answer(t.Value), error(nil)
-	if answer == token.Unasked {
-		answer, err = k.Ask(ctx, Question{APIID: b.Fields[spec.FieldAPIID], SubscriptionID: b.ID, Token: t.Value})
-	}
+// Check acts on the verdict on a token from Unproven or Doubted, and returns that verdict.
+func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, error) {
+	v := k.OursHave(t.Value)
 	switch {
-	case answer == token.Present:
+	case v == verdict.Has:
 		k.MarkApplied(t.Value, t.Version)
-	case answer == token.Absent && t.MayBeWithdrawn:
+	case v == verdict.Lacks && t.MayBeWithdrawn:
 		// The Secret is from before a rotation, and a withdrawn token must not be sent again. The
 		// current token counts as lost.
 		k.memory.withdrawn = true
-		return k.unpublishStale(ctx)
+		return v, k.unpublishStale(ctx)
 	}
-	return err
+	return v, nil
 }
 
 // CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription

@@ -22,6 +22,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 )
 
 // tokenFacts describe a token whose Secret is not the last applied version.
@@ -74,26 +75,28 @@ func decideToken(f tokenFacts) (s token.State, rotate bool) {
 type doubtFacts struct {
 	// Trusted is true if this process has applied or verified the resource's token.
 	Trusted bool
-	// Unchanged is true if nobody has updated the subscription since status recorded its token.
-	Unchanged bool
+	// History compares the subscription with the time when status recorded its token.
+	History verdict.History
 	// Restored is true if status does not know the Secret, and OlderThanStatus if status knows of a token that
 	// was issued later.
 	Restored, OlderThanStatus bool
-
-	// Accepted is the subscription's updatedAt in status, or zero.
-	IssuedAt, UpdatedAt, Accepted time.Time
+	// IssuedSince is true if the token was issued after the subscription's last update.
+	IssuedSince bool
 }
+
+// gatewayIsBehind reports whether the gateway has an earlier state than the cluster.
+func (f doubtFacts) gatewayIsBehind() bool { return f.IssuedSince || f.History == verdict.RolledBack }
 
 // decideDoubt reports whether the gateway may have a later token than the Secret.
 func decideDoubt(f doubtFacts) bool {
 	switch {
 	case f.OlderThanStatus:
 		return true
-	case !f.Restored && (f.Trusted || f.Unchanged):
+	case !f.Restored && (f.Trusted || f.History == verdict.Untouched):
 		return false
 	}
-	// If updatedAt is before the token's issue time or the accepted updatedAt, the gateway is behind: send the token.
-	return !f.IssuedAt.After(f.UpdatedAt) && !f.UpdatedAt.Before(f.Accepted)
+	// A gateway whose database was restored lacks the token too. Replacing that token would lock its callers out.
+	return !f.gatewayIsBehind()
 }
 
 // issueTime is the later of the times in the Secret and in status. A token that has neither is as

@@ -17,7 +17,8 @@ limitations under the License.
 // Package secrets reads a Subscription's token from its Secret, and publishes it in the connection Secret.
 //
 // The gateway never returns a token. So status records the version of the Secret whose token was applied, and
-// this process remembers that token's MAC, which tells a new token from another edit of the Secret.
+// this process remembers that token's MAC, which tells a new token from another edit of the Secret. evidence.go
+// turns those records, and the answers from ask.go, into verdicts.
 package secrets
 
 import (
@@ -32,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
@@ -79,7 +81,7 @@ func (k *Keeper) LastApplied(in spec.Inputs, live *gateway.Subscription) *v1alph
 	case live != nil && k.records.PendingHere(in):
 		// It is unknown which of several creates took effect.
 		return nil
-	case live != nil && !k.Gateway.UpdatesOnlyStatus() && !remote.SameMillisecond(live.CreatedAt, live.UpdatedAt):
+	case live != nil && verdict.HistoryOf(live.CreatedAt, live, k.Gateway.UpdatesOnlyStatus()).Changed():
 		// An update may have replaced the create's token, and a restore may have lost the status that recorded it.
 		return nil
 	}
@@ -117,7 +119,8 @@ func (k *Keeper) MarkUnknown() {
 
 // ForgetApplied drops the memory of a token that was applied to another subscription.
 func (k *Keeper) ForgetApplied() {
-	k.memory.applied, k.memory.trusted, k.memory.asked.answers = nil, false, nil
+	k.memory.applied, k.memory.trusted = nil, false
+	k.ForgetAnswers()
 }
 
 // Remember computes the MAC of the applied token after a restart. Without the MAC, it would take a create to

@@ -160,7 +160,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	}
 	overlapping := k.CR.Status.Replacement != nil
 	state := func(source, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %q %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, k.Gateway.InvocationURL(), k.CR.Spec.Invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
+		return fmt.Sprintf("%q %q %v %q %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, records.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
 	}
 	cached, err := k.records.CachedVersion(ctx, connectionsecret.Name(k.CR), records.KeyToken)
 	if err != nil {

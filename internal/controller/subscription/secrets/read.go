@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -80,7 +81,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 	if rotate || state == token.Unmanaged {
 		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested}, nil
 	}
-	if state == token.Unknown && k.Answer(t.Value) == token.Absent {
+	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
 		state = token.Changed
 	}
 	t.State = state

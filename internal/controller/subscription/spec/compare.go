@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -81,4 +82,9 @@ func Suspended(status string) string {
 // Revives reports whether a desired status could let a revoked token pass again.
 func Revives(observed, desired string) bool {
 	return observed == gateway.SubscriptionRevoked && desired != gateway.SubscriptionRevoked
+}
+
+// SameMillisecond compares a gateway's times. Gateways differ in the finer digits that they keep.
+func SameMillisecond(a, b time.Time) bool {
+	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a.Truncate(time.Microsecond), b.Truncate(time.Microsecond))
 }

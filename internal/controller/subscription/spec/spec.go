@@ -50,6 +50,8 @@ type Inputs struct {
 	// TokenInDoubt keeps a generated token from being sent, because a later token may have replaced it.
 	TokenInDoubt *rules.Problem
 
+	// CheckFailed is true if a token check has failed in this reconcile, which then goes on without an answer.
+	CheckFailed bool
 	// Immutable refuses an edit of an immutable field.
 	Immutable *rules.Problem
 	// Refusal says why a new token or plan does not get the replacement that it needs.
@@ -57,9 +59,10 @@ type Inputs struct {
 }
 
 // Busy reports whether a resource may have more than its owned subscription: the second subscription
-// of a replacement, or the result of a pending create.
+// of a replacement, that of a token check, or the result of a pending create.
 func (in Inputs) Busy(cr *v1alpha1.Subscription) bool {
-	return cr.Status.Replacement != nil || in.Attempt != nil && in.Attempt.Outcome == record.Pending
+	createPending := in.Attempt != nil && in.Attempt.Outcome == record.Pending
+	return cr.Status.Replacement != nil || cr.Status.TokenCheck != nil || createPending
 }
 
 // A Desired is a spec with its references resolved.

@@ -80,17 +80,6 @@ const (
 	Missing                // The spec names a token that cannot be had.
 )
 
-// An Answer says whether any subscription to an API has a token.
-type Answer int
-
-// The gateway's answers.
-const (
-	Unasked Answer = iota
-	Present
-	Absent
-	Refused // The gateway does not tell, or the provider may not ask.
-)
-
 // SameVersion reports whether two versions of a Secret are known and equal.
 func SameVersion(a, b *v1alpha1.TokenVersion) bool { return a != nil && b != nil && *a == *b }
 

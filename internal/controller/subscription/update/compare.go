@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
@@ -131,7 +132,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		return nil, u.reportUnverified(ctx, c)
 	}
 	u.Found.Token = &spec.TokenFinding{State: t.State, Problem: t.Problem, Replaces: replaces}
-	if u.MayHaveOtherToken(live) {
+	if u.HistoryOf(live).Changed() {
 		u.Found.TokenDoubt = spec.TokenOverwritten
 	}
 	u.Found.ForeignWrites = decided.Contested && decided.ExternalWrite
@@ -173,7 +174,7 @@ func (u *Updater) upToDate(ctx context.Context, c Change) error {
 		u.CR.Status.AtProvider.IgnoredUpdate = nil
 	}
 	u.Found.Outcome = spec.Applied
-	if c.decision.Contested && c.Live.UpdatedAt.Before(u.AcceptedUpdatedAt()) {
+	if c.decision.Contested && u.HistoryOf(&c.Live) == verdict.RolledBack {
 		u.Found.Unready = "the gateway has gone back to an earlier state of the subscription, and may have an earlier token; the token is sent again within ten minutes"
 	}
 	return nil

@@ -18,12 +18,14 @@ package update
 
 import (
 	"cmp"
+	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -88,11 +90,13 @@ const planPatience = 60 * time.Second
 // the status: access is revoked first, and the problem is reported afterwards.
 func decideUpdate(f updateFacts) decision {
 	d := f.Desired
-	statusDiffers := d.Status != "" && d.Status != f.Observed.Status
-	planDiffers := d.Plan.ID != f.Observed.SubscriptionPlanID
+	fields := spec.Differs(d, f.Observed)
+	statusDiffers := slices.Contains(fields, spec.FieldStatus)
 	tokenDiffers := f.Token == token.Changed || f.Token == token.Unknown && !f.UpdatesOnlyStatus
-	anyDiffers := statusDiffers || planDiffers || tokenDiffers
-	externalWrite := writtenSince(f.Accepted, f.Observed) && !f.UpdatesOnlyStatus
+	restDiffers := tokenDiffers || slices.ContainsFunc(fields, func(field string) bool { return field != spec.FieldStatus })
+	anyDiffers := statusDiffers || restDiffers
+	revokes := statusDiffers && d.Revokes()
+	externalWrite := verdict.HistoryOf(f.Accepted, &f.Observed, f.UpdatesOnlyStatus).Changed()
 	statusOnly := func(p *rules.Problem) decision {
 		if statusDiffers {
 			return decision{Action: actionStatus, Problem: p}
@@ -110,13 +114,13 @@ func decideUpdate(f updateFacts) decision {
 		return statusOnly(d.Plan.Problem)
 	case d.Plan.Pending:
 		return decision{Problem: d.Plan.Problem, Waiting: true}
-	case f.UpdatesOnlyStatus && (planDiffers || tokenDiffers) && f.SentAlready:
-		return statusOnly(legacyProblem(planDiffers, tokenDiffers))
-	case f.UpdatesOnlyStatus && (planDiffers || tokenDiffers):
+	case f.UpdatesOnlyStatus && restDiffers && f.SentAlready:
+		return statusOnly(legacyProblem(slices.Contains(fields, spec.FieldSubscriptionPlanID), tokenDiffers))
+	case f.UpdatesOnlyStatus && restDiffers:
 		return decision{Action: actionFull}
-	case anyDiffers && f.KeepsBeingUndone && !(statusDiffers && d.Revokes()):
+	case anyDiffers && f.KeepsBeingUndone && !revokes:
 		return decision{Contested: true, Problem: rules.Problemf(v1alpha1.ReasonRefused,
-			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", spec.DescribeDifferences(d, f.Observed, spec.Differs(d, f.Observed)))}
+			"the gateway or another client keeps undoing updates, so they are sent at most every ten minutes: %s; stop that client, or change the spec to match", spec.DescribeDifferences(d, f.Observed, fields))}
 	case anyDiffers:
 		return decision{Action: actionFull}
 	case externalWrite && f.ResentRecently:

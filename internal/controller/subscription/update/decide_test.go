@@ -28,7 +28,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -213,10 +212,10 @@ func TestDecideUpdateInvariants(t *testing.T) {
 		check(c.Renamed == nil || u.Problem == c.Renamed, "another name is complained about")
 		check(!stranded && c.Desired.Plan.Problem == nil || u.Problem != nil, "what cannot be is complained about")
 		check(u.Waiting == waits, "only for a plan that is about to be there is there anything to wait for")
-		check(!u.ExternalWrite || !c.Accepted.IsZero() && !remote.SameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if updatedAt is another one than the known one")
+		check(!u.ExternalWrite || !c.Accepted.IsZero() && !spec.SameMillisecond(c.Accepted, c.Observed.UpdatedAt), "somebody else wrote only if updatedAt is another one than the known one")
 		check(!c.UpdatesOnlyStatus || !u.ExternalWrite && (u.Action != actionFull || !c.SentAlready || differs && !planDiffers), "a legacy gateway is sent plan and token once")
 		inForce := !stranded && c.Desired.Plan.Problem == nil && !differs && !planDiffers && (c.Token == token.Applied || c.Token == token.Unmanaged)
-		check(!inForce || !c.Accepted.IsZero() && !remote.SameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, decision{}), "nothing is done about what is applied")
+		check(!inForce || !c.Accepted.IsZero() && !spec.SameMillisecond(c.Accepted, c.Observed.UpdatedAt) || reflect.DeepEqual(u, decision{}), "nothing is done about what is applied")
 		check(!reflect.DeepEqual(u, decision{}) || inForce || !stranded && !differs && !planDiffers && c.UpdatesOnlyStatus && c.Token == token.Unknown, "nothing is done only about what is applied")
 		check(reflect.DeepEqual(u, decideUpdate(c)), "the same is judged the same")
 

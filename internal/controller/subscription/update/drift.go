@@ -28,7 +28,7 @@ import (
 
 // ReportDrift reports a subscription that may not be updated.
 func (u *Updater) ReportDrift(c Change) {
-	if c.Token.State != token.Unmanaged && u.MayHaveOtherToken(&c.Live) {
+	if c.Token.State != token.Unmanaged && u.HistoryOf(&c.Live).Changed() {
 		// The old updatedAt stays, so that a full update follows once Update is allowed.
 		c.decision.ExternalWrite = true
 	} else {
@@ -42,7 +42,7 @@ func (u *Updater) ReportDrift(c Change) {
 func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
 	last := u.CR.Status.AtProvider.Token
 	restored := c.Token.State == token.Unknown && (last == nil || last.UID != c.Token.Version.UID)
-	unsure := restored || u.MayHaveOtherToken(&c.Live)
+	unsure := restored || u.HistoryOf(&c.Live).Changed()
 	changed := c.Token.State == token.Changed
 	if u.Gateway.UpdatesOnlyStatus() || connectionsecret.Name(u.CR) == "" || !unsure && !changed {
 		return nil

@@ -20,6 +20,7 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -131,11 +132,8 @@ func (u *Updater) Assume(in spec.Inputs) *gateway.Subscription {
 	if b == nil || at.CreationStamp == nil || u.Gateway.Generation() == connection.GenerationUnknown {
 		return nil
 	}
-	s := &gateway.Subscription{
-		ID: at.ID, ExternalRefID: at.ExternalRefID, APIID: at.APIInternalID, ApplicationID: at.ApplicationID,
-		SubscriptionPlanID: at.SubscriptionPlanID, BillingCustomerID: at.BillingCustomerID, BillingSubscriptionID: at.BillingSubscriptionID,
-		GatewayID: at.GatewayID, Status: at.Status, CreatedAt: at.CreationStamp.Time, UpdatedAt: u.AcceptedUpdatedAt(),
-	}
+	s := records.InStatus(u.CR)
+	s.UpdatedAt = u.AcceptedUpdatedAt()
 	if !decideAssume(assumeFacts{
 		Current: u.CR.Status.Deployed && at.ID == b.ID && u.records.AsRecorded(b, s) && u.Target.Matches(at.Endpoint, at.GatewayID) &&
 			u.memory.statuses.agreesWith(at.Status),

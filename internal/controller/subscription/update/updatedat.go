@@ -24,7 +24,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -48,7 +49,7 @@ func (u *Updater) ForgetUpdatedAt() { u.memory.updates.accepted = time.Time{} }
 // ExpectUpdatedAt notes that the provider's own update may have changed updatedAt, so that the change is not blamed
 // on another client. It does nothing if another client had already updated the subscription.
 func (u *Updater) ExpectUpdatedAt(before *gateway.Subscription, err error) {
-	if err != nil && !gateway.MayHaveBeenApplied(err) || writtenSince(u.AcceptedUpdatedAt(), *before) {
+	if err != nil && !gateway.MayHaveBeenApplied(err) || verdict.HistoryOf(u.AcceptedUpdatedAt(), before, false).Changed() {
 		return
 	}
 	u.AcceptUpdatedAt(before)
@@ -79,7 +80,7 @@ func (u *Updater) readBack(ctx context.Context, written *gateway.Subscription) *
 	case err != nil:
 		return &gateway.Subscription{}
 	case live.Status == written.Status && live.SubscriptionPlanID == written.SubscriptionPlanID:
-		u.memory.updates.timesDiffer = !remote.SameMillisecond(live.UpdatedAt, written.UpdatedAt)
+		u.memory.updates.timesDiffer = !spec.SameMillisecond(live.UpdatedAt, written.UpdatedAt)
 		return live
 	}
 	return nil
@@ -87,7 +88,7 @@ func (u *Updater) readBack(ctx context.Context, written *gateway.Subscription) *
 
 // reportUpdatedAt sets updatedAt in status. It ignores a rounding difference, which would cost a write of status.
 func reportUpdatedAt(cr *v1alpha1.Subscription, t time.Time) {
-	if !remote.SameMillisecond(updatedAtInStatus(cr), t) {
+	if !spec.SameMillisecond(updatedAtInStatus(cr), t) {
 		cr.Status.AtProvider.UpdatedAt = conditions.Microseconds(t)
 	}
 }
@@ -96,12 +97,7 @@ func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 	return ptr.Deref(cr.Status.AtProvider.UpdatedAt, metav1.MicroTime{}).Time
 }
 
-// MayHaveOtherToken reports whether another client may have replaced the token: the gateway can update
-// tokens, and the subscription's updatedAt is no longer the one that the provider has accepted.
-func (u *Updater) MayHaveOtherToken(live *gateway.Subscription) bool {
-	return !u.Gateway.UpdatesOnlyStatus() && writtenSince(u.AcceptedUpdatedAt(), *live)
-}
-
-func writtenSince(accepted time.Time, s gateway.Subscription) bool {
-	return !accepted.IsZero() && !remote.SameMillisecond(accepted, s.UpdatedAt)
+// HistoryOf compares the owned subscription with the updatedAt that the provider has accepted.
+func (u *Updater) HistoryOf(live *gateway.Subscription) verdict.History {
+	return verdict.HistoryOf(u.AcceptedUpdatedAt(), live, u.Gateway.UpdatesOnlyStatus())
 }

@@ -1,0 +1,198 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package secrets
+
+import (
+	"context"
+	"slices"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+)
+
+// Seen are the subscriptions of a resource, as one reconcile has read them. Either may be nil.
+type Seen struct {
+	Owned, Second *gateway.Subscription
+	// History compares the owned subscription with the time when it last matched the spec.
+	History verdict.History
+}
+
+func (s Seen) all() []*gateway.Subscription {
+	return slices.DeleteFunc([]*gateway.Subscription{s.Owned, s.Second}, func(s *gateway.Subscription) bool { return s == nil })
+}
+
+// A Candidate is a token in one of the resource's Secrets, with the verdicts on it. Its value is empty if the
+// Secret has no token.
+type Candidate struct {
+	token.Token
+	verdict.Holders
+}
+
+// Verdicts say which subscriptions have the tokens in a resource's Secrets.
+type Verdicts struct {
+	// Spec is the token that the spec names. Published and Previous are in the connection Secret.
+	Spec, Published, Previous Candidate
+	// Current and Other are the subscriptions that verdict.Holders speaks of. Either may be nil.
+	Current, Other *gateway.Subscription
+	// Phase is empty if there is no replacement.
+	Phase v1alpha1.ReplacementPhase
+}
+
+// Weigh gathers the evidence on each token in the resource's Secrets, and returns the verdicts. An unreadable Secret
+// is not an error, because an error would block a revocation.
+func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdicts, err error) {
+	if name, _ := spec.TokenSource(k.CR); name != "" {
+		if v.Spec.Token, err = ReadAnyToken(ctx, k.Kube, k.CR); err != nil {
+			return v, err
+		}
+	}
+	secret := k.readPublished(ctx, v.Spec.Token)
+	v.Published.Value, v.Previous.Value = gateway.Secret(secret.Data[records.KeyToken]), gateway.Secret(secret.Data[records.KeyPreviousToken])
+
+	state, generated := k.CR.Status.Replacement, spec.GeneratesToken(k.CR)
+	current, other := verdict.Evidence{History: seen.History, NeedsProof: true}, verdict.Evidence{NeedsProof: true}
+	v.Current, v.Other = seen.Owned, seen.Second
+	if state != nil && (seen.Second != nil || token.PublishedInSecond(state.Phase)) {
+		v.Phase = state.Phase
+	}
+	if token.PublishedInSecond(v.Phase) {
+		v.Current, v.Other = seen.Second, seen.Owned
+		if current.History = verdict.Untouched; generated && seen.Second != nil {
+			// Only the replacement of a leaked generated token changes the second subscription's token.
+			current.History = verdict.HistoryOf(seen.Second.CreatedAt, seen.Second, false)
+		}
+		if seen.History == verdict.RolledBack {
+			other.History = seen.History
+		}
+	}
+
+	// committed is true if a crash kept status from recording that the replacement has published its token.
+	committed := records.Commits(secret, state)
+	specAccepted := !committed && k.IsLastApplied(in, seen.Owned, v.Spec.Token) && !k.isPresumed()
+	secretIsProof := k.Gateway.UpdatesOnlyStatus() && !k.isPresumed() && (generated || records.CreateToken(k.CR) != nil) &&
+		seen.Owned != nil && string(secret.Data[records.KeySubscriptionID]) == seen.Owned.ID
+	var inOther gateway.Secret
+	switch {
+	case committed:
+		inOther = v.Published.Value
+	case token.Unpublished(v.Phase) && token.SameVersion(state.Token, v.Spec.Version):
+		inOther = v.Spec.Value
+	case v.Phase != "" && !token.Unpublished(v.Phase) && specAccepted:
+		inOther = v.Previous.Value
+	}
+
+	for _, c := range []*Candidate{&v.Spec, &v.Published, &v.Previous} {
+		if c.Value == "" {
+			continue
+		}
+		current, other := current, other
+		if c.Value == v.Spec.Value {
+			current.Record = k.recordOfSpec(in, seen, v.Spec.Token, specAccepted)
+		}
+		if c.Value == inOther {
+			other.Record = verdict.Accepted
+		}
+		current.Published = secretIsProof && c.Value == v.Published.Value
+		other.Published = secretIsProof && c.Value == v.Previous.Value && !token.Unpublished(v.Phase)
+		c.Holders = verdict.Holders{
+			Current: k.verdictOn(c.Value, v.Current, current), Other: k.verdictOn(c.Value, v.Other, other), Strangers: k.StrangersHave(c.Value),
+		}
+	}
+	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
+	return v, nil
+}
+
+// readPublished returns the connection Secret while a leak is open, or is about to be reopened. Otherwise, and for
+// a Secret that is not this resource's, it returns an empty Secret.
+func (k *Keeper) readPublished(ctx context.Context, inSpec token.Token) *corev1.Secret {
+	leaks := leak.Record(k.CR.Status.Leaks)
+	if needed := len(leaks.Open()) > 0 || slices.ContainsFunc(leaks, inSpec.Is); needed && connectionsecret.Name(k.CR) != "" {
+		if s, _ := connectionsecret.Read(ctx, k.Kube, k.CR); s != nil && records.IsConnectionSecretOf(s, k.CR) {
+			return s
+		}
+	}
+	return &corev1.Secret{}
+}
+
+func (k *Keeper) recordOfSpec(in spec.Inputs, seen Seen, t token.Token, accepted bool) verdict.Record {
+	last := k.LastApplied(in, seen.Owned)
+	ended := slices.ContainsFunc(k.CR.Status.Leaks, func(l v1alpha1.Leak) bool { return l.Confirmed && t.Is(l) })
+	switch {
+	case accepted:
+		return verdict.Accepted
+	case ended && last != nil && !token.SameVersion(last, t.Version):
+		// The leaked token is back in its Secret, and the provider never sends such a token.
+		return verdict.Replaced
+	}
+	return verdict.NoRecord
+}
+
+// isPresumed reports whether the record of a user's token may rest on a 409 that was not traced. Check makes such
+// a record after a takeover.
+func (k *Keeper) isPresumed() bool {
+	return k.Gateway.Exclusive() && !spec.GeneratesToken(k.CR) && records.CreateToken(k.CR) == nil
+}
+
+// needsProof reports whether a wrong verdict could leave a leaked token working.
+func (k *Keeper) needsProof() bool { return len(leak.Record(k.CR.Status.Leaks).Open()) > 0 }
+
+// verdictOn adds the gateway's answer to the evidence on one of the resource's subscriptions, which may be nil.
+func (k *Keeper) verdictOn(value gateway.Secret, s *gateway.Subscription, e verdict.Evidence) verdict.Verdict {
+	if s == nil {
+		return verdict.Lacks
+	}
+	a := k.memory.asked.answers[string(k.key.MAC(value))]
+	if e.Answer = a.Answer; a.Answer == verdict.Here && a.holder != s.ID {
+		e.Answer = verdict.Elsewhere
+	}
+	return verdict.Of(e)
+}
+
+// StrangersHave returns the verdict on the API's subscriptions that the resource does not own.
+func (k *Keeper) StrangersHave(value gateway.Secret) verdict.Verdict {
+	e := verdict.Evidence{Answer: k.memory.asked.answers[string(k.key.MAC(value))].Answer, NeedsProof: true}
+	switch e.Answer { //nolint:exhaustive // The other answers mean the same for every subscription.
+	case verdict.Here:
+		e.Answer = verdict.Elsewhere
+	case verdict.Elsewhere:
+		e.Answer = verdict.Here
+	}
+	return verdict.Of(e)
+}
+
+// OursHave returns the verdict on the resource's subscriptions together. It goes by the gateway's answer alone,
+// because it serves the cases in which the records are missing, or may be from a backup.
+func (k *Keeper) OursHave(value gateway.Secret) verdict.Verdict {
+	return verdict.Of(verdict.Evidence{Answer: k.memory.asked.answers[string(k.key.MAC(value))].Answer, NeedsProof: k.needsProof()})
+}
+
+// WeighLostCreate returns the token that an unanswered create has sent, and whether any subscription has that token.
+func (k *Keeper) WeighLostCreate(ctx context.Context) (gateway.Secret, verdict.Verdict) {
+	t, err := ReadAnyToken(ctx, k.Kube, k.CR)
+	if err != nil || !token.SameVersion(records.CreateToken(k.CR), t.Version) {
+		return "", verdict.Unknown
+	}
+	return t.Value, k.StrangersHave(t.Value)
+}

@@ -1,0 +1,124 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"slices"
+	"strings"
+	"time"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// The invariants in this file say that the provider does no more than it was asked to.
+
+// wantGoodValuesKept checks that no value was replaced or ended without a cause that a user gave. It then notes
+// the values that are good now.
+func (w *world) wantGoodValuesKept(c *consumer) {
+	o, published := w.get(c), w.published(c)
+	for i, value := range c.good {
+		switch {
+		case i == 0 && c.wasPublished && published != value:
+			w.fail(c, "the published value was replaced without a cause", value)
+		case w.isValid(c) && !w.passes(c, value), mayDelete(o) && w.gatewayHas(c, value) && !w.passes(c, value):
+			w.fail(c, "a value was ended without a cause", value)
+		}
+	}
+	c.good, c.wasPublished = nil, published != ""
+	current := w.inSecrets(c)
+	if len(current) == 0 || w.Own && w.own() != current[0] {
+		return // The user has asked for another value, which may yet be applied.
+	}
+	if w.isValid(c) && !w.kind.view(o).closed && w.passesAsOurs(c, current[0]) {
+		c.good = slices.DeleteFunc(current, func(value string) bool { return !w.passesAsOurs(c, value) })
+		c.good = append(c.good[:1], slices.DeleteFunc(c.good[1:], func(value string) bool { return value == c.good[0] })...)
+	}
+}
+
+// wantNoSuspension checks, after each reconcile, that the provider has suspended no good value even for a moment.
+func (w *world) wantNoSuspension(c *consumer, granted []string) {
+	if len(granted) == 0 || w.needsDeleteToTell(c) && len(w.kind.view(w.get(c)).leaks) > 0 {
+		return
+	}
+	for _, value := range granted {
+		if s, ok := w.holder(c, value); ok && s.Status != string(v1alpha1.SubscriptionActive) {
+			w.fail(c, "a value was suspended without a cause", value)
+		}
+	}
+}
+
+// isValid reports whether the provider can apply a consumer's spec without the help of a user.
+func (w *world) isValid(c *consumer) bool {
+	o := w.get(c)
+	v := w.kind.view(o)
+	unusable := w.Own && (c.reported[w.own()] || w.isTaken(c, w.own()))
+	if !mayDelete(o) || w.hasForeignSecret(c) || unusable || w.Keys && v.closed {
+		return false
+	}
+	switch o.GetCondition(v1alpha1.TypeApplied).Reason {
+	case v1alpha1.ReasonLegacyGateway:
+		return !w.Legacy
+	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused, v1alpha1.ReasonAmbiguousAttempt:
+		// Only a user can choose among subscriptions or keys that the resource does not own. And the old token of an
+		// overlap can return only once that overlap has ended.
+		returnsEarly := w.Own && len(v.ids) > 1 && w.gatewayHas(c, w.own())
+		return !w.hasUnowned(c) && !returnsEarly
+	}
+	return true
+}
+
+// wantValidToRest checks that a valid resource is Ready once the faults have stopped, and that it sends no
+// further write, not even one that the gateway refuses.
+func (w *world) wantValidToRest(c *consumer) {
+	if w.isValid(c) && !isReady(w.get(c)) {
+		w.Advance(time.Hour) // The provider pauses after a change was undone several times.
+		w.catchUp()
+	}
+	if !w.isValid(c) {
+		return
+	}
+	if !isReady(w.get(c)) {
+		w.fail(c, "a valid resource does not become Ready")
+	}
+	before := w.Gateway.Writes()
+	if w.reconcileOne(c); w.Gateway.Writes() > before {
+		w.fail(c, "a valid resource goes on writing")
+	}
+}
+
+func isTokenCheck(s emulator.Subscription) bool {
+	return strings.HasPrefix(s.ApplicationID, "token-check-")
+}
+
+func (w *world) wantNoTokenCheck(c *consumer) {
+	left := slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return s.APIHandle == c.api && isTokenCheck(s) })
+	if left && may(w.get(c), xpv2.ManagementActionUpdate) {
+		w.fail(c, "the subscription of a token check is left")
+	}
+}
+
+// deleteTokenChecks does what the manual asks if a resource is lost in the middle of a token check.
+func (w *world) deleteTokenChecks(c *consumer) {
+	for _, s := range w.Gateway.Subscriptions() {
+		if s.APIHandle == c.api && isTokenCheck(s) {
+			w.Gateway.DeleteSubscription(s.ID)
+		}
+	}
+}
