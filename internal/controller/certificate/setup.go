@@ -97,6 +97,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 			}
 			return nil
 		},
+		ShouldRetry: shouldRetry,
 		Withdrawal: func(ctx context.Context, mg certificate, now time.Time) string {
 			return unreportedRemoval(ctx, kube, mg, now)
 		},

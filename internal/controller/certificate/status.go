@@ -90,6 +90,10 @@ func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObse
 func (e *external) show(ctx context.Context, mg certificate, f facts, shown []gateway.Certificate) {
 	if len(shown) == 0 {
 		mg.Status.AtProvider = v1alpha1.CertificateObservation{}
+		if f.usage != gateway.UsageIdentity && f.expired() != nil && !f.servesDespiteExpiry() {
+			// These CAs will never be uploaded. The time tells APIs not to wait for them.
+			mg.Status.AtProvider.ValidUntil = conditions.Seconds(f.validity().End())
+		}
 		return
 	}
 	at := f.observation(shown)

@@ -19,6 +19,7 @@ package mutualtls
 import (
 	"slices"
 	"strings"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -103,11 +104,13 @@ func decideWidening(policies []authPolicy, d deployed) *rules.Problem {
 		return nil
 	}
 	return rules.Problemf(v1alpha1.ReasonRefused, "%s.params.accept lists no CA, and without the list the gateway admits the callers of every client CA; "+
-		"the API is unchanged, so its callers still pass; list at least one CA, and to lock out all callers, also set spec.forProvider.deploymentState to undeployed", policies[i].field)
+		"the API keeps its list, so its callers can still pass; list at least one CA, and to lock out all callers, also set spec.forProvider.deploymentState to undeployed", policies[i].field)
 }
 
-// inputKey stands for a Certificate in the gateway annotation that lists an API's inputs. The format is permanent.
-func (r reference) inputKey() string { return v1alpha1.CertificateKind + "/" + r.name }
+// inputPrefix begins a Certificate's key in the gateway annotation that lists an API's inputs. The format is permanent.
+const inputPrefix = "Certificate/"
+
+func (r reference) inputKey() string { return inputPrefix + r.name }
 
 // decideKept returns the names that a reference keeps while its Certificate is unusable, or nil. Keeping
 // the names lets other edits through, above all those that end a caller's access.
@@ -142,6 +145,28 @@ func decideNotes(policies []authPolicy, hosts *v1alpha1.VirtualHosts) (notes []s
 
 func isAnyHost(host string) bool {
 	return slices.Contains([]string{"*", "_gateway_default_"}, strings.TrimSpace(host))
+}
+
+// expiredBeforeUpload reports a CA that the gateway lacks and will not get, because the CA has expired.
+func expiredBeforeUpload(r reference, c *v1alpha1.Certificate, now time.Time) bool {
+	if c == nil || r.omit == nil || c.Spec.ForProvider.Usage.OrDefault() != r.usage {
+		return false
+	}
+	at := c.Status.AtProvider
+	expired := at.ValidUntil != nil && !now.Before(at.ValidUntil.Time)
+	return expired && at.Name == ""
+}
+
+func (r reference) expired() *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonCertificateExpired,
+		"%s: Certificate %q has expired, so the calls that depend on it fail; renew the certificate, or name another Certificate", r.field, r.name)
+}
+
+func namesOf(at v1alpha1.CertificateObservation) (names []string) {
+	for _, entry := range at.AllEntries() {
+		names = append(names, entry.Name)
+	}
+	return names
 }
 
 // expiryOf returns when the calls that depend on a Certificate fail, or nil if that is unknown.

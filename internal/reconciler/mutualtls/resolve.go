@@ -24,8 +24,8 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -72,15 +72,8 @@ func Resolve[S gateway.ArtifactSpec[S]](ctx context.Context, env lifecycle.Env, 
 		return Findings{}, err
 	}
 
-	for _, ref := range s.references() {
-		names, err := r.gatewayNames(ctx, ref)
-		if err != nil {
-			return Findings{}, err
-		}
-		if joined := strings.Join(names, convert.NameSeparator); joined != ref.name {
-			ref.rename(names)
-			set.Input(ref.inputKey(), joined)
-		}
+	if err := r.replaceNames(ctx, s.references(), set); err != nil {
+		return Findings{}, err
 	}
 	r.notes = append(r.notes, decideNotes(policies, s.Hosts)...)
 	return r.Findings, nil
@@ -110,33 +103,77 @@ func (r *resolver) checkSupport(ctx context.Context, field string) error {
 	return p
 }
 
-func (r *resolver) gatewayNames(ctx context.Context, ref reference) (names []string, _ error) {
-	c := &v1alpha1.Certificate{}
-	if err := r.Kube.Get(ctx, types.NamespacedName{Namespace: r.namespace, Name: ref.name}, c); kerrors.IsNotFound(err) {
-		c = nil
-	} else if err != nil {
-		return nil, errors.Wrapf(err, "cannot get Certificate %q", ref.name)
-	}
-
-	problem := decideUsable(ref, c, r.Target.Endpoint)
-	if problem == nil || !r.writes && c != nil && c.Status.AtProvider.Name != "" {
-		r.checkExpiry(ctx, ref, c.Status.AtProvider)
-		for _, entry := range c.Status.AtProvider.AllEntries() {
-			names = append(names, entry.Name)
+func (r *resolver) replaceNames(ctx context.Context, references []reference, set *gatewaysecrets.Set) error {
+	var expired []reference
+	var clientCA string
+	for _, ref := range references {
+		names, err := r.gatewayNames(ctx, ref)
+		if err != nil {
+			return err
 		}
-		return names, nil
+		if len(names) == 0 {
+			expired = append(expired, ref)
+			continue
+		}
+		if ref.usage == v1alpha1.CertificateUsageDownstream {
+			clientCA = cmp.Or(clientCA, names[0])
+		}
+		if joined := strings.Join(names, convert.NameSeparator); joined != ref.name {
+			ref.rename(names)
+			set.Input(ref.inputKey(), joined)
+		}
 	}
-	if c == nil && ref.usage == v1alpha1.CertificateUsageDownstream && r.deployed.names[ref.inputKey()] == "" && r.writes {
+	// No call passes with an expired CA, so the API is the same without it. Waiting for the CA would keep
+	// the API from its other callers after the gateway has lost its data.
+	for _, ref := range expired {
+		if !ref.omit(clientCA) && r.writes {
+			return ref.expired()
+		}
+		r.unusable = cmp.Or(r.unusable, ref.expired())
+	}
+	return nil
+}
+
+// getCertificate returns nil if the namespace has no such Certificate.
+func getCertificate(ctx context.Context, kube client.Reader, namespace, name string) (*v1alpha1.Certificate, error) {
+	c := &v1alpha1.Certificate{}
+	if err := kube.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, c); err != nil {
+		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot get Certificate %q", name)
+	}
+	return c, nil
+}
+
+// gatewayNames returns the names that stand for a reference at the gateway. It returns no name and no error
+// for an expired CA that the gateway lacks.
+func (r *resolver) gatewayNames(ctx context.Context, ref reference) ([]string, error) {
+	c, err := getCertificate(ctx, r.Kube, r.namespace, ref.name)
+	if err != nil {
+		return nil, err
+	}
+	problem := decideUsable(ref, c, r.Target.Endpoint)
+	atGateway := c != nil && c.Status.AtProvider.Name != ""
+	// A comparison grants nothing, so it may also use a Certificate that a write must not use.
+	if problem == nil || atGateway && !r.writes {
+		r.checkExpiry(ctx, ref, c.Status.AtProvider)
+		return namesOf(c.Status.AtProvider), nil
+	}
+	// A name that stood for a Certificate in the last write must not pass to another client's CA.
+	neverACertificate := c == nil && r.deployed.names[ref.inputKey()] == ""
+	if neverACertificate && ref.usage == v1alpha1.CertificateUsageDownstream && r.writes {
 		if exists, err := r.isUnmanagedClientCA(ctx, ref.name); exists || err != nil {
 			r.notes = append(r.notes, fmt.Sprintf("%s: this namespace has no Certificate %q, so the API uses the gateway's client CA of that name", ref.field, ref.name))
 			return []string{ref.name}, err
 		}
 		problem.RetryWithin = r.Options.PollInterval
 	}
-	if names = decideKept(ref, r.deployed); names == nil {
-		if r.writes {
-			return nil, problem
-		}
+	names := decideKept(ref, r.deployed)
+	switch {
+	case names != nil:
+	case expiredBeforeUpload(ref, c, r.Now()):
+		return nil, nil
+	case r.writes:
+		return nil, problem
+	default:
 		names = []string{ref.name}
 	}
 	r.unresolved = cmp.Or(r.unresolved, problem)
@@ -164,7 +201,6 @@ func (r *resolver) checkExpiry(ctx context.Context, ref reference, at v1alpha1.C
 	case r.Now().Before(expiry.Time):
 		scheduling.ReconcileAt(ctx, expiry.Time)
 	default:
-		r.unusable = cmp.Or(r.unusable, rules.Problemf(v1alpha1.ReasonCertificateExpired,
-			"%s: Certificate %q has expired, so the calls that depend on it fail; renew the certificate, or name another Certificate", ref.field, ref.name))
+		r.unusable = cmp.Or(r.unusable, ref.expired())
 	}
 }

@@ -16,13 +16,12 @@ limitations under the License.
 
 // Package mutualtls lets an API name the Certificates of its namespace. A certificate has another name
 // at the gateway, and a CA gets a new name at each renewal, so the names are replaced before each write.
+// While an API's spec cannot be applied, withdraw.go removes client CAs from the API that the gateway has.
 package mutualtls
 
 import (
-	"encoding/json"
 	"fmt"
-	"maps"
-	"strings"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -49,6 +48,9 @@ type reference struct {
 	backend v1alpha1.UpstreamDefinition
 	// rename replaces the name in the spec. Only a client CA has several names at the gateway.
 	rename func(names []string)
+	// omit removes a CA from its list, after the last rename. It returns false if the list cannot do
+	// without the CA. Spare is another client CA of the API, or "". An identity has no omit.
+	omit func(spare string) bool
 }
 
 // Certificates declares a kind's references to Certificates.
@@ -88,16 +90,31 @@ func (s Spec) references() (all []reference) {
 			all = append(all, reference{
 				field: fmt.Sprintf("%s.trustedCAs[%d]", tlsField(i), j), name: ca, usage: v1alpha1.CertificateUsageUpstream,
 				rename: func(names []string) { d.TLS.TrustedCAs[j] = names[0] },
+				omit: func(string) bool {
+					others := slices.DeleteFunc(slices.Clone(d.TLS.TrustedCAs), func(name string) bool { return name == ca })
+					if len(others) == 0 {
+						return false // Without the list, the gateway would trust all of its CAs for this backend.
+					}
+					d.TLS.TrustedCAs = others
+					return true
+				},
 			})
 		}
 	}
 	for _, p := range s.authPolicies() {
 		for i, entry := range p.accept {
-			// Only the gateway knows the value of an expression, or of a reference to a Secret.
-			if ca := entry.ca(); ca != "" && !strings.Contains(ca, convert.ExpressionStart) {
+			if ca := entry.ca(); entry.isLiteral() {
 				all = append(all, reference{
 					field: fmt.Sprintf("%s.params.accept[%d].ca", p.field, i), name: ca, usage: v1alpha1.CertificateUsageDownstream,
-					rename: func(names []string) { *p.raw = p.setCAs(i, names) },
+					rename: func(names []string) {
+						p.setCAs(i, names)
+						*p.raw = p.encode()
+					},
+					omit: func(spare string) bool {
+						omitted := p.omitCA(ca, spare)
+						*p.raw = p.encode()
+						return omitted
+					},
 				})
 			}
 		}
@@ -116,6 +133,9 @@ type authPolicy struct {
 	field string
 	raw   *[]byte
 }
+
+// HasPolicy reports whether the spec has the policy mtls-auth.
+func (s Spec) HasPolicy() bool { return len(s.authPolicies()) > 0 }
 
 func (s Spec) authPolicies() (all []authPolicy) {
 	add := func(p v1alpha1.Policy, field string) {
@@ -140,37 +160,20 @@ func (s Spec) authPolicies() (all []authPolicy) {
 	return all
 }
 
-// params are those of mtls-auth. They are decoded no further than the CAs, so that all else is sent as written.
-type params struct {
-	fields map[string]json.RawMessage
-	accept []acceptEntry
-}
-
-type acceptEntry map[string]json.RawMessage
-
-// parseParams finds no CA in malformed params, which the gateway refuses with its own message.
-func parseParams(raw []byte) (p params) {
-	if json.Unmarshal(raw, &p.fields) != nil || json.Unmarshal(p.fields["accept"], &p.accept) != nil {
-		p.accept = nil
+// acceptedCAs returns the names in all accept lists. others is true if the spec may admit further callers: it
+// lacks the policy or a list, or only the gateway knows the name of a CA.
+func (s Spec) acceptedCAs() (names []string, others bool) {
+	policies := s.authPolicies()
+	others = len(policies) == 0
+	for _, p := range policies {
+		others = others || len(p.accept) == 0
+		for _, entry := range p.accept {
+			if entry.isLiteral() {
+				names = append(names, entry.ca())
+			} else {
+				others = true
+			}
+		}
 	}
-	return p
-}
-
-func (e acceptEntry) ca() (name string) {
-	_ = json.Unmarshal(e["ca"], &name) // Anything but a string is no name.
-	return name
-}
-
-// setCAs makes one entry accept several CAs, and returns the params. The copies of the entry go to the
-// end, so that the gateway's messages have the indexes of the manifest. Decoded JSON always encodes.
-func (p *params) setCAs(entry int, names []string) []byte {
-	p.accept[entry]["ca"], _ = json.Marshal(names[0])
-	for _, name := range names[1:] {
-		further := maps.Clone(p.accept[entry])
-		further["ca"], _ = json.Marshal(name)
-		p.accept = append(p.accept, further)
-	}
-	p.fields["accept"], _ = json.Marshal(p.accept)
-	raw, _ := json.Marshal(p.fields)
-	return raw
+	return names, others
 }

@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -35,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -74,6 +76,12 @@ func (w *world) must(err error) {
 
 func (w *world) apply(resources ...resource.ModernManaged) {
 	w.t.Helper()
+	w.add(resources...)
+	w.settle()
+}
+
+func (w *world) add(resources ...resource.ModernManaged) {
+	w.t.Helper()
 	for _, mg := range resources {
 		mg.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: config.ClusterProviderConfigKind, Name: scenario.ConfigName})
 		if mg.GetManagementPolicies() == nil {
@@ -82,7 +90,6 @@ func (w *world) apply(resources ...resource.ModernManaged) {
 		w.Add(mg)
 	}
 	w.resources = append(w.resources, resources...)
-	w.settle()
 }
 
 // settle reconciles all resources, at first faster than the router polls.
@@ -174,6 +181,19 @@ func (w *world) wantCall(issuer string, status int) emulator.Answer {
 		w.t.Fatalf("a caller of the CA %q gets %+v, want %d", issuer, got, status)
 	}
 	return got
+}
+
+// wantShouldRetry checks whether a blocked resource leaves its back-off, which settle knows nothing of.
+func wantShouldRetry[T resource.ModernManaged](w *world, kind func(client.Client) *scheduling.Kind[T], mg T, want bool) {
+	w.t.Helper()
+	w.must(w.Kube.Get(w.t.Context(), keyOf(mg), mg))
+	got, err := kind(w.Kube).ShouldRetry(w.t.Context(), mg, scheduling.Environment{
+		Gateway: w.Connection(), Kube: w.Kube, Policies: managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies()),
+		Options: scheduling.Options{Clock: w.Clock, ClusterID: scenario.ClusterID},
+	})
+	if got != want || err != nil {
+		w.t.Fatalf("ShouldRetry returns %t and %v for %s, want %t", got, err, mg.GetName(), want)
+	}
 }
 
 func keyOf(o client.Object) client.ObjectKey { return client.ObjectKeyFromObject(o) }
