@@ -67,6 +67,18 @@ var mutants = []mutant{
 		test: "TestLostCertificates",
 	},
 
+	// A removed client CA ends while its API is stuck, and no other CA does.
+	{
+		name: "stuck-api-keeps-ca", promise: "M7",
+		pkg: "internal/reconciler/mutualtls", fn: "AdmitsByCertificate", edit: returns("false"),
+		test: "TestCALeavesTheSourceOfAStuckAPI",
+	},
+	{
+		name: "withdrawal-ends-renamed-ca", promise: "M7",
+		pkg: "internal/reconciler/mutualtls", fn: "chainOf", edit: returns("name"),
+		test: "TestSuccessorWithTheSameCARefusesNoCall",
+	},
+
 	// A rebuilt cluster leaves no token valid without an owner, and publishes no token that fails.
 	{
 		name: "rebuild-creates-again", promise: "S45",

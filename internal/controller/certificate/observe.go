@@ -282,5 +282,10 @@ func (e *external) reportApplied(ctx context.Context, mg certificate, f facts) {
 		expired.SetConditions(mg)
 		return
 	}
-	conditions.Set(mg, applied, xpv2.Available())
+	ready := xpv2.Available()
+	if isRemovalOverdue(mg.Status.AtProvider, e.Now()) {
+		// The CA may be stolen, so do not look healthy while calls can pass with it.
+		ready = xpv2.Unavailable().WithMessage(applied.Message)
+	}
+	conditions.Set(mg, applied, ready)
 }

@@ -199,16 +199,19 @@ func (r *retirement) noteRefusal(refusal *gateway.Error) {
 func (e *external) whileRetiring(ctx context.Context, mg certificate, former []gateway.Certificate, notes []string) xpv2.Condition {
 	r := e.retirements.of(mg.GetUID(), former, e.Now())
 	scheduling.ReconcileAt(ctx, r.nextCheck(e.Now()))
+	at := mg.Status.AtProvider
+	overdue := r.isOverdue(e.Now()) || isRemovalOverdue(at, e.Now())
 	// Keep a CertificateInUse that is already reported. A restart resets the retirement's timer, and the
 	// condition would otherwise flap.
 	reported := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCertificateInUse
-	if reported && len(r.users) > 0 || r.blocked && (reported || r.isOverdue(e.Now())) {
-		at := mg.Status.AtProvider
+	stillInUse := reported && (r.blocked || len(r.users) > 0)
+	if stillInUse || r.blocked && overdue {
 		successor := fmt.Sprintf("%q", at.Name)
 		if len(at.Entries) > 0 {
 			successor = "the names in status.atProvider.entries"
 		}
-		message := fmt.Sprintf("the gateway still uses the former certificate %q for %s; check the conditions of those APIs, and in APIs that no resource manages, replace that name by %s",
+		message := fmt.Sprintf("the gateway still uses the former certificate %q for %s; check that those APIs are not paused, have the management policy Update and are Synced, "+
+			"and in APIs that no resource manages, replace that name by %s",
 			former[0].Name, describeAPIs(r.users), successor)
 		if len(at.RemovedAuthorities) > 0 {
 			message += "; until then, calls can still pass with a CA that has left the source"

@@ -19,6 +19,7 @@ package certificate
 import (
 	"context"
 	"errors"
+	"slices"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -33,6 +34,11 @@ func confirmRemovals(at *v1alpha1.CertificateObservation) {
 	for i := range at.RemovedAuthorities {
 		at.RemovedAuthorities[i].Pending = false
 	}
+}
+
+// isRemovalOverdue reports whether the gateway still has a removed CA, although its APIs have had the time to switch.
+func isRemovalOverdue(at v1alpha1.CertificateObservation, now time.Time) bool {
+	return slices.ContainsFunc(at.RemovedAuthorities, func(r removal) bool { return r.Pending && now.Sub(r.RemovedAt.Time) >= switchTime })
 }
 
 // unreportedRemoval describes a CA that has left the source while no reconcile gets as far as

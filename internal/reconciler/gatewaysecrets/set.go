@@ -168,7 +168,7 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 	}
 	if !s.writes() {
 		// A resource that writes nothing needs neither the values nor the role to read secrets.
-		desired.State = withInputs(body, s.recorded)
+		desired.State = WithInputs(body, s.recorded)
 		return desired, nil
 	}
 	if err := s.observe(ctx, gateway.Auths(body.Spec)); err != nil {
@@ -181,11 +181,12 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 		}
 	}
 	body, inputs, err := resolve(s, body)
-	desired.State, desired.Companions = withInputs(body, inputs), s
+	desired.State, desired.Companions = WithInputs(body, inputs), s
 	return desired, err
 }
 
-func withInputs[S gateway.ArtifactSpec[S]](body gateway.ArtifactWrite[S], inputs convert.Inputs) gateway.ArtifactWrite[S] {
+// WithInputs returns a copy of a body whose annotation lists the inputs.
+func WithInputs[S gateway.ArtifactSpec[S]](body gateway.ArtifactWrite[S], inputs convert.Inputs) gateway.ArtifactWrite[S] {
 	annotations := map[string]string{}
 	maps.Copy(annotations, body.Annotations)
 	if annotations[v1alpha1.AnnotationInputs] = inputs.String(); annotations[v1alpha1.AnnotationInputs] == "" {

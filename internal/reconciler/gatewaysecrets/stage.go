@@ -64,7 +64,7 @@ func stage[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway.
 			return err
 		}
 		inputs.Secrets[changed[0]] = s.recorded.Secrets[changed[0]]
-		others, err := diff(withInputs(body, inputs))
+		others, err := diff(WithInputs(body, inputs))
 		if err != nil || len(others) == 0 {
 			s.overwrites = s.own[changed[0]]
 			return err

@@ -198,6 +198,23 @@ type Replacer[M resource.ModernManaged, O any] interface {
 	UnknownFieldsPolicy(mg M) v1alpha1.UnknownFieldsPolicy
 }
 
+// A Withdrawer ends access to an object while the spec cannot be applied, or the object cannot be deleted.
+type Withdrawer[M resource.ModernManaged, O any] interface {
+	// Withdrawal returns nil if no access has to end. It sends no request.
+	Withdrawal(ctx context.Context, mg M, observed *O) (*Withdrawal[O], error)
+	// MayWithdraw reports whether the spec makes a withdrawal likely enough to read an object only for that.
+	MayWithdraw(mg M) bool
+}
+
+// A Withdrawal is an update that ends access, and otherwise repeats the object that the gateway has.
+type Withdrawal[O any] struct {
+	// Ends names the access in messages.
+	Ends string
+	// Erases has the paths of the fields that the update cannot repeat, because this provider does not know them.
+	Erases []string
+	Send   func(ctx context.Context) (*O, error)
+}
+
 // A LateInitializer fills the fields that the spec of an import leaves out.
 type LateInitializer[M resource.ModernManaged, O any] interface {
 	// LateInitialize returns the names of the fields that it filled.

@@ -27,6 +27,7 @@ limitations under the License.
 //  3. decideSteps (plan.go) makes the plan, which kubectl apiplatform diff prints.
 //  4. Crossplane's reconciler calls Create, Update or Delete to carry it out. Create also handles
 //     a 409, by observing again and adopting the object if the decision allows it.
+//  5. If Observe, Update or Delete fails, Withdraw (withdraw.go) sends alone the change that ends access.
 //
 // Two identity schemes find the object and its owner, each with a pure decision table:
 //

@@ -47,6 +47,8 @@ type external[M resource.ModernManaged, O, D any] struct {
 
 	// Observe sets next for Create, Update and Delete. Crossplane cannot pass it on.
 	next step[M, O, D]
+	// Observe sets seen for Withdraw, even if it fails.
+	seen observation[M, O]
 }
 
 // A step is the input of Create, Update and Delete.
@@ -73,6 +75,7 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 		conditions.Set(mg, xpv2.Deleting())
 	}
 	o, err := e.observe(ctx, mg, e.Target, e.Read)
+	e.seen = o
 	if err != nil {
 		return managed.ExternalObservation{}, e.report(mg, err)
 	}

@@ -27,7 +27,7 @@ import (
 )
 
 // shouldRetry reports whether a resource in blocked back-off should be reconciled now: its
-// handle or name is free, or its object was deleted or changed at the gateway.
+// handle or name is free, its object was deleted or changed at the gateway, or access has to end.
 func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, error) {
 	status, applied := e.def.Status(blocked), blocked.GetCondition(v1alpha1.TypeApplied)
 	if w, ok := e.adapter.(RouteWatcher); ok && applied.Reason == v1alpha1.ReasonRouteConflict && w.RoutesChanged() {
@@ -48,6 +48,11 @@ func (e *external[M, O, D]) shouldRetry(ctx context.Context, blocked M) (bool, e
 		return false, errors.Errorf("cannot copy a %T", blocked)
 	}
 	o, err := e.observe(ctx, mg, e.Target, e.Read)
+	// The spec may no longer name the object that ends the access, so no input's fingerprint shows the change.
+	// A failed check is repeated at the next poll.
+	if w, _ := e.withdrawal(ctx, mg, o); w != nil {
+		return true, nil
+	}
 	switch {
 	case err != nil:
 		return false, rules.Report(mg, err)

@@ -67,10 +67,14 @@ func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alp
 // could be lost: if the response never arrives, the fields are gone, and the next reconcile cannot name them.
 func (e *external[M, O, D]) sendUpdate(ctx context.Context, mg M, s step[M, O, D]) (*O, error) {
 	if paths := e.unknownFields(mg, s.object); len(paths) > 0 {
-		e.Recorder.Event(mg, event.Warning("ErasesFields", fmt.Errorf("the update of the %s %q erases fields that were set at the gateway: %s; "+
-			"add them to spec.forProvider if this provider supports them, or else set them at the gateway again", e.def.Noun, s.identity.ID, strings.Join(paths, ", "))))
+		e.warnOfErasure(mg, s.observation, paths)
 	}
 	return e.adapter.Update(ctx, mg, s.desired.State, s.object)
+}
+
+func (e *external[M, O, D]) warnOfErasure(mg M, o observation[M, O], paths []string) {
+	e.Recorder.Event(mg, event.Warning("ErasesFields", fmt.Errorf("the update of the %s %q erases fields that were set at the gateway: %s; "+
+		"add them to spec.forProvider if this provider supports them, or else set them at the gateway again", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))))
 }
 
 // CheckOptIns returns a problem if the gateway accepted an update but dropped an opt-in field. It then also

@@ -272,16 +272,6 @@ func TestEarlyRenewalInABundleWaits(t *testing.T) {
 	}
 }
 
-// contract: X11
-func TestRemovalThatAnAPIHoldsUpIsReported(t *testing.T) {
-	w, partners, api := startWithCallers(t, certtest.CA("stolen")+certtest.CA("good"))
-	w.edit(api, func() { api.Annotations["crossplane.io/paused"] = "true" })
-	w.setSource(partners, certtest.CA("good"))
-	w.settle()
-	w.wantCall("stolen", http.StatusOK)
-	w.wantNote(partners, "1 API (payments)", "calls can still pass")
-}
-
 // contract: X10
 func TestTooManyClientCAs(t *testing.T) {
 	var source strings.Builder

@@ -271,6 +271,9 @@ func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.Externa
 	if err == nil && o.ResourceExists && !o.ResourceUpToDate && !o.ResourceLateInitialized {
 		o, err = n.observeFresh(ctx, mg, o)
 	}
+	if err != nil || isDeletionPostponed(mg) {
+		err = n.withdrawDespite(ctx, mg, err)
+	}
 	recordError(ctx, err)
 	state := stateFrom(ctx)
 	state.reconciled = mg
@@ -313,6 +316,7 @@ func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.External
 	}
 	u, err := n.TypedExternalClient.Update(n.withWarnings(ctx, mg), mg)
 	if err != nil {
+		err = n.withdrawDespite(ctx, mg, err)
 		recordError(ctx, err)
 		return u, err
 	}
@@ -327,6 +331,9 @@ func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.External
 func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
 	n.logPlan(mg)
 	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
+	if err != nil {
+		err = n.withdrawDespite(ctx, mg, err)
+	}
 	recordError(ctx, err)
 	return d, err
 }

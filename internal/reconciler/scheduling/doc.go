@@ -33,4 +33,5 @@ limitations under the License.
 //
 // An external client selects the retry by the error that it returns: Blocked if only a change can
 // fix the error, RetryAfter to retry at a given time, and any other error if it is transient.
+// Whatever the error, a Withdrawer may still end access (withdraw.go).
 package scheduling

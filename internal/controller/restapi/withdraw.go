@@ -1,0 +1,55 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package restapi
+
+import (
+	"context"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+)
+
+var _ lifecycle.Withdrawer[*v1alpha1.RestApi, connection.ObservedRestAPI] = adapter{}
+
+func (adapter) MayWithdraw(mg *v1alpha1.RestApi) bool { return tlsOf(&mg.Spec.ForProvider).HasPolicy() }
+
+// Withdrawal returns the update that locks out the callers of a removed client CA, or nil.
+func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI) (*lifecycle.Withdrawal[connection.ObservedRestAPI], error) {
+	api, p := apiOf(observed), &mg.Spec.ForProvider
+	if !mutualtls.AdmitsByCertificate(api) {
+		return nil, nil
+	}
+	body := gateway.RestAPIWrite{Name: api.Metadata.Name, Labels: api.Metadata.Labels, Annotations: api.Metadata.Annotations, Spec: api.Spec}
+	if state := p.DeploymentState; state != nil && *state == v1alpha1.DeploymentStateUndeployed {
+		// Undeploying is how a user locks out an API's only CA.
+		body.Spec.DeploymentState = gateway.StateUndeployed
+		body = routes.HideUndeployed(a.Env, body, api)
+	} else if changed, err := mutualtls.WithdrawCAs(ctx, a.Env, mg, tlsOf(p), &body); !changed {
+		return nil, err
+	}
+	return &lifecycle.Withdrawal[connection.ObservedRestAPI]{
+		Ends: "the access of a replaced or removed client CA", Erases: api.Unknown,
+		// The body adds no route. The route guard is left out, so that it goes on watching the routes that the spec waits for.
+		Send: func(ctx context.Context) (*connection.ObservedRestAPI, error) {
+			return asObserved(a.Gateway.UpdateRestAPI(ctx, body.Name, body))
+		},
+	}, nil
+}

@@ -1,0 +1,97 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycle
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+var _ scheduling.Withdrawer[resource.ModernManaged] = (*external[resource.ModernManaged, struct{}, struct{}])(nil)
+
+// Withdraw implements scheduling.Withdrawer.
+func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
+	if w, err := e.withdrawal(ctx, mg, e.seen); w == nil {
+		return err
+	}
+	// The withdrawal replaces the whole object, so read it again. A failed update may have been applied,
+	// and a withdrawal that was built from the earlier read would undo it.
+	o, err := e.observeOwn(ctx, mg, e.seen, e.Read.Live())
+	if err != nil {
+		return err
+	}
+	w, err := e.withdrawal(ctx, mg, o)
+	if w == nil {
+		return err
+	}
+	origin := e.scheme.origin(mg, o.attempt)
+	if len(w.Erases) > 0 {
+		// An unknown field may be what keeps callers out, so it takes the user's consent here too.
+		if e.checkErasure(mg, o, origin) != nil {
+			return fmt.Errorf("the provider cannot end %s alone, because that update would erase fields too; set spec.unknownFields to Erase", w.Ends)
+		}
+		e.warnOfErasure(mg, o, w.Erases)
+	}
+	updated, err := w.Send(ctx)
+	if err != nil {
+		// Leave out the gateway's message. It can quote a secret, whose value may be unknown here and so cannot be redacted.
+		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
+	}
+	e.Recorder.Event(mg, event.Normal(events.ReasonUpdated, fmt.Sprintf("Sent an update that only ends %s; the rest of the %s is unchanged", w.Ends, e.def.Noun)))
+	// Otherwise shouldRetry would take this write for another client's.
+	e.adapter.SetAtProvider(mg, updated, e.provenance(o, origin))
+	return nil
+}
+
+// withdrawal returns the update that ends access to the resource's own object, or nil if none is due or allowed.
+func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[M, O]) (_ *Withdrawal[O], err error) {
+	w, ok := e.adapter.(Withdrawer[M, O])
+	if !ok || !e.Policies.ShouldUpdate() {
+		return nil, nil
+	}
+	if renamed := o.baseline != nil && o.key != o.baseline.ID; renamed && w.MayWithdraw(mg) {
+		// An edit of the external name was refused before the resource's own object was read.
+		if o, err = e.observeOwn(ctx, mg, o, e.Read); err != nil {
+			return nil, err
+		}
+	}
+	if o.action != manage || o.object == nil {
+		return nil, nil
+	}
+	return w.Withdrawal(ctx, mg, o.object)
+}
+
+// observeOwn repeats an observation for the object in the baseline, whatever the external name says.
+func (e *external[M, O, D]) observeOwn(ctx context.Context, mg M, o observation[M, O], read connection.ReadOptions) (observation[M, O], error) {
+	own, ok := mg.DeepCopyObject().(M)
+	if !ok {
+		return o, errors.Errorf("cannot copy a %T", mg)
+	}
+	if o.baseline != nil {
+		meta.SetExternalName(own, o.baseline.ID)
+	}
+	return e.observe(ctx, own, e.Target, read)
+}
