@@ -188,7 +188,7 @@ func (w *world) expectOthersSpared(c *consumer, reported string) {
 	if w.hasForeignSecret(c) || w.kind.view(w.get(c)).closed {
 		return
 	}
-	if w.needsDeleteToTell(c) && !mayDelete(w.get(c)) {
+	if mayRecreate := mayDelete(w.get(c)) && !w.isTaken(c, w.own()); w.needsDeleteToTell(c) && !mayRecreate {
 		return
 	}
 	spared := w.inSecrets(c)

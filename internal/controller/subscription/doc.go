@@ -39,6 +39,9 @@ limitations under the License.
 // Exceptions: records resets status.atProvider, with handledRotation, when the resource gets or loses a subscription,
 // and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
 //
+// The gateway never returns a token. Whether a subscription has a token is decided in one place, package verdict:
+// verify.go gets the verdicts for leaks and takeovers, and restored.go those for a restored Secret.
+//
 // A resource can get its subscription in six ways:
 //
 //	way       when                                           evidence                         code

@@ -243,7 +243,10 @@ func immutable(field, was, is string) *rules.Problem {
 // post sends the create, and records its outcome.
 func (e *external) post(ctx context.Context, c creation, t token.Token, fingerprint string) error {
 	d, sent := c.Desired, e.Now()
-	e.tokens.ForgetAnswers()
+	if c.Attempt.ByClock {
+		// If the response is lost, only a later token check can show the result.
+		e.tokens.ForgetAnswers()
+	}
 	s, err := e.Gateway.CreateSubscription(ctx, gateway.SubscriptionCreate{
 		ExternalRefID:         c.Attempt.RequestedID,
 		APIID:                 d.APIID,

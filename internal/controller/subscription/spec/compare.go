@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Differs names the readable fields in which a subscription differs from the spec.
+// Differs names the readable fields in which a subscription differs from the spec. Each of them causes an update.
 func Differs(d Desired, s gateway.Subscription) []string {
 	var fields []string
 	if d.Status != "" && d.Status != s.Status {
@@ -47,7 +47,7 @@ func DescribeDifferences(d Desired, s gateway.Subscription, fields []string) str
 		case FieldSubscriptionPlanID:
 			parts = append(parts, fmt.Sprintf("the subscriptionPlanId should be %q, but the gateway has %q", d.Plan.ID, s.SubscriptionPlanID))
 		default:
-			parts = append(parts, "the gateway may have another subscriptionToken")
+			parts = append(parts, "the gateway may have another "+f)
 		}
 	}
 	return strings.Join(parts, "; ")
