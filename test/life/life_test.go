@@ -89,6 +89,7 @@ func TestShortLives(t *testing.T) {
 		"TakenKeyValue":                       {setup{Keys: true, Own: true}, []string{"choose a taken value"}},
 		"StrangerInBurst":                     {setup{Legacy: true}, []string{"lose a create in a burst", "delete at the gateway"}},
 		"StrangerIsNoSuccessor":               {setup{Legacy: true, Exclusive: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"lose a create in a burst"}},
+		"SecretAfterTakingOverAStranger":      {setup{Legacy: true, Exclusive: true}, []string{"add an unowned subscription", "rename", "rebuild from Git"}},
 		"FaultInOverlap":                      {setup{Legacy: true, Overlap: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "fail a write", report}},
 		"RestoreAfterWipe":                    {setup{Keys: true}, []string{"wipe the gateway", "back up", report, "suspend or resume", "restore"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},

@@ -155,7 +155,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	records.RemoveCreateToken(e.CR)
 	e.forgetSubscription()
 	if secret.ID == v.Ours.ID {
-		if err := e.tokens.Inherit(ctx, secret); err != nil {
+		if err := e.tokens.Inherit(ctx, secret, v.Ours); err != nil {
 			return nil, err
 		}
 	}

@@ -258,3 +258,23 @@ func TestRebuildBeforeTheBackupKeepsNoToken(t *testing.T) {
 	w.wantWorking(false, token)
 	w.wantWorking(true, w.published())
 }
+
+// contract: S46
+func TestSecretIsNoProofAtARestoredGateway(t *testing.T) {
+	for name, k := range sorted(tokenKinds()) {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, emulator.InPlace, k)
+			old, restoreGateway := w.published(), w.BackUpCredentials()
+			w.wait(time.Minute)
+			k.rotate(w, otherToken)
+			w.settle("s")
+			token := w.published()
+
+			restoreGateway()
+			w.rebuild(gitAndSecret)
+			w.settle("s")
+			w.wantWorking(true, token)
+			w.wantWorking(false, old)
+		})
+	}
+}

@@ -47,7 +47,7 @@ const (
 )
 
 // StoreSecret merges details into the connection Secret. issuedAt is zero unless details has a newly generated
-// token, or a replacement's token. It returns the Secret's version before and after.
+// token, or a token that replaces another. It returns the Secret's version before and after.
 func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	if i := w.CR.Spec.Invocation; i != nil {
 		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)

@@ -144,7 +144,11 @@ func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Su
 
 // Inherit records the spec's token as the last applied token, if the restored Secret has that token. If the
 // restored Secret has another token, the spec's token is a new token.
-func (k *Keeper) Inherit(ctx context.Context, r records.RestoredSecret) error {
+func (k *Keeper) Inherit(ctx context.Context, r records.RestoredSecret, live *gateway.Subscription) error {
+	if k.Gateway.UpdatesToken() && k.CR.Status.Replacement == nil && r.IssuedAt().After(verdict.LastChange(live, false)) {
+		// The token came with an update that the gateway may have lost, in a restore of its database.
+		return nil
+	}
 	t, err := ReadToken(ctx, k.Kube, k.CR)
 	if err != nil || r.Token() == "" {
 		return err

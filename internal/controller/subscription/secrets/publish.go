@@ -105,7 +105,11 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	_, version, err := k.publish(ctx, k.detailsWithToken(b, t), t.Issued(k.Now()))
+	issuedAt := t.Issued(k.Now())
+	if !spec.GeneratesToken(k.CR) {
+		issuedAt = k.Now() // Inherit needs to know that the token is not the create's token.
+	}
+	_, version, err := k.publish(ctx, k.detailsWithToken(b, t), issuedAt)
 	switch {
 	case !spec.GeneratesToken(k.CR) && err != nil && t.State != token.Applied:
 		k.Found.Unready = "the gateway has the spec's token, but that token could not be written to the connection Secret; see the condition Synced"
@@ -173,6 +177,11 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	}
 
 	details, generated := k.details(b.Fields[spec.FieldAPIID], b.ID), spec.GeneratesToken(k.CR)
+	if t.State == token.Changed && !t.Rotate && cached != nil {
+		// After a takeover, the Secret's token may be another subscription's. Beside this ID it would count as
+		// applied after a rebuild.
+		delete(details, records.KeySubscriptionID)
+	}
 	if !overlapping {
 		details[records.KeyPreviousToken] = nil
 	}
