@@ -84,8 +84,12 @@ type accessFacts struct {
 	// CompositeName is the name of the composite resource: the APIAccess itself, or the XAPIAccess that
 	// Crossplane made for the claim.
 	CompositeName string
-	Spec          accessSpec
-	Status        accessStatus
+	// CompositeUID and Created are the composite resource's too. A restore changes both.
+	CompositeUID string
+	Created      time.Time
+
+	Spec   accessSpec
+	Status accessStatus
 	// RotateToken is the value of the annotation that requests a new token.
 	RotateToken string
 	// Leaked is the value of the annotation that reports leaks.
@@ -105,6 +109,10 @@ type accessFacts struct {
 	Proxy *resource
 	// Observed holds the composed resources by composition name.
 	Observed map[string]*resource
+	// Members are the ApiKey or the Subscriptions of the access, of which there can be several after a restore.
+	// The access keeps the first, which Observed has under its usual name. Secret is read only if there are several.
+	Members []member
+	Secret  teamSecret
 	// TakesOver is true if takeOverFormer has composed a Subscription or ApiKey that has found nothing yet.
 	// That resource is left out of Observed.
 	TakesOver bool

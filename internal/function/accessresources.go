@@ -109,7 +109,7 @@ func resolveImmutable(field, asked string, sub *resource) (value string, d field
 // for a generated token), and a refusal if the spec's values cannot be used.
 func (c accessFacts) secrets(sub *resource, t *target) (name string, token map[string]any, refused *condition) {
 	var currentRef map[string]any
-	name = cmp.Or(c.Spec.SecretName, c.Name)
+	name = c.secretName()
 	if sub != nil {
 		o := sub.Object.Object
 		currentRef = fields(o, "spec", "forProvider", "subscriptionTokenSecretRef")

@@ -182,7 +182,10 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		}
 		if uid := text(o, "status", "atProvider", "token", "uid"); generated && uid != "" {
 			secret["uid"] = uid
-			if c.Status.Secret.UID != "" && c.Status.Secret.UID != uid {
+			inAnotherSecret := c.Status.Secret.UID != "" && c.Status.Secret.UID != uid
+			// A restore also gives the Secret a new UID, but its token is then older than the restored access.
+			isRestored := grant.ParseInstant(text(o, "status", "atProvider", "tokenIssuedAt")).Time().Before(c.Created)
+			if inAnotherSecret && !isRestored {
 				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
 					"Secret %q has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token stops working: switch all clients to the new token", askedSecret)})
 			}

@@ -41,7 +41,9 @@ limitations under the License.
 // can fix it. Suspension still works in all these cases. Likewise, an API or plan that is
 // removed from its product is kept while an access uses it.
 //
+// The function drops only the second Subscription that a restore can cause: see accessrestore.go.
+//
 // No response contains a token. Crossplane passes in the content of any Secret that a
 // Subscription names, even another team's. The function uses only Secrets that the Subscription
-// wrote, and takes from them only the URL and the key names.
+// wrote, and takes from them only the URL, the subscription's ID and the key names.
 package function

@@ -82,7 +82,7 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		if err != nil {
 			return err
 		}
-		return respond(req, rsp, decideAccess(facts))
+		return respond(req, rsp, decideWithMembers(facts))
 	default:
 		return errors.Errorf("function-apiplatform does not know %s %s; it composes %s and %s of %s/%s, and %s of %s/%s; name another function in the Composition's pipeline, or the right type in its compositeTypeRef",
 			apiVersion, kind, grant.KindProduct, grant.KindAccess, grant.Group, grant.Version, kindLegacyAccess, legacyGroup, grant.Version)

@@ -99,6 +99,9 @@ func TestRunFunction(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
+			// Nearly every access has these two. TestMembersAreLookedUp checks them.
+			delete(got.GetRequirements().GetResources(), requireOwnSubscriptions)
+			delete(got.GetRequirements().GetResources(), requireOwnKeys)
 			if diff := cmp.Diff(want, got, protocmp.Transform()); diff != "" {
 				t.Errorf("%s\nRunFunction(…) (-want +got):\n%s", tc.Reason, diff)
 			}

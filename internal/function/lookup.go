@@ -177,18 +177,14 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		Name:          a.Metadata.Name,
 		Namespace:     a.Metadata.Namespace,
 		CompositeName: a.Metadata.Name,
+		CompositeUID:  text(xr, "metadata", "uid"),
+		Created:       grant.ParseInstant(text(xr, "metadata", "creationTimestamp")).Time(),
 		Spec:          a.Spec,
 		Status:        a.Status,
 		Now:           time.Now(),
 		RotateToken:   boundedRotateToken(a.Metadata.Annotations[v1alpha1.AnnotationRotateToken]),
 		Leaked:        a.Metadata.Annotations[v1alpha1.AnnotationLeaked],
 		Observed:      observed(l.req),
-	}
-	for _, name := range []string{nameSubscription, nameKey} {
-		if r := c.Observed[name]; r != nil && onlyTakesOver(r.Object) {
-			c.TakesOver = true
-			delete(c.Observed, name)
-		}
 	}
 	if text(xr, "kind") == kindLegacyAccess {
 		// The team knows the access by the claim's name and namespace.
@@ -202,7 +198,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 			return c, err
 		}
 	}
-	if c.isModelAccess() {
+	if c = l.withMembers(c); c.isModelAccess() {
 		return l.withModel(c)
 	}
 	sub := c.Observed[nameSubscription]

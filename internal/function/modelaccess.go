@@ -167,7 +167,7 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 func (c accessFacts) apiKey(t target, p grant.Permission, key *resource) map[string]any {
 	// A claim and an APIAccess with the same name share one approval and one proxy. The last argument gives
 	// them different keys.
-	name, had := keyObjectName(c.Name, t.APIID, strconv.FormatBool(c.Name != c.CompositeName)), map[string]any(nil)
+	name, had := keyObjectName(c.Name, t.APIID, strconv.FormatBool(c.isClaim())), map[string]any(nil)
 	if key != nil {
 		name, had = key.Object.GetName(), fields(key.Object.Object, "spec")
 	}

@@ -174,6 +174,7 @@ func TestGettingStarted(t *testing.T) {
 		}
 	})
 
+	w.then("Restore", accessesAreRestored)
 	w.then("Withdrawals", func(w *world) { productsClose(w, box.ControlPlane.RESTConfig()) })
 
 	// A real gateway must not keep any of this.
