@@ -160,10 +160,19 @@ func Composed(ctx context.Context, reader client.Reader, access Owner) Owner {
 	for _, empty := range []client.ObjectList{&v1alpha1.SubscriptionList{}, &v1alpha1.ApiKeyList{}} {
 		_ = s.listIn(ctx, access.Namespace, empty) // A team may not, and the access serves as well.
 	}
-	if i := slices.IndexFunc(s.owners, func(o Owner) bool { return o.Access != nil && *o.Access == access.Ref }); i >= 0 {
-		return s.owners[i]
+	composed := slices.DeleteFunc(s.owners, func(o Owner) bool { return o.Access == nil || *o.Access != access.Ref })
+	switch len(composed) {
+	case 0:
+		return access
+	case 1:
+		return composed[0]
 	}
-	return access
+	// After a restore, an access can have two Subscriptions for a while. Only one of them has written the Secret.
+	wroteSecret := func(o Owner) bool {
+		values, _, _ := Values(ctx, reader, o) // The caller reads the values again, and reports the error.
+		return slices.ContainsFunc(values, func(v Value) bool { return v.Secret == o.ConnectionSecret })
+	}
+	return composed[max(slices.IndexFunc(composed, wroteSecret), 0)]
 }
 
 // A reach says where the user may list a kind.

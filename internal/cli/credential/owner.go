@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -151,13 +152,23 @@ func Describe(object client.Object) Owner {
 		}
 		if a, plan, ok := grant.AccessOf(mg); ok {
 			ref := NewRef(AccessKind, a.Namespace, a.Name)
-			if owner := metav1.GetControllerOfNoCopy(mg); owner != nil && owner.Kind != grant.KindAccess {
+			if isOfClaim(mg) {
 				ref = NewRef(ClaimKind, a.Namespace, a.Name)
 			}
 			o.Access, o.Product, o.Plan = &ref, cmp.Or(a.Product.Namespace, a.Namespace)+"/"+a.Product.Name, cmp.Or(o.Plan, plan)
 		}
 	}
 	return o
+}
+
+// isOfClaim reports whether a Subscription or ApiKey was composed for a claim.
+func isOfClaim(mg metav1.Object) bool {
+	if owner := metav1.GetControllerOfNoCopy(mg); owner != nil {
+		// Prefer the owner reference to the label: a team can set labels on its APIAccess, and Crossplane copies them.
+		return owner.Kind != grant.KindAccess
+	}
+	// A restore removes the owner reference.
+	return mg.GetLabels()[xcrd.LabelKeyClaimName] != ""
 }
 
 // A Role says which of its owner's values a value is.

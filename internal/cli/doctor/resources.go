@@ -27,6 +27,7 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
@@ -64,6 +65,20 @@ type failure struct {
 const notSeen = "the provider has not reconciled the latest spec; " +
 	"if this lasts, check that the provider runs and holds its Lease, and that its --watch-namespaces includes the namespace"
 
+// reasonUnowned and uncontrolled are the cause for a Subscription or ApiKey that has lost its access.
+const (
+	reasonUnowned = "Unowned"
+	uncontrolled  = "the resource was composed for APIAccess %q, which does not control it, so suspending or deleting that access leaves its token or key working; " +
+		"restore the access with its spec.secretName, and check that Crossplane runs. To end the token or key, delete the resource. " +
+		"To keep it without an access, remove its label " + grant.LabelProduct
+)
+
+// lostAccess returns the access that composed a resource, if nothing controls that resource, as after a restore.
+func lostAccess(o *unstructured.Unstructured) (name string, lost bool) {
+	access, _, composed := grant.AccessOf(o)
+	return access.Name, composed && metav1.GetControllerOf(o) == nil && o.GetDeletionTimestamp() == nil
+}
+
 // judge returns the failure of a provider config, a managed resource or a composite resource.
 func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool) {
 	var parsed struct {
@@ -97,6 +112,10 @@ func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool
 		unseen := len(status.Conditions) == 0 || status.ObservedGeneration != 0 && status.ObservedGeneration != o.GetGeneration()
 		if cause != nil && unseen {
 			cause.Reason, cause.Message = gatewayv1alpha1.ReasonNotApplied, notSeen
+		}
+		// A missing access often explains the resource's other failures, but a pending withdrawal is worse.
+		if access, lost := lostAccess(o); lost && f.rank != accessNotEnded {
+			f.rank, cause = notReady, &xpv2.Condition{Reason: reasonUnowned, Message: fmt.Sprintf(uncontrolled, access)}
 		}
 	}
 	if cause == nil {

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // reporting returns a Subscription whose condition Applied has a reason and a message.
@@ -151,5 +152,22 @@ func TestResourcesAndExitCode(t *testing.T) {
 				t.Errorf("%s\ngot %+v", tc.reason, run)
 			}
 		})
+	}
+}
+
+// A restored Subscription is healthy by its own conditions, also while its access cannot end its token.
+//
+// contract: A15
+func TestSubscriptionWithoutItsAccess(t *testing.T) {
+	s := reporting("default", "jukebox-x1", v1alpha1.ReasonApplied, "")
+	s.Labels = map[string]string{grant.LabelProduct: "music"}
+	s.Annotations = map[string]string{grant.AnnotationAccess: "jukebox", grant.AnnotationPlan: "bronze"}
+	run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(s.DeepCopy())})
+	if run.Code != 1 || !strings.Contains(run.Stdout, `Unowned: the resource was composed for APIAccess "jukebox", which does not control it`) {
+		t.Errorf("without a controller: got %+v", run)
+	}
+	s.OwnerReferences = []metav1.OwnerReference{{Kind: grant.KindAccess, Name: "jukebox", Controller: new(true)}}
+	if run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(s)}); run.Code != 0 {
+		t.Errorf("with a controller: got %+v", run)
 	}
 }
