@@ -41,7 +41,8 @@ spec:
 ---
 # Install the CRDs before the restore, and start the provider after it. In a new cluster,
 # start the provider with the old cluster's --cluster-id. Velero restores custom resources in
-# alphabetical order, so stop Crossplane meanwhile, or it composes missing resources again.
+# alphabetical order, so stop Crossplane while you restore APIProducts, or it composes their APIs and
+# plans again. A team's APIAccesses need no such care.
 apiVersion: velero.io/v1
 kind: Restore
 metadata:
