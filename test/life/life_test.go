@@ -90,6 +90,7 @@ func TestShortLives(t *testing.T) {
 		"StrangerInBurst":                     {setup{Legacy: true}, []string{"lose a create in a burst", "delete at the gateway"}},
 		"StrangerIsNoSuccessor":               {setup{Legacy: true, Exclusive: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"lose a create in a burst"}},
 		"SecretAfterTakingOverAStranger":      {setup{Legacy: true, Exclusive: true}, []string{"add an unowned subscription", "rename", "rebuild from Git"}},
+		"TakeoverWithoutDelete":               {setup{Legacy: true, Exclusive: true}, []string{"forbid Delete", "back up", "manage all", report, "restore"}},
 		"FaultInOverlap":                      {setup{Legacy: true, Overlap: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "fail a write", report}},
 		"RestoreAfterWipe":                    {setup{Keys: true}, []string{"wipe the gateway", "back up", report, "suspend or resume", "restore"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},

@@ -49,6 +49,7 @@ var steps = map[string]func(*world) bool{
 	"report an unrelated value": func(w *world) bool { return w.report(w.newName("unrelated")) },
 	"switch policies":           func(w *world) bool { return w.switchPolicies(w.drawPolicies()) },
 	"only observe":              func(w *world) bool { return w.switchPolicies(onlyObserve) },
+	"forbid Delete":             func(w *world) bool { return w.switchPolicies(noDelete) },
 	"manage all":                func(w *world) bool { return w.switchPolicies(manageAll) },
 	"import":                    (*world).importAgain,
 	"rename":                    (*world).rename,

@@ -50,8 +50,16 @@ func TestTakenValueEndsNoKey(t *testing.T) {
 		w.ready(k, ownValueWrites)
 		w.wantCalls(false, first)
 	})
+	t.Run("EarlierExpiry", func(t *testing.T) {
+		w, k := taken(t, 2)
+		w.Advance(2 * time.Hour)
+		w.Edit(k, func(k key) { k.Spec.ForProvider.ExpiresIn = &v1alpha1.APIKeyLifetime{Duration: 1, Unit: "hours"} })
+		w.ReconcileTimes(2, k)
+		w.wantCalls(false, first)
+	})
 	t.Run("QuotaFull", func(t *testing.T) {
 		w, k := taken(t, 1)
+		w.refused(k, 1, v1alpha1.ReasonRefused, "the key keeps its old value")
 		w.refused(k, 2, v1alpha1.ReasonConflict, "callers are locked out")
 		w.refused(k, 1, v1alpha1.ReasonConflict, "callers are locked out")
 		w.setOwn(second)

@@ -60,7 +60,7 @@ type step struct {
 	// The keys in remove are deleted. Then the value is posted under name, or a stale name is repaired.
 	remove       []string
 	name, repair string
-	// probe is a further name, under which the value is tried before the keys in remove are deleted.
+	// probe is a temporary second name, under which the value is tried before the keys in remove are deleted.
 	probe string
 	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey

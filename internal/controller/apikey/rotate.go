@@ -119,7 +119,9 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 		s.remove = names(s.keys.old)
 		// Another key may have a user's value. Under a stale name, the router may have that value already.
 		mayBeTaken := e.cr.Spec.ForProvider.APIKeySecretRef != nil && staleEntry(e.cr, s.name) == nil
-		if mayBeTaken && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
+		// An earlier expiry must not wait for a value that the gateway keeps refusing.
+		mustEnd := slices.ContainsFunc(s.keys.old, func(k gateway.APIKey) bool { _, outlives := e.outlivesSpec(k); return outlives })
+		if mayBeTaken && !mustEnd && slices.ContainsFunc(s.keys.old, worksAt(e.Now())) {
 			s.probe = e.newName(s, "probe for "+s.name)
 		}
 	case s.keys.isNew:

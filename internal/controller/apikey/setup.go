@@ -65,6 +65,8 @@ type memory struct {
 	creating sync.Map
 	// lostPosts maps a UID to the time until which an unanswered POST of Update may still create a key.
 	lostPosts sync.Map
+	// refusedTrials has the UIDs whose last trial of a value was refused: see tryValue.
+	refusedTrials sync.Map
 	// announced maps a UID to the due time of its last expiry warning, so that each is sent once.
 	announced sync.Map
 	pacer     *timing.Pacer
@@ -113,6 +115,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			m.pacer.Forget(uid)
 			m.lostPosts.Delete(uid)
 			m.announced.Delete(uid)
+			m.refusedTrials.Delete(uid)
 		},
 		Due:   dueTimes,
 		Leaks: func(cr apiKey) *[]v1alpha1.Leak { return &cr.Status.Leaks },

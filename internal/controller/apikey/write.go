@@ -132,7 +132,8 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 		return false, nil
 	}
 	unknown, explained := e.postFailed(ctx, s, err)
-	lockedOut := s.exists && len(s.remove) >= len(s.keys.all()) || !s.exists && e.cr.Status.Deployed
+	deletedAll, goneBefore := s.exists && len(s.remove) >= len(s.keys.all()), !s.exists && e.cr.Status.Deployed
+	lockedOut := deletedAll || goneBefore
 	if p := (*rules.Problem)(nil); gateway.IsConflict(err) && lockedOut && errors.As(explained, &p) {
 		p.Message = "callers are locked out, because the gateway has no key for this ApiKey: " + p.Message
 	}
@@ -147,21 +148,30 @@ func (e *external) postFailed(ctx context.Context, s step, err error) (unknown b
 
 const keepsOldValue = "the key keeps its old value, which still works: "
 
-// tryValue posts a user's new value under the step's further name, so that the key that works is not deleted for a
+// tryValue posts a user's new value under a temporary second name, so that the key that works is not deleted for a
 // value that the gateway refuses. It returns the keys to delete, of which the new key is the first. After a crash,
 // that key simply is the key with the desired value.
 func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) (remove []string, unknown bool, err error) {
 	if s.probe == "" {
 		return s.remove, false, nil
 	}
+	_, refusedBefore := e.refusedTrials.LoadAndDelete(e.cr.UID)
 	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.probe, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
 		return slices.Concat([]string{s.probe}, s.remove), false, nil
 	}
 	unknown, err = e.postFailed(ctx, s, err)
-	switch p := (*rules.Problem)(nil); {
-	case !errors.As(err, &p):
-	case p.Reason == v1alpha1.ReasonQuotaExceeded:
-		// Only the deletion of the old key makes room for the value.
+	p := (*rules.Problem)(nil)
+	if !errors.As(err, &p) {
+		return nil, unknown, err
+	}
+	if p.Reason == v1alpha1.ReasonRefused {
+		e.refusedTrials.Store(e.cr.UID, nil)
+	}
+	switch {
+	case p.Reason == v1alpha1.ReasonQuotaExceeded, p.Reason == v1alpha1.ReasonRefused && refusedBefore:
+		// Only the deletion of the old key makes room for the value. A full quota can be a 500 without a reason,
+		// which only its repetition tells from a passing fault.
+		e.refusedTrials.Delete(e.cr.UID)
 		return s.remove, false, nil
 	case !e.refused:
 		p.Message = keepsOldValue + p.Message

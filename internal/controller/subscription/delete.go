@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -43,7 +44,9 @@ type deletion struct {
 // observeDeleted is the phase for a resource that is being deleted.
 func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observation, error) {
 	if o := e.askAboutLostCreate(ctx, in); o != nil {
-		return o, nil
+		if _, ambiguous, _ := e.owners.FindResult(ctx, in); ambiguous != nil {
+			return o, nil
+		}
 	}
 	find := e.findBothToDelete
 	if in.Baseline == nil {
@@ -53,6 +56,9 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 	if live == nil && err == nil {
 		if ids := e.tokens.FindLeftovers(ctx); len(ids) > 0 {
 			return &observation{exists: true, strays: &strays{leftovers: ids}}, nil
+		}
+		if e.CR.Status.TokenCheck != nil {
+			return nil, rules.WaitFor(max(e.tokens.UntilCheckExpires(), remote.ListPatience), "waiting until the gateway shows that a failed token check has left no subscription")
 		}
 		if !e.memory.deleted {
 			e.owners.ReportLeftBehind()

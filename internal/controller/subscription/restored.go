@@ -71,8 +71,9 @@ func (e *external) mayBeReplaced(ctx context.Context, in spec.Inputs, secret rec
 	unowned, err := e.owners.ListUnowned(ctx, in)
 	return slices.ContainsFunc(unowned, func(s gateway.Subscription) bool {
 		// Without a sign of a restore, take only a replacement's result: a legacy gateway's, on the very same API.
-		plausible := secret.Abandoned() || e.Gateway.UpdatesOnlyStatus() && records.MatchesBaseline(in.Baseline, &s)
-		return plausible && secret.Predates(s) && owner.MaySucceed(e.CR, in.Baseline, s, secret)
+		likeReplacement := e.Gateway.UpdatesOnlyStatus() && records.MatchesBaseline(in.Baseline, &s)
+		later := secret.Predates(s) && owner.MaySucceed(e.CR, in.Baseline, s, secret)
+		return later && (secret.Abandoned() || likeReplacement)
 	}), err
 }
 

@@ -177,7 +177,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		e.EndReadLag()
 	}
 	if d.Busy(cr) {
-		// The next reconcile looks for a second subscription, or the result of a pending create.
+		// The next reconcile looks for a second subscription, or the result of a pending create or token check.
 		return managed.ExternalDelete{}, nil
 	}
 	if err != nil {

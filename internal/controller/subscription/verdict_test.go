@@ -106,6 +106,33 @@ func TestOldReportBesideSiblingSparesTheToken(t *testing.T) {
 	})
 }
 
+// contract: S50
+func TestRefusedCreateAfterAReportIsAnError(t *testing.T) {
+	w := besideSibling(t, emulator.Legacy)
+	w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
+	w.restart()
+	w.report("a token of long ago")
+	w.Inject(emulator.Always(emulator.Match{Method: http.MethodPost}, emulator.Status(http.StatusBadRequest, "Subscription plan is not active")))
+	for range 3 {
+		// Without an error, the next reconcile would repeat the create at once.
+		if _, err := w.reconcile("s"); err == nil {
+			t.Fatal("the refused create is no error")
+		}
+	}
+}
+
+// contract: S53
+func TestWrongNotFoundIsNoAnswer(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKinds()["Generated"])
+	token := w.published()
+	w.wait(time.Minute)
+	w.SetSubscriptionStatus(w.only().ID, "ACTIVE")
+	w.restart()
+	w.failOnce(http.MethodPost, emulator.Status(http.StatusNotFound, "RestAPI with identifier 'books' not found"))
+	w.reconcileThrice("s")
+	w.wantWorking(true, token)
+}
+
 // A leaked token in the Secret is suspended while the check fails. The suspension says nothing of the token that
 // the gateway has.
 //
@@ -148,6 +175,8 @@ func TestFailedCheckLeavesNothing(t *testing.T) {
 		},
 		"Deleted": func(w *world) {
 			w.remove("s")
+			w.reconcileThrice("s")
+			w.wait(time.Minute)
 			w.awaitGone("s")
 		},
 	}) {

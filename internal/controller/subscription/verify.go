@@ -67,7 +67,8 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 		e.contests.Settled(e.CR.GetUID())
 	}
 	isActive := func(s *gateway.Subscription) bool { return s != nil && s.Status == gateway.SubscriptionActive }
-	revokes := e.leaks.State().Closing || given.Desired.Revokes() && (isActive(live) || isActive(seen.Second))
+	grantsAccess := isActive(live) || isActive(seen.Second)
+	revokes := e.leaks.State().Closing || given.Desired.Revokes() && grantsAccess
 
 	var unasked *token.Token
 	if unasked, in.TokenInDoubt, err = e.checkSpecToken(ctx, in, seen, revokes); err != nil || revokes {
@@ -117,15 +118,14 @@ func (e *external) checkSpecToken(ctx context.Context, in spec.Inputs, seen secr
 	if t == nil {
 		return nil, nil, err
 	}
-	switch v, err := e.tokens.Check(ctx, *t); v { //nolint:exhaustive // Otherwise the later phases send the token.
-	case verdict.Ask:
+	v, err := e.tokens.Check(ctx, *t)
+	if v == verdict.Ask {
 		return t, nil, err
-	case verdict.Has:
-		e.updater.ForgetIgnored()
-		return nil, nil, err
-	default:
-		return nil, nil, err
 	}
+	if v == verdict.Has {
+		e.updater.ForgetIgnored()
+	}
+	return nil, nil, err
 }
 
 // observeLeaksWithout is the phase that settles the leaks of a resource without a subscription. It returns no
@@ -188,7 +188,11 @@ func (e *external) newCheck(in spec.Inputs, seen secrets.Seen, value gateway.Sec
 }
 
 func (e *external) forgetOutdatedAnswers(ctx context.Context, in spec.Inputs, seen secrets.Seen) {
-	e.tokens.ForgetOutdatedAnswers(ctx, seen, e.rivals(in, seen))
+	rivals := e.rivals(in, seen)
+	if seen.Owned != nil && e.updater.NeedsRevoking(in.Desired, seen.Owned) {
+		rivals = nil // A revocation waits for no list.
+	}
+	e.tokens.ForgetOutdatedAnswers(ctx, seen, rivals)
 }
 
 // rivals identifies the subscriptions whose 409 must not be taken for this resource's.

@@ -64,23 +64,24 @@ func (f facts) holdersOf(l v1alpha1.Leak) verdict.Holders {
 
 // A finding says whether one of the resource's subscriptions has a leaked token.
 type finding struct {
-	// leaked is true if it has to count as having one. undecided is true if a token check can still tell, and ask is
-	// then the token to check, if a check can be sent.
+	// leaked is true if the subscription has a leaked token, or may have one and nothing can tell. undecided is true
+	// if a token check can still tell. ask is then the token to check, or empty if no check can be sent.
 	leaked, undecided bool
 	ask               gateway.Secret
 	// guessed is true if leaked rests only on the 409 of a good token, which could not be traced.
 	guessed bool
 }
 
-// weigh judges one subscription, whose verdict on a token is picked by of. The likeliest candidate comes first.
-func (f facts) weigh(of func(verdict.Holders) verdict.Verdict, candidates ...secrets.Candidate) finding {
+// weigh judges one subscription. verdictFor returns that subscription's verdict on a token. The candidate that it
+// most likely has comes first.
+func (f facts) weigh(verdictFor func(verdict.Holders) verdict.Verdict, candidates ...secrets.Candidate) finding {
 	with := func(v verdict.Verdict) []secrets.Candidate {
-		return slices.DeleteFunc(slices.Clone(candidates), func(c secrets.Candidate) bool { return c.Value == "" || of(c.Holders) != v })
+		return slices.DeleteFunc(slices.Clone(candidates), func(c secrets.Candidate) bool { return c.Value == "" || verdictFor(c.Holders) != v })
 	}
 	if has := with(verdict.Has); len(has) > 0 {
 		return finding{leaked: slices.ContainsFunc(has, f.leaked)}
 	}
-	if !slices.ContainsFunc(f.Leaks.Unconfirmed(), func(l v1alpha1.Leak) bool { return of(f.holdersOf(l)) != verdict.Lacks }) {
+	if !slices.ContainsFunc(f.Leaks.Unconfirmed(), func(l v1alpha1.Leak) bool { return verdictFor(f.holdersOf(l)) != verdict.Lacks }) {
 		return finding{}
 	}
 	unasked, unknown := with(verdict.Ask), with(verdict.Unknown)

@@ -31,7 +31,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -50,13 +49,15 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 		return r.sendStatusAlone(ctx, step, err)
 	}
 	r.memory.sentToken = t.Value
+	// A subscription that is suspended for a leak needs this create, even if its token and plan are the same.
+	mayBeNeedless := t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID && !r.leaks.State().ClosesCurrent
 	s, err := r.postReplacement(ctx, step, step.Attempt.PlanID)
 	switch {
 	case err == nil:
 		return r.recordCreate(ctx, step, s, nil)
 	case gateway.IsConflict(err):
 		return r.handleTakenToken(ctx, step, err)
-	case remote.Rejected(err) && t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID:
+	case remote.Rejected(err) && mayBeNeedless:
 		// Probably only the Secret was restored, and the plan takes no new subscriptions.
 		return r.giveUpOnSecond(ctx, step)
 	case !gateway.MayHaveBeenApplied(err):
@@ -166,9 +167,8 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	if err != nil {
 		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 	}
-	// Only a user's token can be another subscription's.
-	hasRivals := len(listed) > 1 && !spec.GeneratesToken(r.CR)
-	if verdict.Of(verdict.Evidence{Answer: verdict.Untraceable, NeedsProof: hasRivals}) != verdict.Has {
+	if len(listed) > 1 && !spec.GeneratesToken(r.CR) {
+		// A user's token may be a sibling's, and a legacy gateway cannot trace the 409.
 		return r.giveUpOnSecond(ctx, step)
 	}
 	r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
@@ -233,7 +233,8 @@ func (r *Replacer) createOrRestore(ctx context.Context, step Step, repeated bool
 	case err == nil:
 		return r.recordCreate(ctx, step, s, refusal)
 	case refused(err):
-		// The subscription now counts as deleted externally, and is recreated from the spec.
+		// The subscription now counts as deleted externally, and is recreated from the spec. During an overlap,
+		// replaceLeaked is repeated instead.
 		return cmp.Or(r.forgetCreate(ctx, step.Baseline), refusal)
 	case gateway.IsConflict(err) && r.isStrangersToken(ctx, step):
 		err = cmp.Or(r.forgetCreate(ctx, step.Baseline), err)

@@ -103,7 +103,10 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		if f.LeakSparesOldToken {
 			// replaceLeaked goes on from the subscription that it has deleted.
 			step.Live = *records.InStatus(r.CR)
-			step.Live.Status = step.status
+			if step.Live.Status = step.status; d.Plan.Problem == nil {
+				// The old plan may take no new subscriptions, so a corrected spec has to count.
+				step.Live.SubscriptionPlanID = d.Plan.ID
+			}
 			if step.Token, err = r.tokens.Observe(ctx, in, &step.Live, false); err != nil {
 				return step, f, err
 			}

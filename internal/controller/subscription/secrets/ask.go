@@ -71,7 +71,8 @@ func (k *Keeper) MayAsk() bool { return k.Policies.ShouldCreate() && k.Policies.
 // ForgetAnswers has the gateway asked again.
 func (k *Keeper) ForgetAnswers() { k.memory.asked.answers, k.memory.asked.rivals = nil, "" }
 
-// ForgetOutdatedAnswers drops the answers if a subscription has changed that they depend on.
+// ForgetOutdatedAnswers drops the answers if a subscription has changed that they depend on. If rivals is nil, only
+// the resource's own subscriptions are compared.
 func (k *Keeper) ForgetOutdatedAnswers(ctx context.Context, seen Seen, rivals Rivals) {
 	m, own := &k.memory.asked, map[string]time.Time{}
 	for _, s := range seen.all() {
@@ -80,12 +81,16 @@ func (k *Keeper) ForgetOutdatedAnswers(ctx context.Context, seen Seen, rivals Ri
 	if !maps.EqualFunc(m.own, own, spec.SameMillisecond) {
 		m.answers, m.own = nil, own
 	}
-	if m.rivals == "" || m.allRivals && !k.needsProof() {
+	if rivals == nil || m.rivals == "" || m.allRivals && !k.needsProof() {
 		return
 	}
+	// A suspension for a leak may be waiting behind this list.
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
 	if now, err := rivals(ctx, m.allRivals); err == nil && now != m.rivals {
 		// A rival may have caused a 409 that counted as proof, and may have taken the token with it.
-		k.ForgetAnswers()
+		maps.DeleteFunc(m.answers, func(_ string, a answer) bool { return a.Answer != verdict.Here })
+		m.rivals = ""
 		k.CheckAgain()
 	}
 }
@@ -107,14 +112,26 @@ func (k *Keeper) remember(value gateway.Secret, a answer) {
 // overwrites that subscription with the result.
 func (k *Keeper) Ask(ctx context.Context, q Question, rivals Rivals) error {
 	found, err := k.probe(ctx, q)
+	if err != nil {
+		return err
+	}
 	a := answer{Answer: found}
 	if found == verdict.Taken {
-		a, err = k.trace(ctx, q, rivals)
+		others, err := rivals(ctx, k.needsProof())
+		if err != nil {
+			return err
+		}
+		if a, err = k.trace(ctx, q, others != ""); err != nil {
+			return err
+		}
+		// No rival can outdate the proof that the resource has the token. Two resources that waited for each other's
+		// updates would otherwise trace their tokens for ever.
+		if a.Answer != verdict.Here {
+			k.memory.asked.rivals, k.memory.asked.allRivals = others, k.needsProof()
+		}
 	}
-	if err == nil {
-		k.remember(q.Token, a)
-	}
-	return err
+	k.remember(q.Token, a)
+	return nil
 }
 
 // probe creates a subscription with the token, and deletes it at once if that succeeds. The subscription is
@@ -138,6 +155,9 @@ func (k *Keeper) probe(ctx context.Context, q Question) (found verdict.Answer, e
 	switch {
 	case err == nil:
 		found, err = verdict.Nowhere, resource.Ignore(gateway.IsNotFound, k.Gateway.DeleteSubscription(ctx, s.ID))
+	case gateway.IsAPIMissing(err) && q.Owned != nil:
+		// The API's subscription was just read, so this 404 is wrong.
+		return verdict.Unasked, err
 	case gateway.IsAPIMissing(err):
 		found, err = verdict.Nowhere, nil
 	case gateway.IsConflict(err) && earlierMayLand:
@@ -158,13 +178,8 @@ func (k *Keeper) probe(ctx context.Context, q Question) (found verdict.Answer, e
 }
 
 // trace finds the subscription that caused a 409.
-func (k *Keeper) trace(ctx context.Context, q Question, rivals Rivals) (answer, error) {
+func (k *Keeper) trace(ctx context.Context, q Question, hasRivals bool) (answer, error) {
 	own := q.all()
-	others, err := rivals(ctx, k.needsProof())
-	if err != nil {
-		return answer{}, err
-	}
-	k.memory.asked.rivals, k.memory.asked.allRivals = others, k.needsProof()
 	// An update with a leaked token would apply that token, should its holder be deleted just before.
 	mayUpdate := k.Gateway.UpdatesToken() && !leak.Record(k.CR.Status.Leaks).Has(q.Token.Reveal())
 	switch {
@@ -172,7 +187,7 @@ func (k *Keeper) trace(ctx context.Context, q Question, rivals Rivals) (answer, 
 		return answer{Answer: verdict.Elsewhere}, nil
 	case !k.needsProof():
 		return answer{Answer: verdict.Taken}, nil
-	case len(own) == 1 && others == "":
+	case len(own) == 1 && !hasRivals:
 		return answer{verdict.Here, own[0].ID}, nil
 	case !mayUpdate || q.Owned.ExternalRefID == "":
 		// A gateway without externalRefId ignores the token of an update, whatever its provider config declares.

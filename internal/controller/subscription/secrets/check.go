@@ -37,7 +37,7 @@ import (
 // Without a check, the resource could be Ready and publish a token that the gateway never got.
 func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	state := k.CR.Status.Replacement
-	allowed := k.Gateway.Exclusive() && k.MayAsk() && k.Policies.ShouldDelete()
+	allowed := k.Gateway.Exclusive() && k.MayAsk()
 	known := k.memory.applied != nil || k.LastApplied(in, live) != nil
 	// The new subscription of a replacement would cause the 409 itself.
 	replacing := records.PendingReplacement(in) != nil || state != nil && token.Unpublished(state.Phase)

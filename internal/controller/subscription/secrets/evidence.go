@@ -71,37 +71,11 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 	secret := k.readPublished(ctx, v.Spec.Token)
 	v.Published.Value, v.Previous.Value = gateway.Secret(secret.Data[records.KeyToken]), gateway.Secret(secret.Data[records.KeyPreviousToken])
 
-	state, generated := k.CR.Status.Replacement, spec.GeneratesToken(k.CR)
-	current, other := verdict.Evidence{History: seen.History, NeedsProof: true}, verdict.Evidence{NeedsProof: true}
-	v.Current, v.Other = seen.Owned, seen.Second
-	if state != nil && (seen.Second != nil || token.PublishedInSecond(state.Phase)) {
-		v.Phase = state.Phase
-	}
-	if token.PublishedInSecond(v.Phase) {
-		v.Current, v.Other = seen.Second, seen.Owned
-		if current.History = verdict.Untouched; generated && seen.Second != nil {
-			// Only the replacement of a leaked generated token changes the second subscription's token.
-			current.History = verdict.HistoryOf(seen.Second.CreatedAt, seen.Second, false)
-		}
-		if seen.History == verdict.RolledBack {
-			other.History = seen.History
-		}
-	}
-
+	current, other := k.assignRoles(&v, seen)
 	// committed is true if a crash kept status from recording that the replacement has published its token.
-	committed := records.Commits(secret, state)
+	committed := records.Commits(secret, k.CR.Status.Replacement)
 	specAccepted := !committed && k.IsLastApplied(in, seen.Owned, v.Spec.Token) && !k.isPresumed()
-	secretIsProof := k.Gateway.UpdatesOnlyStatus() && !k.isPresumed() && (generated || records.CreateToken(k.CR) != nil) &&
-		seen.Owned != nil && string(secret.Data[records.KeySubscriptionID]) == seen.Owned.ID
-	var inOther gateway.Secret
-	switch {
-	case committed:
-		inOther = v.Published.Value
-	case token.Unpublished(v.Phase) && token.SameVersion(state.Token, v.Spec.Version):
-		inOther = v.Spec.Value
-	case v.Phase != "" && !token.Unpublished(v.Phase) && specAccepted:
-		inOther = v.Previous.Value
-	}
+	inOther, secretIsProof := k.tokenOfOther(v, committed, specAccepted), k.isProof(secret, seen.Owned)
 
 	for _, c := range []*Candidate{&v.Spec, &v.Published, &v.Previous} {
 		if c.Value == "" {
@@ -122,6 +96,52 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
 	return v, nil
+}
+
+// assignRoles sets the phase and the subscriptions of the verdicts, and returns the evidence that is the same for
+// every token.
+func (k *Keeper) assignRoles(v *Verdicts, seen Seen) (current, other verdict.Evidence) {
+	current.NeedsProof, other.NeedsProof = true, true
+	if state := k.CR.Status.Replacement; state != nil && (seen.Second != nil || token.PublishedInSecond(state.Phase)) {
+		v.Phase = state.Phase
+	}
+	if !token.PublishedInSecond(v.Phase) {
+		v.Current, v.Other, current.History = seen.Owned, seen.Second, seen.History
+		return current, other
+	}
+	v.Current, v.Other = seen.Second, seen.Owned
+	if spec.GeneratesToken(k.CR) && seen.Second != nil {
+		// Only the replacement of a leaked generated token changes the second subscription's token.
+		current.History = verdict.HistoryOf(seen.Second.CreatedAt, seen.Second, false)
+	}
+	if seen.History == verdict.RolledBack {
+		other.History = seen.History
+	}
+	return current, other
+}
+
+// tokenOfOther returns the token that the records give the other subscription of a replacement, or "".
+func (k *Keeper) tokenOfOther(v Verdicts, committed, specAccepted bool) gateway.Secret {
+	switch unpublished := token.Unpublished(v.Phase); {
+	case committed:
+		// Status still calls the subscription with the new token the other subscription.
+		return v.Published.Value
+	case unpublished && token.SameVersion(k.CR.Status.Replacement.Token, v.Spec.Version):
+		// The replacement has sent this version of the user's Secret.
+		return v.Spec.Value
+	case !unpublished && v.Phase != "" && specAccepted:
+		// The connection Secret is up to date, so its previous token is the old token of this overlap.
+		return v.Previous.Value
+	}
+	return ""
+}
+
+// isProof reports whether the connection Secret shows the token of the owned subscription. That takes a gateway that
+// cannot change the token, and a token that the provider has not merely presumed after a takeover or an import.
+func (k *Keeper) isProof(secret *corev1.Secret, owned *gateway.Subscription) bool {
+	namesOwned := owned != nil && string(secret.Data[records.KeySubscriptionID]) == owned.ID
+	sentByProvider := spec.GeneratesToken(k.CR) || records.CreateToken(k.CR) != nil
+	return k.Gateway.UpdatesOnlyStatus() && namesOwned && sentByProvider
 }
 
 // readPublished returns the connection Secret while a leak is open, or is about to be reopened. Otherwise, and for

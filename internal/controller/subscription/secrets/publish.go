@@ -178,8 +178,8 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 
 	details, generated := k.details(b.Fields[spec.FieldAPIID], b.ID), spec.GeneratesToken(k.CR)
 	if t.State == token.Changed && !t.Rotate && cached != nil {
-		// After a takeover, the Secret's token may be another subscription's. Beside this ID it would count as
-		// applied after a rebuild.
+		// After a takeover, the Secret's token may be another subscription's. If the Secret named this ID, a
+		// rebuild would take its token as applied.
 		delete(details, records.KeySubscriptionID)
 	}
 	if !overlapping {

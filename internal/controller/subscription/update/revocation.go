@@ -109,7 +109,7 @@ type assumeFacts struct {
 	Current bool
 	// Healthy is true if the resource is Ready and Synced.
 	Healthy bool
-	// Busy is true during a replacement, or while a create is pending.
+	// Busy is true during a replacement, or while a create or a token check is pending.
 	Busy bool
 
 	// GatewayChoseID is true if the gateway chose the ID, and IDIsUID if the ID is the resource's UID.
