@@ -209,8 +209,13 @@ func describeRecreated(oldID, newID string) string {
 // closeAttempt records that a create made nothing, and frees its reservations. It does neither while an
 // earlier, unanswered create may still take effect.
 func (e *external) closeAttempt(c creation) {
-	if !c.earlierInFlight {
-		e.owners.ReleaseAll()
-		records.SetRefused(e.CR)
+	if c.earlierInFlight {
+		return
+	}
+	e.owners.ReleaseAll()
+	records.SetRefused(e.CR)
+	if c.Baseline != nil {
+		// A restore of the gateway can bring the recorded subscription back, which never got this create's token.
+		records.RemoveCreateToken(e.CR)
 	}
 }

@@ -307,3 +307,16 @@ func TestSecretIsNoProofAtARestoredGateway(t *testing.T) {
 		})
 	}
 }
+
+// contract: S47
+func TestRefusedRecreateRecordsNoToken(t *testing.T) {
+	w := besideSibling(t, emulator.Legacy)
+	w.restore()
+	restoreGateway := w.BackUpCredentials()
+	w.deleteByHand(baselineOf(t, w.stored("s")).ID)
+	w.setToken("tok", otherToken)
+	w.reconcileThrice("s")
+
+	restoreGateway()
+	wantTokenCondition(t, w.reconcileThrice("s"), corev1.ConditionUnknown)
+}
