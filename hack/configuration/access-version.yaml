@@ -5,12 +5,13 @@ additionalPrinterColumns:
 - name: PRODUCT
   type: string
   jsonPath: .spec.productRef.name
+# A column shows the first field that is set.
 - name: API
   type: string
-  jsonPath: .status.api
+  jsonPath: .status['api','requestedApi']
 - name: PLAN
   type: string
-  jsonPath: .status.plan
+  jsonPath: .status['plan','requestedPlan']
 - name: STATE
   type: string
   jsonPath: .status.state
@@ -20,6 +21,9 @@ additionalPrinterColumns:
 - name: REASON
   type: string
   jsonPath: .status.reason
+- name: EXPIRES
+  type: string
+  jsonPath: .status.expiresAt
 - name: SUMMARY
   type: string
   jsonPath: .status.summary
@@ -68,7 +72,8 @@ schema:
           api:
             description: >-
               Name of an API in the product's spec.apis. May be unset if the product has
-              only one API. Cannot be changed once the subscription exists.
+              only one API, which the access then keeps when the product gets more. Cannot be
+              changed once the subscription exists.
             type: string
             minLength: 1
             maxLength: 63
@@ -153,7 +158,8 @@ schema:
           reason:
             description: >-
               Reason of the first of the conditions Accepted, Applied and SecretPublished that
-              is not True. Unset if all are True.
+              is not True. If all are True, it is ApiDeprecated for an API that is being retired,
+              and otherwise unset.
             type: string
           message:
             description: Message of that condition, which says who has to do what.
@@ -166,6 +172,15 @@ schema:
               Name of the plan that the subscription has on the gateway. Differs from
               spec.plan while a plan change is pending or rejected. Unset until the
               subscription exists.
+            type: string
+          requestedProduct:
+            description: Namespace and name of the product that requestedApi belongs to.
+            type: string
+          requestedApi:
+            description: Name of the API that the access asks for. Set only while the access has no Subscription.
+            type: string
+          requestedPlan:
+            description: Name of the plan that the access asks for. Set only while the access has no Subscription or ApiKey.
             type: string
           state:
             description: >-

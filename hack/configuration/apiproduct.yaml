@@ -33,6 +33,16 @@ spec:
     - name: REASON
       type: string
       jsonPath: .status.reason
+    - name: DESCRIPTION
+      type: string
+      jsonPath: .spec.description
+    - name: CONTACT
+      type: string
+      jsonPath: .spec.contact
+    - name: DOCUMENTATION
+      type: string
+      jsonPath: .spec.documentationURL
+      priority: 1
     - name: SUMMARY
       type: string
       jsonPath: .status.summary
@@ -87,6 +97,25 @@ spec:
               fieldPath: .llm.context
               message: context cannot change while there are approvals, because it is in the teams' URLs; remove the approvals, or create another product
             properties:
+              description:
+                description: What the product offers, in one line. The catalogue shows it.
+                type: string
+                maxLength: 200
+              documentationURL:
+                description: >-
+                  URL of the product's documentation. The catalogue shows it, and so does each message
+                  that sends a team to the product's owner.
+                type: string
+                maxLength: 1024
+                x-kubernetes-validations:
+                - rule: self.matches("^https?://[-A-Za-z0-9._~:/?#@!$&'()*+,;=%]+$")
+                  message: documentationURL must be an http or https URL; percent-encode spaces and other special characters
+              contact:
+                description: >-
+                  How teams reach the product's owner, such as an email address or a chat channel. The
+                  catalogue shows it, and so does each message that sends a team to the owner.
+                type: string
+                maxLength: 200
               providerConfigRef:
                 description: >-
                   Provider config of the gateway for the product's APIs, plans and
@@ -402,6 +431,18 @@ spec:
                       type: string
                       format: date-time
                       pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    by: &by
+                      description: Who decided. Nothing verifies this field, so Git or the audit log is the proof.
+                      type: string
+                      maxLength: 253
+                    at: &at
+                      description: Time of the decision, as in RFC 3339. It has no effect.
+                      type: string
+                      format: date-time
+                    note: &note
+                      description: Remark on the decision. Anyone who may read the product can read it.
+                      type: string
+                      maxLength: 300
               denials:
                 description: >-
                   Requests that the owner declines. An access that has the plan is suspended, and one
@@ -435,6 +476,14 @@ spec:
                       description: Why the request is declined. The team reads it in the condition Accepted.
                       type: string
                       maxLength: 300
+                    expiresAt:
+                      description: Time at which the denial ends, as in RFC 3339, for example 2027-06-30T00:00:00Z.
+                      type: string
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                    by: *by
+                    at: *at
+                    note: *note
               ownTokens:
                 description: >-
                   Whether an APIAccess may supply its own token in spec.tokenSecretRef. With
@@ -521,7 +570,7 @@ spec:
                   count. All counts follow a change within about 30 seconds, once no more accesses arrive.
                 type: integer
               countedAt:
-                description: Time when the counts or unmatchedApprovals last changed.
+                description: Time when the counts, unmatchedApprovals or unmatchedDenials last changed.
                 type: string
                 format: date-time
               unmatchedApprovals:
@@ -539,6 +588,22 @@ spec:
                       type: string
                     plan:
                       description: Plan in the approval.
+                      type: string
+              unmatchedDenials:
+                description: The first 20 entries of spec.denials whose plan no access of that name has or asks for.
+                type: array
+                maxItems: 20
+                items:
+                  type: object
+                  properties:
+                    namespace:
+                      description: Namespace in the denial.
+                      type: string
+                    name:
+                      description: Name in the denial.
+                      type: string
+                    plan:
+                      description: Plan in the denial.
                       type: string
               apis:
                 description: State of each API of the product.

@@ -9,6 +9,8 @@ spec:
     plural: xapiaccesses
     singular: xapiaccess
     categories: [apiplatform]
+  # Crossplane refuses any change of names or claimNames, even a new short name or category, and the
+  # upgrade of the Configuration then fails. Crossplane itself adds the category claim.
   claimNames:
     kind: APIAccess
     plural: apiaccesses

@@ -148,24 +148,19 @@ func decideAccess(c accessFacts) decision {
 	}
 
 	v := decide(c, t, granted, accepted)
-	if c.waits(accepted) {
-		name, request := c.request()
-		v.Composed[name] = desiredResource{Object: request, Ready: true}
-	}
 	if granted == nil {
+		c.showRequest(&v, accepted)
 		c.takeOverFormer(&v, accepted)
 	}
 	c.nameAccess(&v)
 	c.passLeaks(&v, granted)
 	c.retireUsages(&v)
+	c.quoteContact(&v, t)
 	c.showCause(&v)
+	c.composeRequest(&v, t, accepted)
+	v.Until = c.nextChange(v.Until)
 	avoidInvalidNames(c.CompositeName, v.Composed)
 	return v
-}
-
-// waits reports whether the requested plan is waiting only for the approval of the product's owner.
-func (c accessFacts) waits(accepted condition) bool {
-	return grant.Answer{Refusal: accepted.Reason}.Waits() || accepted.Status == isTrue && c.answer().Waits()
 }
 
 // decideSubscription returns the decision for an access to an API: its Subscription, status and conditions.
@@ -217,6 +212,7 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 		v.Status["expiresAt"] = string(at)
 	}
 	c.showDeprecation(&v, *t, p)
+	c.warnOfExpiry(&v, *t, p)
 	return v
 }
 

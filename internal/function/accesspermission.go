@@ -17,6 +17,8 @@ limitations under the License.
 package function
 
 import (
+	"cmp"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
@@ -80,6 +82,20 @@ func (c accessFacts) withPermission(accepted condition, t target, p grant.Permis
 		message += "; the change of plan has not been made: " + accepted.Message
 	}
 	return notAccepted(p.Withheld, message)
+}
+
+// nextChange returns when the decision about this access changes without an edit: at end, or when one of its
+// denials expires.
+func (c accessFacts) nextChange(end grant.Instant) grant.Instant {
+	times := []grant.Instant{end}
+	if of := cmp.Or(c.CurrentProduct, c.Product); of != nil && !of.Excluded {
+		for _, d := range of.Spec.Denials {
+			if d.Request == c.requestFor(d.Plan) {
+				times = append(times, grant.ParseInstant(d.ExpiresAt))
+			}
+		}
+	}
+	return grant.Next(c.Now, times...)
 }
 
 // expiry returns when an access ends: at spec.expiresAt, or when the product's permission ends if that is earlier.

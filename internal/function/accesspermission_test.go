@@ -185,7 +185,7 @@ func TestAcrossNamespaces(t *testing.T) {
 			t.Run(name+"/"+xr, func(t *testing.T) {
 				rsp := tc.args.run(t, xr)
 				composed := rsp.GetDesired().GetResources()
-				got := outcome{Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Ready: readyIn(rsp), Waits: composed[prefixRequest+"platform/books"] != nil}
+				got := outcome{Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Ready: readyIn(rsp), Waits: waitsIn(rsp, "platform/books")}
 				if sub := composed[nameSubscription]; sub != nil {
 					spec := fields(sub.GetResource().AsMap(), "spec")
 					got.Gets = text(spec, "forProvider", "apiId") + " " + text(spec, "forProvider", "subscriptionPlanId") + " " + text(spec, "forProvider", "status")

@@ -32,27 +32,87 @@ func usedProduct(ref grant.Ref) map[string]any {
 	return map[string]any{"apiVersion": compositeAPIVersion, "kind": grant.KindProduct, "resourceRef": resourceRef}
 }
 
-// request returns the Usage that tells the product about an access that waits for approval. Teams cannot write
-// Usages, so they cannot forge a request. The product can also watch these Usages without watching every access.
-func (c accessFacts) request() (name string, object map[string]any) {
-	ref := c.Spec.ProductRef
-	namespace := cmp.Or(ref.Namespace, c.Namespace)
+// requestedProduct returns the product in the spec as namespace/name.
+func (c accessFacts) requestedProduct() string {
+	return cmp.Or(c.Spec.ProductRef.Namespace, c.Namespace) + "/" + c.Spec.ProductRef.Name
+}
+
+// requestedAPI returns the API that the access asks for, or "" if nothing says which. An access that names
+// no API keeps the API that it was made for, so that a product's new version does not drop its request.
+func (c accessFacts) requestedAPI() string {
+	switch {
+	case c.Spec.API != "":
+		return c.Spec.API
+	case c.Status.RequestedAPI != "" && c.Status.RequestedProduct == c.requestedProduct():
+		return c.Status.RequestedAPI
+	case c.Status.API != "" && c.Observed[nameSubscription] == nil:
+		// The access has lost its Subscription.
+		return c.Status.API
+	case c.Product != nil && !c.Product.Excluded && len(c.Product.Spec.APIs) == 1:
+		return c.Product.Spec.APIs[0].Name
+	}
+	return ""
+}
+
+// showRequest puts what an access asks for into its status, for as long as it gets no Subscription or ApiKey.
+func (c accessFacts) showRequest(v *decision, accepted condition) {
+	if v.Composed[nameSubscription].Object != nil || v.Composed[nameKey].Object != nil {
+		return
+	}
+	v.Status["requestedPlan"] = c.Spec.Plan
+	// A mistyped spec.api must not outlast its removal from the spec.
+	if api := c.requestedAPI(); api != "" && (c.Spec.API == "" || accepted.Reason != reasonAPIUnknown) {
+		v.Status["requestedProduct"], v.Status["requestedApi"] = c.requestedProduct(), api
+	}
+}
+
+// waits reports whether the requested plan is waiting only for the approval of the product's owner.
+func (c accessFacts) waits(accepted condition) bool {
+	return grant.Answer{Refusal: accepted.Reason}.Waits() || accepted.Status == isTrue && c.answer().Waits()
+}
+
+// composeRequest composes the Usage that tells the product about a request that waits for approval, or is denied.
+// Without the Usage of a denied request, the product could not tell its denial from a mistyped one. Teams cannot
+// write Usages, so they cannot forge a request. The product can also watch these Usages without watching every
+// access. Call composeRequest after showCause.
+func (c accessFacts) composeRequest(v *decision, t *target, accepted condition) {
+	var state string
+	switch {
+	case c.waits(accepted):
+		state = "waits for approval"
+	case accepted.Reason == grant.ReasonDenied:
+		state = "has a denied request"
+	default:
+		return
+	}
+	// A Usage across namespaces needs a using resource. Select the ConfigMap that showCause composes, the
+	// only other resource that such an access is sure to have.
+	by := map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "resourceSelector": map[string]any{"matchControllerRef": true}}
+	if cause := c.Observed[text(v.Status, "reason")]; cause != nil {
+		// Crossplane resolves a selector only once, but each new cause has a new ConfigMap.
+		by["resourceRef"] = map[string]any{"name": cause.Object.GetName()}
+	}
+	ref, api := c.Spec.ProductRef, c.requestedAPI()
+	if t != nil {
+		api = t.API
+	}
 	// Leave the plan out of the composition name. A change of plan would otherwise drop the old Usage, and
 	// Crossplane keeps a dropped Usage until its using resource is gone.
-	return fmt.Sprintf("%s%s/%s", prefixRequest, namespace, ref.Name), map[string]any{
+	v.Composed[prefixRequest+c.requestedProduct()] = desiredResource{Ready: true, Object: map[string]any{
 		"apiVersion": usageAPIVersion,
 		"kind":       usageKind,
 		"metadata": map[string]any{
-			"namespace":   c.Namespace,
-			"labels":      map[string]any{LabelRequestedProduct: ref.Name, grant.LabelProductNamespace: namespace},
-			"annotations": nonEmpty(map[string]string{grant.AnnotationAccess: c.Name, grant.AnnotationPlan: c.Spec.Plan, AnnotationPurpose: c.Spec.Purpose}),
+			"namespace": c.Namespace,
+			"labels":    map[string]any{LabelRequestedProduct: ref.Name, grant.LabelProductNamespace: cmp.Or(ref.Namespace, c.Namespace)},
+			"annotations": nonEmpty(map[string]string{
+				grant.AnnotationAccess: c.Name, grant.AnnotationAPI: api, grant.AnnotationPlan: c.Spec.Plan,
+				AnnotationApplication: c.Spec.Application, AnnotationPurpose: c.Spec.Purpose,
+			}),
 		},
 		"spec": map[string]any{
-			"of": usedProduct(ref),
-			// A Usage across namespaces needs a using resource. Select the ConfigMap that showCause
-			// composes, the only other resource that a waiting access is sure to have.
-			"by":     map[string]any{"apiVersion": "v1", "kind": "ConfigMap", "resourceSelector": map[string]any{"matchControllerRef": true}},
-			"reason": fmt.Sprintf("APIAccess %q waits for approval; delete that APIAccess first, or stop allowing its namespace", c.Name),
+			"of":     usedProduct(ref),
+			"by":     by,
+			"reason": fmt.Sprintf("APIAccess %q %s; delete that APIAccess first, or stop allowing its namespace", c.Name, state),
 		},
-	}
+	}}
 }

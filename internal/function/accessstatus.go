@@ -197,6 +197,8 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 	switch {
 	case accepted.Reason == text(v.Composed[nameSubscription].Object, "metadata", "annotations", grant.AnnotationWithheld):
 		summary += " (" + accepted.Reason + ")"
+	case grant.Answer{Refusal: accepted.Reason}.Waits():
+		summary += " (asked for " + c.Spec.Plan + ": " + accepted.Reason + ")"
 	case accepted.Status != isTrue:
 		summary += " (asked for something else: " + accepted.Reason + ")"
 	case plan != t.Plan:

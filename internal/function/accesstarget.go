@@ -125,11 +125,9 @@ func (c accessFacts) checkProduct(current *target, atGateway bool) *condition {
 func (c accessFacts) chooseAPI(t *target, sub *resource) *condition {
 	current, atGateway := c.currentTarget(sub)
 	same, apis := current != nil && current.Product == t.Product, apiNames(c.Product.Spec)
-	switch t.API = c.Spec.API; {
-	case t.API == "" && same:
+	switch t.API = c.requestedAPI(); {
+	case c.Spec.API == "" && same:
 		t.API = current.API
-	case t.API == "" && len(apis) == 1:
-		t.API = apis[0]
 	case t.API == "":
 		return refusal(reasonAPINotNamed, "the APIProduct %s has several APIs; name one of them in spec.api: %s", t.Product, list(apis))
 	}

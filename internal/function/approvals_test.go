@@ -38,6 +38,10 @@ func denied(plan string) string {
 	return `spec: {denials: [{namespace: shop, name: web-shop, plan: ` + plan + `, reason: 'ask {{ env "X" }}; spec.rotation'}]}`
 }
 
+func deniedUntil(at string) string {
+	return fmt.Sprintf(`spec: {denials: [{namespace: shop, name: web-shop, plan: bronze, expiresAt: %q}]}`, at)
+}
+
 func deprecatedV1(deprecation string) string {
 	return `spec: {apis: [{name: v1, forProvider: {}, deprecation: ` + deprecation + `}, {name: v2, forProvider: {}}]}`
 }
@@ -48,6 +52,11 @@ func recorded(annotation, at string) string {
 
 func composedIn(rsp *fnv1.RunFunctionResponse, name string) map[string]any {
 	return rsp.GetDesired().GetResources()[name].GetResource().AsMap()
+}
+
+// waitsIn reports whether an access tells a product that it waits for approval.
+func waitsIn(rsp *fnv1.RunFunctionResponse, product string) bool {
+	return strings.Contains(text(composedIn(rsp, prefixRequest+product), "spec", "reason"), "waits for approval")
 }
 
 // The owner's denials, expiries and sunsets reach the Subscription, whatever the team edits.
@@ -71,6 +80,10 @@ func TestOwnerEndsAccess(t *testing.T) {
 		"DeniedMove": {"The old plan stays.", teamCase{access: gold, product: []string{denied("gold")}, subscription: existing}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-1 ACTIVE"}},
 		"DeniedAutomaticPlan": {"A denial also suspends a plan that needs no approval.",
 			teamCase{product: []string{denied("bronze")}, subscription: existing}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-1 INACTIVE"}},
+		"DeniedForNow": {"A denial holds until its expiry.",
+			teamCase{product: []string{deniedUntil(future)}, subscription: existing}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-1 INACTIVE"}},
+		"DenialExpired": {"Then the access works again.",
+			teamCase{product: []string{deniedUntil(past)}, subscription: []string{withheld}}, outcome{Accepted: reasonAccepted, Gets: "plan-id-1 ACTIVE"}},
 		"DeniedAndApproved": {"A denial wins over an approval.", teamCase{access: gold, product: []string{approved, denied("gold")}}, outcome{Accepted: grant.ReasonDenied}},
 		"DeniedAfterApproval": {"Also for an access that has the plan.",
 			teamCase{access: gold, product: []string{approved, denied("gold")}, subscription: onGold}, outcome{Accepted: grant.ReasonDenied, Gets: "plan-id-2 INACTIVE"}},
@@ -113,7 +126,7 @@ func TestOwnerEndsAccess(t *testing.T) {
 				got := outcome{
 					Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Deprecated: conditionIn(rsp, TypeDeprecated).GetReason(),
 					Gets:  strings.TrimSpace(text(spec, "forProvider", "subscriptionPlanId") + " " + text(spec, "forProvider", "status") + " " + text(spec, "expiresAt")),
-					Waits: len(composedIn(rsp, prefixRequest+"platform/books")) > 0,
+					Waits: waitsIn(rsp, "platform/books"),
 				}
 				if diff := cmp.Diff(tc.want, got); diff != "" {
 					t.Errorf("%s\n-want, +got:\n%s", tc.reason, diff)
@@ -134,6 +147,16 @@ func TestTextStaysText(t *testing.T) {
 	refused := conditionIn(teamCase{access: []string{wantsGold}, product: []string{denied("gold")}}.run(t, "access"), TypeAccepted)
 	if want := `"ask {{ env \"X\" }}; spec.rotation"`; !strings.Contains(refused.GetMessage(), want) {
 		t.Errorf("want %s in %s", want, refused.GetMessage())
+	}
+}
+
+// Nothing else would wake a suspended access for an hour.
+func TestAccessWakesWhenItsDenialExpires(t *testing.T) {
+	rsp := teamCase{product: []string{deniedUntil(inDays(0.01))}, subscription: []string{
+		`{metadata: {annotations: {` + grant.AnnotationWithheld + `: Denied}}, spec: {forProvider: {status: INACTIVE}}}`,
+	}}.run(t, "access")
+	if ttl := rsp.GetMeta().GetTtl().AsDuration(); ttl > 15*time.Minute {
+		t.Errorf("the response is valid for %s", ttl)
 	}
 }
 

@@ -48,16 +48,30 @@ func (c accessFacts) showDeprecation(v *decision, t target, p grant.Permission) 
 	}
 	switch api := spec.api(t.API); {
 	case api.Deprecation != nil || p.Sunset != "":
-		reason := reasonAPIDeprecated
+		reason, message := reasonAPIDeprecated, spec.rules().Retirement(t.API, p.Sunset, c.Now)
 		if p.Sunset.HasPassed(c.Now) {
 			reason = grant.ReasonSunset
 		} else {
 			v.Status["summary"] = text(v.Status, "summary") + " (deprecated)"
 		}
-		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isTrue, Reason: reason, Message: spec.rules().Retirement(t.API, p.Sunset, c.Now)})
+		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isTrue, Reason: reason, Message: message})
+		// Record one event for each announcement. The stored message may also quote the owner's contact.
+		if !strings.HasPrefix(c.Status.Conditions.message(TypeDeprecated), message) {
+			v.Events = append(v.Events, event{Reason: reason, Message: message})
+		}
 	case c.Status.Conditions.has(TypeDeprecated):
 		v.Conditions = append(v.Conditions, condition{Type: TypeDeprecated, Status: isFalse, Reason: reasonCurrent})
 	}
+}
+
+// deprecationIn returns the condition Deprecated if it is True, and otherwise the zero value.
+func deprecationIn(conditions []condition) condition {
+	for _, c := range conditions {
+		if c.Type == TypeDeprecated && c.Status == isTrue {
+			return c
+		}
+	}
+	return condition{}
 }
 
 // deprecatedAt returns when an API was deprecated. The spec does not say, so the RestApi records it.

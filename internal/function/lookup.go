@@ -129,6 +129,7 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	c := productFacts{
 		Name:          p.Metadata.Name,
 		Namespace:     p.Metadata.Namespace,
+		Generation:    p.Metadata.Generation,
 		Spec:          p.Spec,
 		Status:        p.Status,
 		Now:           time.Now(),
@@ -152,7 +153,7 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		elsewhere, _ = l.byLabels(requireOwnElsewhere, gatewayAPIVersion, kind, "", map[string]string{grant.LabelProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
 	}
 	c.Accesses = slices.DeleteFunc(append(c.Accesses, elsewhere...), onlyTakesOver)
-	if c.Spec.rules().HasManualPlan() {
+	if c.Spec.rules().HasManualPlan() || len(c.Spec.Denials) > 0 {
 		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
 	}
 	if llm := c.Spec.LLM; llm != nil {

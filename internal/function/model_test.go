@@ -309,7 +309,7 @@ func TestModelAccess(t *testing.T) {
 				rsp := runArgs(t, args)
 				got := outcome{
 					Accepted: conditionIn(rsp, TypeAccepted).GetReason(), Applied: conditionIn(rsp, TypeApplied).GetReason(),
-					Ready: readyIn(rsp), Waits: len(composedIn(rsp, prefixRequest+"platform/chat")) > 0,
+					Ready: readyIn(rsp), Waits: waitsIn(rsp, "platform/chat"),
 				}
 				if spec := fields(composedIn(rsp, nameKey), "spec"); spec != nil {
 					got.Key = map[bool]string{false: "on", true: "off"}[flag(spec, "suspended")] + text(spec, "forProvider", "expiresAt")

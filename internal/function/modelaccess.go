@@ -30,6 +30,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
+// labelApplication names the application of an ApiKey, whose spec has no such field.
+const labelApplication = "app.kubernetes.io/name"
+
 // inModelsTerms translates an ApiKey's field paths to those of an APIAccess.
 var inModelsTerms = strings.NewReplacer(
 	"spec.writeConnectionSecretToRef", "spec.secretName",
@@ -160,6 +163,7 @@ func (c accessFacts) decideKey(t *target, key *resource, accepted condition) dec
 	if at := c.expiry(p); at != "" {
 		v.Status["expiresAt"] = string(at)
 	}
+	c.warnOfExpiry(&v, *t, p)
 	return v
 }
 
@@ -192,7 +196,7 @@ func (c accessFacts) apiKey(t target, p grant.Permission, key *resource) map[str
 	metadata := with(c.metadata(t, p), "name", name)
 	// kubectl get shows this label as the key's application.
 	if application := cmp.Or(c.Spec.Application, c.Name); len(validation.IsValidLabelValue(application)) == 0 {
-		metadata["labels"] = with(fields(metadata, "labels"), "app.kubernetes.io/name", application)
+		metadata["labels"] = with(fields(metadata, "labels"), labelApplication, application)
 	}
 	return map[string]any{"apiVersion": gatewayAPIVersion, "kind": v1alpha1.ApiKeyKind, "metadata": metadata, "spec": spec}
 }

@@ -60,6 +60,7 @@ const (
 // productFacts are the input of decideProduct.
 type productFacts struct {
 	Name, Namespace string
+	Generation      int64
 	Spec            productSpec
 	Status          productStatus
 	Now             time.Time
@@ -77,7 +78,7 @@ type productFacts struct {
 	// Provider is the LlmProvider of spec.llm, or nil.
 	Provider         *resource
 	ProviderLookedUp bool
-	// Requests are the Usages of the accesses that wait for approval.
+	// Requests are the Usages of the accesses that wait for approval, or are denied.
 	Requests []*unstructured.Unstructured
 }
 
@@ -103,7 +104,10 @@ func decideProduct(c productFacts) decision {
 	v.Conditions = append(v.Conditions, c.decideProtection(&v))
 	c.protectWhileInUse(&v)
 	c.showWaiting(&v)
-	c.showCounts(&v)
+	listings := c.listings(v)
+	c.showCounts(&v, listings)
+	c.showOpenDenial(&v, listings)
+	c.composeRoster(&v, listings)
 	c.warnOfEmptySelector(&v)
 	avoidInvalidNames(c.Name, v.Composed)
 	return v

@@ -26,7 +26,6 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
@@ -37,7 +36,7 @@ const (
 	countsEvery = 30 * time.Second
 )
 
-// maxUnmatched bounds status.unmatchedApprovals.
+// maxUnmatched bounds status.unmatchedApprovals and status.unmatchedDenials.
 const maxUnmatched = 20
 
 // Reasons of the conditions ApprovalsMatched and SubscriptionsOwned.
@@ -53,8 +52,8 @@ type accessCounts struct {
 	// total, apis and plans count the accesses that the product does not suspend.
 	total       int
 	apis, plans map[string]int
-	// unmatched are the first approvals for which there is neither an access nor a request.
-	unmatched []grant.Request
+	// These are the first approvals and denials for which there is neither an access nor a request.
+	unmatchedApprovals, unmatchedDenials []grant.Request
 	// unowned counts, by API, the ACTIVE subscriptions that no Subscription owns.
 	unowned map[string]int
 	// unlisted counts the requests that do not fit into status.waiting.
@@ -62,7 +61,8 @@ type accessCounts struct {
 }
 
 func (a accessCounts) equal(b accessCounts) bool {
-	return a.total == b.total && maps.Equal(a.apis, b.apis) && maps.Equal(a.plans, b.plans) && slices.Equal(a.unmatched, b.unmatched) &&
+	return a.total == b.total && maps.Equal(a.apis, b.apis) && maps.Equal(a.plans, b.plans) &&
+		slices.Equal(a.unmatchedApprovals, b.unmatchedApprovals) && slices.Equal(a.unmatchedDenials, b.unmatchedDenials) &&
 		maps.Equal(a.unowned, b.unowned) && a.unlisted == b.unlisted
 }
 
@@ -75,17 +75,20 @@ func (c productFacts) granted() []*unstructured.Unstructured {
 }
 
 // countAccesses counts the accesses. listed has the APIs and plans that the status will show.
-func (c productFacts) countAccesses(listed map[string]any) accessCounts {
+func (c productFacts) countAccesses(listed map[string]any, listings []grant.Listing) accessCounts {
 	apis, plans, total, known := map[string]int{}, map[string]int{}, 0, map[grant.Request]bool{}
 	for _, usage := range c.Requests {
+		// A Usage that is being deleted counts too, because the Subscription that follows it may not be here yet.
 		known[requestIn(usage)] = true
+	}
+	for _, l := range listings {
+		known[l.Request] = true
 	}
 	for _, o := range c.granted() {
 		if o.GetDeletionTimestamp() != nil {
 			continue
 		}
 		a, plan, _ := grant.AccessOf(o)
-		known[grant.Request{Namespace: a.Namespace, Name: a.Name, Plan: plan}] = true
 		if o.GetAnnotations()[grant.AnnotationWithheld] == "" && !isVetoed(&resource{Object: o}) {
 			total++
 			apis[a.API]++
@@ -100,8 +103,13 @@ func (c productFacts) countAccesses(listed map[string]any) accessCounts {
 	for _, a := range c.Spec.Approvals {
 		// An access to a model takes its plan from the approval, even a mistyped one.
 		_, offered := c.Spec.plan(a.Plan)
-		if (!known[a.Request] || c.Spec.LLM != nil && (!offered || rules.IsSuperseded(a.Request))) && len(n.unmatched) < maxUnmatched {
-			n.unmatched = append(n.unmatched, a.Request)
+		if (!known[a.Request] || c.Spec.LLM != nil && (!offered || rules.IsSuperseded(a.Request))) && len(n.unmatchedApprovals) < maxUnmatched {
+			n.unmatchedApprovals = append(n.unmatchedApprovals, a.Request)
+		}
+	}
+	for _, d := range c.Spec.Denials {
+		if !known[d.Request] && len(n.unmatchedDenials) < maxUnmatched {
+			n.unmatchedDenials = append(n.unmatchedDenials, d.Request)
 		}
 	}
 	return n
@@ -138,7 +146,8 @@ func (c productFacts) publishedCounts() accessCounts {
 	}
 	accesses := func(p partStatus) int { return p.Accesses }
 	return accessCounts{
-		total: c.Status.AccessCount, apis: counts(c.Status.APIs, accesses), plans: counts(c.Status.Plans, accesses), unmatched: c.Status.UnmatchedApprovals,
+		total: c.Status.AccessCount, apis: counts(c.Status.APIs, accesses), plans: counts(c.Status.Plans, accesses),
+		unmatchedApprovals: c.Status.UnmatchedApprovals, unmatchedDenials: c.Status.UnmatchedDenials,
 		unowned: counts(c.Status.APIs, func(p partStatus) int { return p.UnownedSubscriptions }), unlisted: max(c.Status.WaitingCount-maxWaiting, 0),
 	}
 }
@@ -164,10 +173,10 @@ func (c productFacts) countsDue() grant.Instant {
 	return grant.InstantOf(due)
 }
 
-// showCounts adds the counts and the unmatched approvals to a product's status.
-func (c productFacts) showCounts(v *decision) {
+// showCounts adds the counts and the unmatched approvals and denials to a product's status.
+func (c productFacts) showCounts(v *decision, listings []grant.Listing) {
 	n, countedAt := c.publishedCounts(), grant.ParseInstant(c.Status.CountedAt)
-	if fresh := c.countAccesses(v.Status); c.LookedUp && !fresh.equal(n) {
+	if fresh := c.countAccesses(v.Status, listings); c.LookedUp && !fresh.equal(n) {
 		if v.Until = c.countsDue(); v.Until.HasPassed(c.Now) {
 			n, countedAt = fresh, grant.InstantOf(c.Now)
 		}
@@ -193,23 +202,15 @@ func (c productFacts) showCounts(v *decision) {
 	}
 	c.showUnmatched(v, n)
 	c.showUnowned(v, n)
-	c.showOpenDenial(v)
 }
 
 // showOpenDenial keeps a product from counting as current while the gateway admits an access that it denies.
-func (c productFacts) showOpenDenial(v *decision) {
-	if len(c.Spec.Denials) == 0 {
-		return
-	}
-	for _, o := range c.granted() {
-		a, plan, _ := grant.AccessOf(o)
-		r := grant.Request{Namespace: a.Namespace, Name: a.Name, Plan: plan}
-		at := fields(o.Object, "status", "atProvider")
-		active := text(at, "status") == string(v1alpha1.SubscriptionActive) && !flag(at, "missing")
-		works := active || o.GetKind() == v1alpha1.ApiKeyKind && keyWorks(&resource{Object: o}, c.Now)
-		if works && slices.ContainsFunc(c.Spec.Denials, func(d grant.Denial) bool { return d.Request == r }) {
+func (c productFacts) showOpenDenial(v *decision, listings []grant.Listing) {
+	rules := c.Spec.rules()
+	for _, l := range listings {
+		if _, denied := rules.Denial(l.Request, c.Now); denied && l.State == grant.Active {
 			// The message names no access, because each change of a product's status reconciles all of its accesses.
-			v.Withdrawing, v.Waiting = "the gateway may still admit an access in spec.denials; kubectl apiplatform doctor names its Subscription or ApiKey", true
+			v.Withdrawing, v.Waiting = "the gateway may still admit an access in spec.denials; kubectl apiplatform access list names it", true
 			return
 		}
 	}
@@ -232,19 +233,32 @@ func (c productFacts) showUnowned(v *decision, n accessCounts) {
 	}
 }
 
-// showUnmatched names the approvals that match no access.
+// showUnmatched names the denials and approvals that match no access. The denials come first, because a
+// mistyped one leaves a token working.
 func (c productFacts) showUnmatched(v *decision, n accessCounts) {
-	var entries []any
-	var names []string
-	for _, r := range n.unmatched {
-		entries, names = append(entries, requestFields(r)), append(names, r.String())
+	var problems []string
+	for _, of := range []struct {
+		field, format string
+		requests      []grant.Request
+	}{
+		{"unmatchedDenials", "no access has or asks for the plan in these denials, so they end nothing: %s; " +
+			"compare them with kubectl apiplatform access list, and correct or remove them", n.unmatchedDenials},
+		{"unmatchedApprovals", "no access uses or awaits these approvals: %s; compare them with status.waiting and spec.plans, and check whether the access is refused for another reason; " +
+			"remove an entry that is not needed, since it admits any later access of that name", n.unmatchedApprovals},
+	} {
+		var entries []any
+		var names []string
+		for _, r := range of.requests {
+			entries, names = append(entries, requestFields(r)), append(names, r.String())
+		}
+		if len(entries) > 0 {
+			v.Status[of.field], problems = entries, append(problems, fmt.Sprintf(of.format, list(names)))
+		}
 	}
 	switch {
-	case len(entries) > 0:
-		v.Status["unmatchedApprovals"] = entries
-		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isFalse, Reason: reasonUnmatched, Message: fmt.Sprintf(
-			"no access uses or awaits these approvals: %s; compare them with status.waiting and spec.plans, and check whether the access is refused for another reason; remove an entry that is not needed, since it admits any later access of that name", list(names))})
-	case len(c.Spec.Approvals) > 0 || c.Status.Conditions.has(TypeApprovalsMatched):
+	case len(problems) > 0:
+		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isFalse, Reason: reasonUnmatched, Message: strings.Join(problems, "; also, ")})
+	case len(c.Spec.Approvals)+len(c.Spec.Denials) > 0 || c.Status.Conditions.has(TypeApprovalsMatched):
 		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isTrue, Reason: reasonMatched})
 	}
 }

@@ -34,6 +34,7 @@ func composedBy(t *testing.T, tc teamCase, patches ...string) testObject {
 // contract: R8
 func TestCounts(t *testing.T) {
 	request := testObject{Is: "usage", Change: composedIn(teamCase{access: []string{wantsGold}}.run(t, "access"), prefixRequest+"platform/books")}
+	deniedRequest := requestOf(t, teamCase{access: []string{wantsGold}, product: []string{denied("gold")}})
 	now := time.Now().Add(time.Hour).UTC().Format(time.RFC3339) // However slow the test, this is recent.
 	bronze, onGold := teamCase{}, teamCase{access: []string{wantsGold}, product: []string{approved}}
 	withdrawn := teamCase{access: []string{wantsGold}, subscription: []string{specGold, hasGold}}
@@ -50,6 +51,10 @@ func TestCounts(t *testing.T) {
 		"Typo": {"An approval for another plan, or name, matches nothing.", []string{approved}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
 		"JustApproved": {"The request matches until the access follows.", []string{approved}, nil,
 			[]testObject{request}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
+		"DeniedHolder":      {"A denial matches the plan that an access has.", []string{denied("bronze")}, []testObject{composedBy(t, bronze, withheld)}, nil, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
+		"DeniedRequest":     {"Or the plan that it asks for.", []string{denied("gold")}, nil, []testObject{deniedRequest}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
+		"DeniedOtherPlan":   {"A denial of another plan ends nothing.", []string{denied("gold")}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
+		"DeniedUnknownPlan": {"Nor does one of a plan that does not exist.", []string{denied("tin")}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
 		"Burst": {"A new status would reconcile all accesses while more arrive.", []string{published},
 			[]testObject{composedBy(t, bronze, `metadata: {creationTimestamp: "`+now+`"}`)}, nil, "7: v1 7, v2 0, bronze 0, gold 7, "},
 		"BurstGoesOn": {"In a large burst, Subscriptions are Ready long after their creation.", []string{published},
@@ -83,6 +88,22 @@ func TestCounts(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// contract: R8
+func TestMistypedDenial(t *testing.T) {
+	// Without a plan that needs approval, only the denial makes the product look for requests.
+	rsp := runArgs(t, testArgs{
+		XR: "openProduct", Change: patched(t, "", onlyBronze, `spec: {denials: [{namespace: shop, name: web-shpo, plan: bronze}]}`).Change,
+		Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {composedBy(t, teamCase{})}},
+	})
+	unmatched := objects(statusIn(rsp), "unmatchedDenials")
+	if c := conditionIn(rsp, TypeApprovalsMatched); len(unmatched) != 1 || !strings.Contains(c.GetMessage(), "end nothing: {namespace: shop, name: web-shpo, plan: bronze}") {
+		t.Errorf("the product lists %v, and says %v", unmatched, c)
+	}
+	if rsp.GetRequirements().GetResources()[requireRequests] == nil {
+		t.Error("the product does not look for denied requests")
 	}
 }
 

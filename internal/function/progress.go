@@ -17,6 +17,7 @@ limitations under the License.
 package function
 
 import (
+	"cmp"
 	"maps"
 	"slices"
 
@@ -39,9 +40,9 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 	if v.Status == nil {
 		v.Status = map[string]any{}
 	}
-	if pending.Type != "" && v.Status["reason"] == nil {
+	if shown := cmp.Or(pending, deprecationIn(v.Conditions)); shown.Type != "" && v.Status["reason"] == nil {
 		// These two are columns of kubectl get.
-		v.Status["reason"], v.Status["message"] = pending.Reason, pending.Message
+		v.Status["reason"], v.Status["message"] = shown.Reason, shown.Message
 	}
 	stored := map[string]string{}
 	for _, c := range objects(xr.Object, "status", "conditions") {

@@ -45,6 +45,7 @@ type releasedRun struct {
 // correct applies the intended differences from the releases. The changelog must name each.
 func (r releasedRun) correct() {
 	maps.DeleteFunc(r.Specs, isUsageOfAccess)
+	maps.DeleteFunc(r.Specs, isForOwner)
 	for name, spec := range r.Specs {
 		// A Subscription that is not deployed yet gets the policy that means what Never meant then.
 		if name == "subscription" && !bytes.Contains(r.Request, []byte(`"deployed":true`)) {
@@ -60,6 +61,11 @@ func (r releasedRun) correct() {
 // isUsageOfAccess matches the Usage that each access had. The product has one for all now.
 func isUsageOfAccess(name string, _ json.RawMessage) bool {
 	return strings.HasPrefix(name, prefixUsage) && !strings.HasPrefix(name, prefixAPIUsage)
+}
+
+// isForOwner matches the roster and the Usage of a denied request, which releases up to v0.5.0 lack.
+func isForOwner(name string, spec json.RawMessage) bool {
+	return name == nameRoster || bytes.Contains(spec, []byte("has a denied request"))
 }
 
 // For settled products and accesses, today's function composes the resources that every
@@ -113,7 +119,9 @@ func TestReleasedComposites(t *testing.T) {
 				t.Fatal(err)
 			}
 			run.correct()
-			if diff := cmp.Diff(run.Specs, composedSpecs(t, run.Request)); diff != "" {
+			now := composedSpecs(t, run.Request)
+			maps.DeleteFunc(now, isForOwner)
+			if diff := cmp.Diff(run.Specs, now); diff != "" {
 				t.Errorf("%s: -released, +now:\n%s", run.Case, diff)
 			}
 		}

@@ -49,8 +49,9 @@ const (
 	// AnnotationDeprecatedAt records on a RestApi when its product first deprecated the API.
 	AnnotationDeprecatedAt = grant.Group + "/deprecated-at"
 
-	// LabelRequestedProduct and AnnotationPurpose are on the Usage of a request for approval.
+	// These are on the Usage of a request that waits for approval, or is denied.
 	LabelRequestedProduct = grant.Group + "/requested-product"
+	AnnotationApplication = grant.Group + "/application"
 	AnnotationPurpose     = grant.Group + "/purpose"
 )
 
@@ -61,6 +62,9 @@ type named struct {
 
 // A productSpec is the spec of an APIProduct.
 type productSpec struct {
+	Contact          string `json:"contact,omitempty"`
+	DocumentationURL string `json:"documentationURL,omitempty"`
+
 	ProviderConfigRef map[string]any `json:"providerConfigRef,omitempty"`
 	APIs              []productAPI   `json:"apis"`
 	LLM               *productLLM    `json:"llm,omitempty"`
@@ -158,6 +162,7 @@ type productStatus struct {
 
 	AccessCount        int             `json:"accessCount,omitempty"`
 	UnmatchedApprovals []grant.Request `json:"unmatchedApprovals,omitempty"`
+	UnmatchedDenials   []grant.Request `json:"unmatchedDenials,omitempty"`
 	WaitingCount       int             `json:"waitingCount,omitempty"`
 	CountedAt          string          `json:"countedAt,omitempty"`
 	Conditions         conditionList   `json:"conditions,omitempty"`
@@ -165,7 +170,18 @@ type productStatus struct {
 
 // A conditionList has the conditions of an observed composite resource.
 type conditionList []struct {
-	Type string `json:"type"`
+	Type    string `json:"type"`
+	Message string `json:"message,omitempty"`
+}
+
+// message returns the last message of a condition, or "".
+func (l conditionList) message(conditionType string) string {
+	for _, c := range l {
+		if c.Type == conditionType {
+			return c.Message
+		}
+	}
+	return ""
 }
 
 // has reports whether a condition was ever set. Crossplane never removes a condition, so the function must
@@ -236,6 +252,9 @@ type accessStatus struct {
 	API        string        `json:"api,omitempty"`
 	Conditions conditionList `json:"conditions,omitempty"`
 
+	RequestedProduct string `json:"requestedProduct,omitempty"`
+	RequestedAPI     string `json:"requestedApi,omitempty"`
+
 	Secret struct {
 		Name  string `json:"name,omitempty"`
 		Token string `json:"token,omitempty"`
@@ -248,6 +267,7 @@ type compositeResource[Spec, Status any] struct {
 	Metadata struct {
 		Name              string            `json:"name"`
 		Namespace         string            `json:"namespace,omitempty"`
+		Generation        int64             `json:"generation,omitempty"`
 		Annotations       map[string]string `json:"annotations,omitempty"`
 		DeletionTimestamp *string           `json:"deletionTimestamp,omitempty"`
 	} `json:"metadata"`

@@ -59,7 +59,7 @@ const (
 	TypeWithdrawn = "Withdrawn"
 	// TypeProtected says whether spec.protected blocks the deletion of an APIProduct.
 	TypeProtected = "Protected"
-	// TypeApprovalsMatched says whether each approval of an APIProduct is for an access that exists.
+	// TypeApprovalsMatched says whether each approval and denial of an APIProduct is for an access that exists.
 	TypeApprovalsMatched = "ApprovalsMatched"
 	// TypeSubscriptionsOwned says whether a Subscription owns each ACTIVE subscription to the APIs of an
 	// APIProduct.

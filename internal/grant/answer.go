@@ -58,8 +58,9 @@ type Answer struct {
 	Refusal string
 	// Until is when the approval expires.
 	Until Instant
-	// OwnersReason is the reason of a denial.
+	// OwnersReason is the reason of a denial, and DeniedUntil is when the denial expires.
 	OwnersReason string
+	DeniedUntil  Instant
 }
 
 // Answer returns the answer to a request for a plan that the product offers.
@@ -72,8 +73,8 @@ func (s Rules) Answer(r Request, now time.Time) Answer {
 // them to keep an access out. For the same reason, a denial wins over an approval.
 func (s Rules) answer(r Request, manual bool, now time.Time) Answer {
 	a := Answer{Request: r}
-	if i := slices.IndexFunc(s.Denials, func(d Denial) bool { return d.Request == r }); i >= 0 {
-		a.Refusal, a.OwnersReason = ReasonDenied, s.Denials[i].Reason
+	if d, denied := s.Denial(r, now); denied {
+		a.Refusal, a.OwnersReason, a.DeniedUntil = ReasonDenied, d.Reason, ParseInstant(d.ExpiresAt)
 		return a
 	}
 	if i := slices.IndexFunc(s.Approvals, func(a Approval) bool { return a.Request == r }); i >= 0 && !s.IsSuperseded(r) {
@@ -95,11 +96,14 @@ func (a Answer) Waits() bool {
 func (a Answer) Explain(ref Ref, s Rules) string {
 	switch a.Refusal {
 	case ReasonDenied:
-		reason := ""
-		if a.OwnersReason != "" {
-			reason = fmt.Sprintf(", with the reason %q", a.OwnersReason)
+		terms := ""
+		if a.DeniedUntil != "" {
+			terms = " until " + string(a.DeniedUntil)
 		}
-		return fmt.Sprintf("the owner of APIProduct %s has denied plan %q%s; choose another plan, or ask the owner to remove the entry in spec.denials", ref, a.Request.Plan, reason)
+		if a.OwnersReason != "" {
+			terms += fmt.Sprintf(", with the reason %q", a.OwnersReason)
+		}
+		return fmt.Sprintf("the owner of APIProduct %s has denied plan %q%s; choose another plan, or ask the owner to remove the entry in spec.denials", ref, a.Request.Plan, terms)
 	case ReasonApprovalExpired:
 		return fmt.Sprintf("the approval for plan %q expired at %s; the owner of APIProduct %s has to set a later expiresAt in spec.approvals, or the access has to move to another plan", a.Request.Plan, a.Until, ref)
 	default:

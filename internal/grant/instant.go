@@ -56,6 +56,11 @@ func Earliest(all ...Instant) Instant {
 	return slices.Min(all)
 }
 
+// Next returns the first of some instants that has not passed, or never.
+func Next(now time.Time, all ...Instant) Instant {
+	return Earliest(slices.DeleteFunc(all, func(i Instant) bool { return i.HasPassed(now) })...)
+}
+
 // Time returns the zero time for never.
 func (i Instant) Time() time.Time {
 	t, _ := time.Parse(time.RFC3339, string(i))

@@ -105,11 +105,20 @@ type Approval struct {
 	ExpiresAt string `json:"expiresAt,omitempty"`
 }
 
-// A Denial declines a request.
+// A Denial declines a request, for ever or until a time.
 type Denial struct {
 	Request
 
-	Reason string `json:"reason,omitempty"`
+	Reason    string `json:"reason,omitempty"`
+	ExpiresAt string `json:"expiresAt,omitempty"`
+}
+
+// Denial returns the denial of a request, unless there is none or it has expired.
+func (s Rules) Denial(r Request, now time.Time) (Denial, bool) {
+	if i := slices.IndexFunc(s.Denials, func(d Denial) bool { return d.Request == r }); i >= 0 && !ParseInstant(s.Denials[i].ExpiresAt).HasPassed(now) {
+		return s.Denials[i], true
+	}
+	return Denial{}, false
 }
 
 // API returns the API of this name, if the product offers it.
@@ -132,7 +141,7 @@ func (s Rules) HasManualPlan() bool {
 	return slices.ContainsFunc(s.Plans, func(p Plan) bool { return p.Approval == ApprovalManual })
 }
 
-// NextEnd returns the next time at which an approval expires or an API reaches its sunset.
+// NextEnd returns the next time at which an approval or a denial expires, or an API reaches its sunset.
 func (s Rules) NextEnd(now time.Time) Instant {
 	var ends []Instant
 	for _, a := range s.APIs {
@@ -141,7 +150,10 @@ func (s Rules) NextEnd(now time.Time) Instant {
 	for _, a := range s.Approvals {
 		ends = append(ends, ParseInstant(a.ExpiresAt))
 	}
-	return Earliest(slices.DeleteFunc(ends, func(i Instant) bool { return i.HasPassed(now) })...)
+	for _, d := range s.Denials {
+		ends = append(ends, ParseInstant(d.ExpiresAt))
+	}
+	return Next(now, ends...)
 }
 
 // NeedsLabels reports whether Allows needs more than a namespace's name. Only then must the caller

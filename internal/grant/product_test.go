@@ -53,8 +53,9 @@ func TestNextEnd(t *testing.T) {
 	rules := Rules{
 		APIs:      []API{{Name: "v1", Deprecation: &Deprecation{Sunset: "2030-01-01T00:00:00Z"}}, {Name: "v2"}},
 		Approvals: []Approval{{ExpiresAt: "2028-01-01T02:00:00+02:00"}, {}},
+		Denials:   []Denial{{ExpiresAt: "2029-01-01T00:00:00Z"}, {}},
 	}
-	for year, want := range map[int]Instant{2027: "2028-01-01T00:00:00Z", 2028: "2030-01-01T00:00:00Z", 2031: ""} {
+	for year, want := range map[int]Instant{2027: "2028-01-01T00:00:00Z", 2028: "2029-01-01T00:00:00Z", 2029: "2030-01-01T00:00:00Z", 2031: ""} {
 		if got := rules.NextEnd(time.Date(year, 1, 1, 0, 0, 0, 0, time.UTC)); got != want {
 			t.Errorf("in %d: want %q, got %q", year, want, got)
 		}

@@ -90,7 +90,7 @@ func New(namespaces client.Reader, c clock.PassiveClock) *Products {
 }
 
 // OnChange has a function called whenever a product may answer differently: after an edit, and when an
-// approval expires or an API reaches its sunset.
+// approval or a denial expires, or an API reaches its sunset.
 func (p *Products) OnChange(changed func(types.NamespacedName)) {
 	p.mu.Lock()
 	defer p.mu.Unlock()

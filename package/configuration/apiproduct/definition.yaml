@@ -33,6 +33,16 @@ spec:
     - jsonPath: .status.reason
       name: REASON
       type: string
+    - jsonPath: .spec.description
+      name: DESCRIPTION
+      type: string
+    - jsonPath: .spec.contact
+      name: CONTACT
+      type: string
+    - jsonPath: .spec.documentationURL
+      name: DOCUMENTATION
+      priority: 1
+      type: string
     - jsonPath: .status.summary
       name: SUMMARY
       priority: 1
@@ -851,6 +861,16 @@ spec:
                   since only the last entry for an access counts.'
                 items:
                   properties:
+                    at:
+                      description: Time of the decision, as in RFC 3339. It has no
+                        effect.
+                      format: date-time
+                      type: string
+                    by:
+                      description: Who decided. Nothing verifies this field, so Git
+                        or the audit log is the proof.
+                      maxLength: 253
+                      type: string
                     expiresAt:
                       description: Time at which the approval, and with it the access,
                         ends, as in RFC 3339, for example 2027-06-30T00:00:00Z. A
@@ -867,6 +887,11 @@ spec:
                       description: Namespace of the APIAccess.
                       maxLength: 63
                       minLength: 1
+                      type: string
+                    note:
+                      description: Remark on the decision. Anyone who may read the
+                        product can read it.
+                      maxLength: 300
                       type: string
                     plan:
                       description: Name of the plan within the product.
@@ -885,6 +910,12 @@ spec:
                 - name
                 - plan
                 x-kubernetes-list-type: map
+              contact:
+                description: How teams reach the product's owner, such as an email
+                  address or a chat channel. The catalogue shows it, and so does each
+                  message that sends a team to the owner.
+                maxLength: 200
+                type: string
               denials:
                 default: []
                 description: Requests that the owner declines. An access that has
@@ -893,6 +924,22 @@ spec:
                   is created again. A denial wins over an approval.
                 items:
                   properties:
+                    at:
+                      description: Time of the decision, as in RFC 3339. It has no
+                        effect.
+                      format: date-time
+                      type: string
+                    by:
+                      description: Who decided. Nothing verifies this field, so Git
+                        or the audit log is the proof.
+                      maxLength: 253
+                      type: string
+                    expiresAt:
+                      description: Time at which the denial ends, as in RFC 3339,
+                        for example 2027-06-30T00:00:00Z.
+                      format: date-time
+                      pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
+                      type: string
                     name:
                       description: Name of the APIAccess.
                       maxLength: 253
@@ -902,6 +949,11 @@ spec:
                       description: Namespace of the APIAccess.
                       maxLength: 63
                       minLength: 1
+                      type: string
+                    note:
+                      description: Remark on the decision. Anyone who may read the
+                        product can read it.
+                      maxLength: 300
                       type: string
                     plan:
                       description: Name of the plan within the product.
@@ -925,6 +977,21 @@ spec:
                 - name
                 - plan
                 x-kubernetes-list-type: map
+              description:
+                description: What the product offers, in one line. The catalogue shows
+                  it.
+                maxLength: 200
+                type: string
+              documentationURL:
+                description: URL of the product's documentation. The catalogue shows
+                  it, and so does each message that sends a team to the product's
+                  owner.
+                maxLength: 1024
+                type: string
+                x-kubernetes-validations:
+                - message: documentationURL must be an http or https URL; percent-encode
+                    spaces and other special characters
+                  rule: self.matches("^https?://[-A-Za-z0-9._~:/?#@!$&'()*+,;=%]+$")
               llm:
                 description: A model to offer in place of apis. Each approval gets
                   an LlmProxy with its plan's budget, and its access gets a key for
@@ -1429,7 +1496,8 @@ spec:
                     type: string
                 type: object
               countedAt:
-                description: Time when the counts or unmatchedApprovals last changed.
+                description: Time when the counts, unmatchedApprovals or unmatchedDenials
+                  last changed.
                 format: date-time
                 type: string
               message:
@@ -1492,6 +1560,23 @@ spec:
                       type: string
                     plan:
                       description: Plan in the approval.
+                      type: string
+                  type: object
+                maxItems: 20
+                type: array
+              unmatchedDenials:
+                description: The first 20 entries of spec.denials whose plan no access
+                  of that name has or asks for.
+                items:
+                  properties:
+                    name:
+                      description: Name in the denial.
+                      type: string
+                    namespace:
+                      description: Namespace in the denial.
+                      type: string
+                    plan:
+                      description: Plan in the denial.
                       type: string
                   type: object
                 maxItems: 20

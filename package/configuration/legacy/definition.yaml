@@ -24,10 +24,10 @@ spec:
     - jsonPath: .spec.productRef.name
       name: PRODUCT
       type: string
-    - jsonPath: .status.api
+    - jsonPath: .status['api','requestedApi']
       name: API
       type: string
-    - jsonPath: .status.plan
+    - jsonPath: .status['plan','requestedPlan']
       name: PLAN
       type: string
     - jsonPath: .status.state
@@ -38,6 +38,9 @@ spec:
       type: string
     - jsonPath: .status.reason
       name: REASON
+      type: string
+    - jsonPath: .status.expiresAt
+      name: EXPIRES
       type: string
     - jsonPath: .status.summary
       name: SUMMARY
@@ -61,8 +64,8 @@ spec:
             properties:
               api:
                 description: Name of an API in the product's spec.apis. May be unset
-                  if the product has only one API. Cannot be changed once the subscription
-                  exists.
+                  if the product has only one API, which the access then keeps when
+                  the product gets more. Cannot be changed once the subscription exists.
                 maxLength: 63
                 minLength: 1
                 type: string
@@ -292,7 +295,20 @@ spec:
                 type: string
               reason:
                 description: Reason of the first of the conditions Accepted, Applied
-                  and SecretPublished that is not True. Unset if all are True.
+                  and SecretPublished that is not True. If all are True, it is ApiDeprecated
+                  for an API that is being retired, and otherwise unset.
+                type: string
+              requestedApi:
+                description: Name of the API that the access asks for. Set only while
+                  the access has no Subscription.
+                type: string
+              requestedPlan:
+                description: Name of the plan that the access asks for. Set only while
+                  the access has no Subscription or ApiKey.
+                type: string
+              requestedProduct:
+                description: Namespace and name of the product that requestedApi belongs
+                  to.
                 type: string
               secret:
                 description: The Secret that contains the token. A new Secret name

@@ -45,6 +45,7 @@ want:
             v1, v2'
           observedGeneration: 0
           reason: ApiUnknown
+          requestedPlan: bronze
           summary: 'no access: ApiUnknown'
     resources:
       ApiUnknown:

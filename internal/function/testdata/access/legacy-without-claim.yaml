@@ -44,6 +44,9 @@ want:
             its resources; replace it with a claim, which is an APIAccess of the group
             legacy.apiplatform.crossplane.io
           reason: ClaimMissing
+          requestedApi: v1
+          requestedPlan: bronze
+          requestedProduct: /books
           summary: 'no access: ClaimMissing'
   meta:
     tag: a-tag

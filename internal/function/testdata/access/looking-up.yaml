@@ -40,6 +40,9 @@ want:
           message: the product is being looked up
           observedGeneration: 0
           reason: LookingUp
+          requestedApi: v1
+          requestedPlan: bronze
+          requestedProduct: shop/books
           summary: 'no access: LookingUp'
   meta:
     tag: a-tag

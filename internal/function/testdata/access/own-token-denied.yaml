@@ -50,6 +50,9 @@ want:
             of the product to Allow
           observedGeneration: 0
           reason: OwnTokenDenied
+          requestedApi: v1
+          requestedPlan: bronze
+          requestedProduct: shop/books
           summary: 'no access: OwnTokenDenied'
     resources:
       OwnTokenDenied:

@@ -46,6 +46,9 @@ want:
             these in spec.plan: bronze, gold'
           observedGeneration: 0
           reason: PlanUnknown
+          requestedApi: v1
+          requestedPlan: silver
+          requestedProduct: shop/books
           summary: 'no access: PlanUnknown'
     resources:
       PlanUnknown:

@@ -46,6 +46,9 @@ want:
             name another one in spec.productRef
           observedGeneration: 0
           reason: ProductDeleting
+          requestedApi: v1
+          requestedPlan: bronze
+          requestedProduct: shop/books
           summary: 'no access: ProductDeleting'
     resources:
       ProductDeleting:

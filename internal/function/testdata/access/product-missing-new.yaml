@@ -44,6 +44,9 @@ want:
             to create it
           observedGeneration: 0
           reason: ProductMissing
+          requestedApi: v1
+          requestedPlan: bronze
+          requestedProduct: shop/books
           summary: 'no access: ProductMissing'
     resources:
       ProductMissing:

@@ -48,6 +48,9 @@ want:
             to another name
           observedGeneration: 0
           reason: SecretNameTaken
+          requestedApi: v1
+          requestedPlan: bronze
+          requestedProduct: shop/books
           summary: 'no access: SecretNameTaken'
     resources:
       SecretNameTaken:

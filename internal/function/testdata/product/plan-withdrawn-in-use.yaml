@@ -167,6 +167,18 @@ want:
             providerConfigRef:
               kind: ClusterProviderConfig
               name: default
+      roster:
+        ready: READY_TRUE
+        resource:
+          apiVersion: v1
+          data:
+            accesses.json: '{"generation":0,"accesses":[]}'
+          kind: ConfigMap
+          metadata:
+            labels:
+              access.apiplatform.crossplane.io/product: books
+            name: apiplatform-accesses-books
+            namespace: shop
       usage-of-api-v1:
         ready: READY_FALSE
         resource:

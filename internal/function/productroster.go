@@ -1,0 +1,227 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"encoding/json"
+	"slices"
+	"strings"
+	"time"
+
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+)
+
+// nameRoster is the composition name of the ConfigMap that lists a product's accesses.
+const nameRoster = "roster"
+
+// maxRosterSize keeps the ConfigMap below Kubernetes' limit of 1 MiB.
+const maxRosterSize = 900 << 10
+
+// composeRoster lists the accesses in a ConfigMap. The product's status cannot have the list, because each
+// change of that status reconciles all accesses.
+func (c productFacts) composeRoster(v *decision, listings []grant.Listing) {
+	var data map[string]any
+	switch observed := c.Observed[nameRoster]; {
+	case c.LookedUp:
+		data = map[string]any{grant.RosterKey: encodeRoster(c.Generation, listings)}
+	case observed != nil:
+		data = fields(observed.Object.Object, "data")
+	default:
+		return
+	}
+	v.Composed[nameRoster] = desiredResource{Ready: true, Object: map[string]any{
+		"apiVersion": "v1",
+		"kind":       "ConfigMap",
+		"metadata":   map[string]any{"name": grant.RosterName(c.Name), "namespace": c.Namespace, "labels": map[string]any{grant.LabelProduct: c.Name}},
+		"data":       data,
+	}}
+}
+
+func encodeRoster(generation int64, listings []grant.Listing) string {
+	roster := grant.Roster{Generation: generation, Accesses: listings}
+	for {
+		text, _ := json.Marshal(roster) // Strings and numbers always have an encoding.
+		if len(text) <= maxRosterSize {
+			return string(text)
+		}
+		fitting := len(roster.Accesses) * maxRosterSize / len(text)
+		roster.Accesses, roster.Omitted = listings[:fitting], len(listings)-fitting
+	}
+}
+
+// listings returns the product's holders and requests, sorted by name. v has the product's composed resources.
+func (c productFacts) listings(v decision) []grant.Listing {
+	type key struct {
+		grant.Request
+		claim bool
+	}
+	all, held, rules := []grant.Listing{}, map[key]int{}, c.Spec.rules()
+	for _, o := range c.granted() {
+		for _, l := range c.listHolder(rules, v, o) {
+			held[key{l.Request, l.Claim}], all = len(all), append(all, l)
+		}
+	}
+	for _, usage := range c.Requests {
+		if usage.GetDeletionTimestamp() != nil {
+			continue
+		}
+		r, annotations := requestIn(usage), usage.GetAnnotations()
+		if i, ok := held[key{r, isOfClaim(usage)}]; ok {
+			// A holder asks again when it has lost its approval.
+			all[i].Purpose = annotations[AnnotationPurpose]
+			continue
+		}
+		all = append(all, grant.Listing{
+			Request: r, Claim: isOfClaim(usage), Application: annotations[AnnotationApplication], API: annotations[grant.AnnotationAPI],
+			Purpose: annotations[AnnotationPurpose], State: grant.Requested, Reason: cmp.Or(rules.Answer(r, c.Now).Refusal, reasonPending),
+		})
+	}
+	slices.SortStableFunc(all, func(a, b grant.Listing) int {
+		return cmp.Or(strings.Compare(a.Namespace, b.Namespace), strings.Compare(a.Name, b.Name), strings.Compare(a.Plan, b.Plan))
+	})
+	return all
+}
+
+func isOfClaim(composed *unstructured.Unstructured) bool {
+	owner := metav1.GetControllerOfNoCopy(composed)
+	return owner != nil && owner.Kind == kindLegacyAccess
+}
+
+// listHolder lists a Subscription or ApiKey under the plan that the gateway has. While a change of plan is
+// not applied, it also lists the request for the new plan.
+func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.Unstructured) []grant.Listing {
+	access, asked, _ := grant.AccessOf(o)
+	r := &resource{Object: o}
+	listing := func(plan string, state grant.State) grant.Listing {
+		return grant.Listing{
+			Request: grant.Request{Namespace: access.Namespace, Name: access.Name, Plan: plan}, Claim: isOfClaim(o), API: access.API,
+			Application: cmp.Or(text(o.Object, "spec", "forProvider", "applicationId"), o.GetLabels()[labelApplication]),
+			State:       state, Reason: c.holderReason(rules, access, plan, r),
+			ExpiresAt: grant.ParseInstant(cmp.Or(text(o.Object, "spec", "expiresAt"), text(o.Object, "spec", "forProvider", "expiresAt"))),
+		}
+	}
+	if c.Spec.LLM != nil {
+		l := listing(asked, keyStateAtGateway(r, c.Now))
+		if proxy := v.Composed[prefixProxy+access.Namespace+"/"+access.Name]; l.Reason == "" && (!proxy.Ready || rules.IsSuperseded(l.Request)) {
+			// The proxy has the plan's budget.
+			l.Reason = reasonProductNotReady
+		}
+		return []grant.Listing{l}
+	}
+	l := listing(c.planAtGateway(rules, access, asked, o), tokenStateAtGateway(r))
+	if l.State == grant.Inactive {
+		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r), ". But "), ignoredSuspension(r))
+	}
+	if l.Plan == asked {
+		return []grant.Listing{l}
+	}
+	move := listing(asked, grant.Requested)
+	move.Reason = cmp.Or(move.Reason, reasonPending)
+	return []grant.Listing{l, move}
+}
+
+// planAtGateway returns the name under which the product judges the plan that a subscription has.
+func (c productFacts) planAtGateway(rules grant.Rules, access grant.Access, asked string, sub *unstructured.Unstructured) string {
+	id := text(sub.Object, "status", "atProvider", "subscriptionPlanId")
+	var names []string
+	for _, p := range c.Status.Plans {
+		if id != "" && p.ID == id {
+			names = append(names, p.Name)
+		}
+	}
+	if len(names) == 0 || slices.Contains(names, asked) || id == text(sub.Object, "spec", "forProvider", "subscriptionPlanId") {
+		return asked
+	}
+	return rules.NameFor(access, c.Now, names)
+}
+
+// holderReason says why the gateway lacks what a holder asks for, or returns "".
+func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan string, r *resource) string {
+	o, recorded := r.Object.Object, grant.Recorded(r.Object.GetAnnotations())
+	// The product does not read Namespaces. The access and the provider do.
+	access.Excluded = recorded.Withheld == grant.ReasonNamespaceNotAllowed || text(o, "status", "grant", "withdrawn") == access.Exclusion()
+	p := rules.Permit(access, recorded, c.Now, plan)
+	_, applied := managedState(nil, r)
+	switch {
+	case p.Withheld != "":
+		return p.Withheld
+	case applied.Status != isTrue && !slices.Contains([]string{reasonExpired, reasonSuspended, reasonWithdrawn}, applied.Reason):
+		return applied.Reason
+	case recorded.Withheld != "", isVetoed(r), recorded.ApprovedUntil != p.ApprovedUntil:
+		// The access or the provider has yet to follow the owner's last decision.
+		return reasonPending
+	case flag(o, "spec", "suspended"), text(o, "spec", "forProvider", "status") == string(v1alpha1.SubscriptionInactive):
+		return reasonSuspended
+	case applied.Status != isTrue, applied.Reason == reasonExpired:
+		return applied.Reason
+	}
+	return ""
+}
+
+// tokenStateAtGateway returns Inactive only if the gateway has shown it, because the plugin's deny reports
+// success on that. Package withdrawal applies the same rules to a typed Subscription.
+func tokenStateAtGateway(sub *resource) grant.State {
+	o := sub.Object.Object
+	switch {
+	case text(o, "status", "refusedId") != "":
+		// The subscription is another resource's.
+		return grant.Inactive
+	case text(o, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) && !flag(o, "status", "atProvider", "missing"):
+		return grant.Active
+	case fields(o, "status", "createAttempt") != nil, isUnanswered(sub):
+		return grant.Unknown
+	case fields(o, "status", "replacement") != nil && !isTrueNow(sub, typeSynced):
+		// Status does not describe the second subscription, which a failed reconcile may have left active.
+		return grant.Unknown
+	}
+	return grant.Inactive
+}
+
+// keyStateAtGateway is tokenStateAtGateway for an ApiKey.
+func keyStateAtGateway(key *resource, now time.Time) grant.State {
+	switch {
+	case keyWorks(key, now):
+		return grant.Active
+	case isUnanswered(key), isTrueNow(key, string(v1alpha1.TypeStaleAtRouter)):
+		return grant.Unknown
+	}
+	return grant.Inactive
+}
+
+// isUnanswered reports whether a resource's status is empty only because the gateway has not answered about
+// the resource yet, as after its creation or a restore.
+func isUnanswered(r *resource) bool {
+	if text(r.Object.Object, "status", "atProvider", "id") != "" {
+		return false
+	}
+	applied, known := conditionOf(r.Object, TypeApplied)
+	return !known || applied.Status == isUnknown || applied.Reason == string(v1alpha1.ReasonGatewayChanged)
+}
+
+// ignoredSuspension returns the provider's warning that a Subscription's API admits calls without a token, or "".
+func ignoredSuspension(sub *resource) string {
+	applied, _ := conditionOf(sub.Object, TypeApplied)
+	if _, rest, found := strings.Cut(applied.Message, ", but calls to API"); found {
+		return "calls to API" + rest
+	}
+	return ""
+}
