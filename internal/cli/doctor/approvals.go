@@ -18,7 +18,6 @@ package doctor
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
 	"slices"
 	"strings"
@@ -26,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // checkApprovals finds the approvals and denials that a product's manifest lacks. A server-side apply leaves
@@ -46,29 +46,12 @@ func checkApprovals(out findings, f *facts) {
 			for _, stray := range slices.Backward(managers.Strays(list, "spec", noun+"s")) {
 				fields, _ := list[stray.Index].(map[string]any)
 				text := func(name string) string { s, _ := fields[name].(string); return s }
-				e := entry{path: fmt.Sprintf("/spec/%ss/%d", noun, stray.Index), namespace: text("namespace"), name: text("name"), plan: text("plan")}
+				e := grant.Request{Namespace: text("namespace"), Name: text("name"), Plan: text("plan")}
 				out.add(Warning,
 					fmt.Sprintf("APIProduct %s/%s keeps the %s of plan %q for %s/%s, which the manifest that %s applies lacks; its field manager is %s",
-						product.GetNamespace(), product.GetName(), noun, e.plan, e.namespace, e.name, managers.Deployer, cmp.Or(strings.Join(stray.Owners, " and "), "unknown")),
-					fmt.Sprintf("To keep the %s, add it to the manifest. To %s, remove it with: %s", noun, of.effect, e.removal(&product)), nil)
+						product.GetNamespace(), product.GetName(), noun, e.Plan, e.Namespace, e.Name, managers.Deployer, cmp.Or(strings.Join(stray.Owners, " and "), "unknown")),
+					fmt.Sprintf("To keep the %s, add it to the manifest. To %s, remove it with: %s", noun, of.effect, fieldmanager.Removal(&product, noun+"s", stray.Index, e)), nil)
 			}
 		}
 	}
-}
-
-// An entry is an approval or a denial, at a JSON pointer in its product.
-type entry struct{ path, namespace, name, plan string }
-
-// removal returns the shell command that removes the entry. The command fails if another entry has taken its place.
-func (e entry) removal(product *unstructured.Unstructured) string {
-	type operation struct {
-		Op    string `json:"op"`
-		Path  string `json:"path"`
-		Value string `json:"value,omitempty"`
-	}
-	patch, _ := json.Marshal([]operation{ // Strings always have an encoding.
-		{"test", e.path + "/namespace", e.namespace}, {"test", e.path + "/name", e.name}, {"test", e.path + "/plan", e.plan}, {Op: "remove", Path: e.path},
-	})
-	// The schema allows any character in an entry, and a single quote would end the shell's string.
-	return fmt.Sprintf("kubectl -n %s patch apiproduct %s --type json -p '%s'", product.GetNamespace(), product.GetName(), strings.ReplaceAll(string(patch), "'", `\u0027`))
 }

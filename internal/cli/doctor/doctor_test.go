@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 )
 
@@ -219,6 +220,29 @@ func TestOwnersAndExpiry(t *testing.T) {
 	f.want(lines, "resources error shop observed owned", "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key")
 	_, lines = f.check(0, "--days", "1", "--skip", "owners,resources")
 	f.want(lines)
+}
+
+// Crossplane would revert an edit of a composed Subscription.
+func TestExpiryOfAnAccess(t *testing.T) {
+	soon := time.Now().Add(72 * time.Hour).UTC().Truncate(time.Second)
+	for cause, remedy := range map[string]string{
+		grant.AnnotationSunset: "the API's successor", grant.AnnotationApprovedUntil: "access approve NAMESPACE/NAME --expires", "other": "spec.expiresAt in its APIAccess",
+	} {
+		f := newFixture(t, emulator.Options{Generation: emulator.InPlace})
+		f.addAPI("books", "/books", validated)
+		f.do(http.MethodPost, "/subscriptions", fields{"externalRefId": "id", "apiId": "books", "subscriptionToken": "SECRET"})
+		mg := &gatewayv1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{
+			Namespace: "shop", Name: "jukebox-1a2b", Labels: map[string]string{grant.LabelProduct: "books"},
+			Annotations: map[string]string{grant.AnnotationAccess: "jukebox", grant.AnnotationPlan: "gold", cause: soon.Format(time.RFC3339)},
+		}}
+		mg.Spec.ExpiresAt, mg.Status.Deployed, mg.Status.AtProvider.ID, mg.Status.AtProvider.Endpoint = new(metav1.NewTime(soon)), true, "id", f.gw.Endpoint()
+		f.Cluster = fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(mg).Build()
+
+		got := clitest.Run[Command](t, f.Options, "--endpoint", f.gw.URL(), "--skip", "resources")
+		if !strings.Contains(got.Stdout, remedy) || !strings.Contains(got.Stdout, "APIAccess/jukebox in shop") || strings.Contains(got.Stdout, "jukebox-1a2b") {
+			t.Errorf("%s: want the access and %q, got %+v", cause, remedy, got)
+		}
+	}
 }
 
 // The gateway's list has one date for each entry, and a Certificate's status knows which expiry makes calls fail.
