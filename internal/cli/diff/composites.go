@@ -48,6 +48,8 @@ type composite struct {
 	indirect bool
 	// unknown has a note for each value that a deployment tool has yet to replace.
 	unknown []string
+	// keepsGrant is true if the files remove something that gives access, and another field manager keeps it.
+	keepsGrant bool
 	// parts are the composed resources by their names in the composition.
 	parts map[string]*part
 	// last is the function's latest answer. Saw has the versions of the kinds that it rests on, and is
@@ -227,7 +229,7 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s: %v", c.name, err))
 			return false
 		}
-		c.object, c.Notes = merged, append(c.Notes, kept...)
+		c.object, c.Notes, c.keepsGrant = merged, append(c.Notes, keptNotes(kept)...), slices.ContainsFunc(kept, isKeptGrant)
 	}
 	admitted := true
 	for _, problem := range schema.OfComposite(c.name.group, c.Kind).Admit(ctx, c.object) {
@@ -309,7 +311,7 @@ func (p *preview) relabelledNamespaces(ctx context.Context) sets.Set[string] {
 			found.Insert(name.key.Name)
 		}
 		_, kept, _ := deployed(before, p.change.objects[name].Object()) // readNamespace had no error with it.
-		p.warnOfKept(kindNamespace+" "+name.key.Name, kept)
+		p.reportKeptLabels(ctx, name, after.GetLabels(), kept)
 	}
 	return found
 }

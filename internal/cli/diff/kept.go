@@ -40,8 +40,8 @@ func requiredField(kind string) []string {
 }
 
 // deployed returns the stored object after a user's manifest is applied. If a tool deploys the object by
-// server-side apply, the fields of other field managers stay, and the notes name them.
-func deployed(stored client.Object, manifest fields) (after fields, notes []string, err error) {
+// server-side apply, the fields of other field managers stay, and are returned too.
+func deployed(stored client.Object, manifest fields) (after fields, kept []fieldmanager.Kept, err error) {
 	if after, err = applied(stored, manifest); err != nil {
 		return nil, nil, err
 	}
@@ -53,8 +53,12 @@ func deployed(stored client.Object, manifest fields) (after fields, notes []stri
 	if err != nil {
 		return nil, nil, err
 	}
-	after, kept := managers.Keep(before, manifest, after)
-	for len(kept) > 0 {
+	after, kept = managers.Keep(before, manifest, after)
+	return after, kept, nil
+}
+
+func keptNotes(kept []fieldmanager.Kept) (notes []string) {
+	for kept = slices.Clone(kept); len(kept) > 0; {
 		// The entries of one list share a note, because there may be a thousand.
 		first, entries := kept[0], []string{}
 		kept = slices.DeleteFunc(kept, func(k fieldmanager.Kept) bool {
@@ -66,7 +70,7 @@ func deployed(stored client.Object, manifest fields) (after fields, notes []stri
 		})
 		notes = append(notes, keptNote(first, entries))
 	}
-	return after, notes, nil
+	return notes
 }
 
 func keptNote(k fieldmanager.Kept, entries []string) string {
@@ -79,11 +83,11 @@ func keptNote(k fieldmanager.Kept, entries []string) string {
 	if k.Entry == "" {
 		return fmt.Sprintf("%s stays although the manifest lacks it, because %s; give the field a value in the manifest, or remove it with kubectl edit", k.Path, why)
 	}
-	return fmt.Sprintf("in %s, %s stays although the manifest lacks it, because %s; after the apply, remove the entry with kubectl edit", k.Path, firstOf(entries), why)
+	return fmt.Sprintf("in %s, %s stays although the manifest lacks it, because %s; remove the entry with kubectl edit", k.Path, firstOf(entries), why)
 }
 
-func (p *preview) warnOfKept(object string, notes []string) {
-	for _, note := range notes {
+func (p *preview) warnOfKept(object string, kept []fieldmanager.Kept) {
+	for _, note := range keptNotes(kept) {
 		p.env.Log.Warnf("%s: %s", object, note)
 	}
 }

@@ -18,6 +18,7 @@ package diff
 
 import (
 	"context"
+	"slices"
 	"strings"
 	"testing"
 
@@ -138,9 +139,15 @@ func TestServerSideApply(t *testing.T) {
 			for _, w := range tc.writes[:len(tc.writes)-1] {
 				s.write(w)
 			}
-			got, notes, err := deployed(s.live(), productWith(t, last.spec).Object)
+			got, kept, err := deployed(s.live(), productWith(t, last.spec).Object)
 			if err != nil {
 				t.Fatal(err)
+			}
+			notes := keptNotes(kept)
+			// A denial that stays admits nobody, and a manifest cannot withdraw what it never had.
+			withdraws := tc.note != "" && !slices.Contains([]string{"NeverRecorded", "Denial", "RecordedExpiry", "SecondManifest"}, name)
+			if slices.ContainsFunc(kept, isKeptGrant) != withdraws {
+				t.Errorf("want a withdrawal without effect to be %t, got %+v", withdraws, kept)
 			}
 			s.write(last)
 			// Both get the defaults, which this server lacks.
@@ -162,7 +169,7 @@ func TestServerSideApply(t *testing.T) {
 // contract: G5
 func TestClientSideApplyBesideAnotherManager(t *testing.T) {
 	manifest := fields{"apiVersion": "v1", "kind": kindNamespace, "metadata": fields{"name": "team"}}
-	got, notes, err := deployed(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
+	got, kept, err := deployed(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{
 		Name:        "team",
 		Labels:      map[string]string{"tier": "one", "mesh": "on"},
 		Annotations: map[string]string{corev1.LastAppliedConfigAnnotation: `{"metadata":{"name":"team","labels":{"tier":"one"}}}`},
@@ -174,8 +181,8 @@ func TestClientSideApplyBesideAnotherManager(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if tier := textAt(got, "metadata", "labels", "tier"); tier != "" || len(notes) > 0 {
-		t.Errorf("the label tier is predicted to be %q, with the notes %q", tier, notes)
+	if tier := textAt(got, "metadata", "labels", "tier"); tier != "" || len(kept) > 0 {
+		t.Errorf("the label tier is predicted to be %q, and %+v to stay", tier, kept)
 	}
 }
 
@@ -230,14 +237,18 @@ func TestPatchedThenRemovedFromGit(t *testing.T) {
 				return err
 			},
 		})
-		for _, tc := range []struct{ files, removed, stays, change string }{
-			{productYAML, "  approvals: [{namespace: team, name: old, plan: gold}]\n", `{"name":"old","namespace":"team","plan":"gold"} stays`, "team/old (claim): suspend"},
-			{teamYAML + productYAML, ", labels: {tier: one}", "Namespace team: metadata.labels.tier stays", "team/app: suspend"},
-			{subscription, ", status: REVOKED", "Subscription default/ended: spec.forProvider.status stays", "default/ended: update"},
+		for _, tc := range []struct {
+			files, removed, stays, change string
+			// withdraws is true if the removal is meant to end access.
+			withdraws bool
+		}{
+			{productYAML, "  approvals: [{namespace: team, name: old, plan: gold}]\n", `{"name":"old","namespace":"team","plan":"gold"} stays`, "team/old (claim): suspend", true},
+			{teamYAML + productYAML, ", labels: {tier: one}", "Namespace team: refused\n  metadata.labels.tier stays", "team/app: suspend", true},
+			{subscription, ", status: REVOKED", "Subscription default/ended: spec.forProvider.status stays", "default/ended: update", false},
 		} {
 			got := clitest.Run[Command](t, clitest.Options{Cluster: cluster, Stdin: strings.Replace(tc.files, tc.removed, "", 1)}, "-f", "-")
 			stays := deployer == "argocd-controller"
-			if (got.Code == 0) != stays || strings.Contains(got.Stdout+got.Stderr, tc.stays) != stays || strings.Contains(got.Stdout, tc.change) == stays {
+			if (got.Code == 0) != (stays && !tc.withdraws) || strings.Contains(got.Stdout+got.Stderr, tc.stays) != stays || strings.Contains(got.Stdout, tc.change) == stays {
 				t.Errorf("%s without %q: want that it stays to be %t, got %+v", deployer, tc.removed, stays, got)
 			}
 		}

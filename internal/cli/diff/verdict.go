@@ -56,6 +56,7 @@ func (p *preview) withComposites(results []Result) []Result {
 		if c.Action == "" {
 			c.decide(parts, p.deleted)
 		}
+		c.refuseIdleWithdrawal()
 		if c.indirect && c.isNews() {
 			c.note("it is not in the files")
 		}

@@ -32,6 +32,8 @@ type Kept struct {
 	Entry string
 	// Owners are the other field managers that own it. An entry may have none.
 	Owners []string
+	// Removed is true if the previous manifest had it, so that the new manifest means to remove it.
+	Removed bool
 }
 
 // Keep corrects after, which is the stored object merged with a manifest as if the deployer were its only
@@ -59,7 +61,7 @@ func (k *keeper) object(prefix string, ms managers, stored, manifest, after obje
 		if of.child() == "" {
 			if others := of.owners(editor, contributor); !present && len(others) > 0 {
 				if out[name] = stored[name]; len(of.owners(deployer)) > 0 {
-					k.kept = append(k.kept, Kept{Path: path, Owners: others})
+					k.kept = append(k.kept, Kept{Path: path, Owners: others, Removed: true})
 				}
 			}
 			continue
@@ -104,7 +106,7 @@ func (k *keeper) list(path string, ms managers, stored, after []any) []any {
 		} else if others := of.owners(editor, contributor); len(others) > 0 || len(of.owners(deployer, absorbed)) == 0 {
 			out, keys = slices.Insert(out, next, entry), slices.Insert(keys, next, key)
 			next++
-			k.kept = append(k.kept, Kept{Path: path, Entry: name, Owners: others})
+			k.kept = append(k.kept, Kept{Path: path, Entry: name, Owners: others, Removed: len(of.owners(deployer)) > 0})
 		}
 	}
 	return out

@@ -1,0 +1,128 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"context"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+)
+
+// This file finds the changes that are meant to end access, and would not. Their outcome is Refused, so that
+// they fail a merge gate. Otherwise the author and the reviewers would believe that the access has ended.
+
+const noEffect = "this withdrawal would have no effect"
+
+// refuseIdleWithdrawal refuses a withdrawal in a resource that is paused, or may not write.
+func (it *item) refuseIdleWithdrawal(now time.Time) {
+	// A note says why the provider would do nothing. Without one, the gateway has the withdrawal already.
+	if it.Action != Unchanged || len(it.Notes) == 0 || it.stored == nil || withdrawal.Pending(it.stored, false, now) != "" {
+		return
+	}
+	if pending := withdrawal.Pending(it.mg, false, now); pending != "" {
+		it.Action = Refused
+		it.note(noEffect + ": " + pending)
+	}
+}
+
+// refuseIdleWithdrawal refuses a grant that stays, a new denial that matches nothing, and the suspension of a
+// paused access.
+func (c *composite) refuseIdleWithdrawal() {
+	if c.stored == nil || c.Pruned || c.Action != Unchanged && c.Action != Update {
+		return
+	}
+	isSuspended := func(o fields) bool { return fieldsAt(o, "spec")["suspended"] == true }
+	if c.keepsGrant || isSuspended(c.object) && !isSuspended(c.stored) && meta.IsPaused(&unstructured.Unstructured{Object: c.object}) {
+		c.Action = Refused
+		c.note(noEffect)
+	}
+	if unmatched := c.newUnmatchedDenials(); len(unmatched) > 0 {
+		c.Action, c.Reason = Refused, "Unmatched"
+		c.note(fmt.Sprintf("%s: no access has or asks for the plan in the denial %s; compare the entry with kubectl apiplatform access list", noEffect, firstOf(unmatched)))
+	}
+}
+
+// isKeptGrant reports whether a field or entry of a product gives access, and stays against the manifest's intent.
+func isKeptGrant(k fieldmanager.Kept) bool {
+	return k.Removed && slices.Contains([]string{"spec.approvals", "spec.allowedNamespaces", "spec.apis", "spec.plans"}, k.Path)
+}
+
+// newUnmatchedDenials returns the denials that the files add to a product, and that match none of the accesses
+// which the product would list. An older denial fails no later change, because its access may be gone by now.
+func (c *composite) newUnmatchedDenials() (unmatched []string) {
+	var roster *grant.Roster
+	for _, part := range c.parts {
+		if text := textAt(part.desired, "data", grant.RosterKey); text != "" {
+			_ = json.Unmarshal([]byte(text), &roster) // The function has just encoded it.
+		}
+	}
+	if roster == nil || roster.Omitted > 0 {
+		return nil
+	}
+	known := map[grant.Request]bool{}
+	for _, l := range roster.Accesses {
+		known[l.Request] = true
+	}
+	for _, d := range rulesOf(c.stored).Denials {
+		known[d.Request] = true
+	}
+	for _, d := range rulesOf(c.object).Denials {
+		if !known[d.Request] {
+			unmatched = append(unmatched, d.Request.String())
+		}
+	}
+	return unmatched
+}
+
+func rulesOf(product fields) (rules grant.Rules) {
+	_ = json.Unmarshal([]byte(compact(product["spec"])), &rules) // The product's schema has admitted it.
+	return rules
+}
+
+// reportKeptLabels refuses a Namespace whose manifest removes a label, if the label stays and so keeps a product
+// open to the namespace. Of other fields that stay, it warns.
+func (p *preview) reportKeptLabels(ctx context.Context, namespace fullName, labels map[string]string, kept []fieldmanager.Kept) {
+	intended := maps.Clone(labels)
+	for _, k := range kept {
+		delete(intended, strings.TrimPrefix(k.Path, "metadata.labels."))
+	}
+	if len(intended) < len(labels) {
+		for name, o := range p.storedComposites(ctx) {
+			if name.kind != kindProduct || name.key.Namespace == namespace.key.Name {
+				continue
+			}
+			if rules := rulesOf(o); rules.Allows(labels) && !rules.Allows(intended) {
+				r := namespace.result()
+				r.Action, r.Notes = Refused, append(keptNotes(kept), noEffect)
+				p.others = append(p.others, r)
+				return
+			}
+		}
+	}
+	p.warnOfKept(kindNamespace+" "+namespace.key.Name, kept)
+}
