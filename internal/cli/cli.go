@@ -19,6 +19,7 @@ package cli
 import (
 	"context"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/access"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/diff"
@@ -40,6 +41,7 @@ type commands struct {
 	Whose   whose.Command   `cmd:"" credential:"" help:"Name the owner of the token or key on standard input."`
 	Leaked  leaked.Command  `cmd:"" credential:"" help:"End a leaked token or key for good."`
 	Why     why.Command     `cmd:"" credential:"" help:"Say what the gateway will do with a call, and how to fix a refusal."`
+	Access  access.Command  `cmd:"" help:"List, approve and deny the accesses to your APIProducts."`
 
 	Completion command.Completion `cmd:"" help:"Print a script for shell completion."`
 }

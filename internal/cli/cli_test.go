@@ -37,6 +37,7 @@ func TestArguments(t *testing.T) {
 		"NoTokenArgument":  {args: []string{"whose", "s3cret"}, code: command.ExitFailure, stderr: "are not shown"},
 		"NoTokenAfterName": {args: []string{"leaked", "gwsub/a", "s3cret"}, code: command.ExitFailure, stderr: "are not shown"},
 		"CompleteCommand":  {args: []string{"__complete", "-n", "shop", "ex"}, stdout: "export\t"},
+		"CompleteNested":   {args: []string{"__complete", "access", "ap"}, stdout: "approve\t"},
 		"CompleteFlag":     {args: []string{"__complete", "export", "--man"}, stdout: "--manage\t"},
 		"CompleteChoice":   {args: []string{"__complete", "completion", "z"}, stdout: "zsh\n"},
 		"CompleteFile":     {args: []string{"__complete", "convert", "-f", ""}, stdout: ":0\n"},

@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Package cli is the kubectl plugin. Package connect makes its only clients, and their transports refuse
-// every method but GET. The one exception is the PATCH by which leaked annotates a resource.
+// every method but GET. The exceptions are the PATCH by which leaked annotates a resource or access edits a
+// product, and the SelfSubjectReview by which access learns the user's name.
 //
 // Each command is a package below this one, with a kong struct that is listed in cli.go:
 //

@@ -60,7 +60,7 @@ type KubeFlags struct {
 	Context    string   `help:"Context of the kubeconfig." placeholder:"NAME"`
 	As         string   `help:"User to impersonate in the cluster." placeholder:"USER"`
 	AsGroup    []string `help:"Group to impersonate in the cluster. Can be repeated." placeholder:"GROUP" sep:"none"`
-	Namespace  string   `help:"Namespace of the managed resources and of a ProviderConfig. Default: that of the context." placeholder:"NAME" short:"n"`
+	Namespace  string   `help:"Namespace of the managed resources or APIProducts, and of a ProviderConfig. Default: that of the context." placeholder:"NAME" short:"n"`
 }
 
 // An Env is what a command runs in.
@@ -80,7 +80,7 @@ type globalFlags struct {
 	Version kong.VersionFlag `help:"Print the version."`
 }
 
-const description = `Export, convert and preview manifests for WSO2 API Platform gateways. No command writes to a gateway, and only leaked writes to a cluster.`
+const description = `Export, convert and preview manifests for WSO2 API Platform gateways. No command writes to a gateway, and only leaked, access approve and access deny write to a cluster.`
 
 // readsCredential reports whether an error is about the arguments of a command with the tag credential.
 func readsCredential(err error) bool {

@@ -25,6 +25,7 @@ import (
 	"net"
 	"net/http"
 	"path/filepath"
+	"strings"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -75,7 +76,8 @@ func Cluster(env *command.Env) (client.Reader, error) {
 	return newClient(env, func(next http.RoundTripper) http.RoundTripper { return readOnly{next} })
 }
 
-// Patcher is like Cluster, but its client can also patch. Only the command leaked uses it.
+// Patcher is like Cluster, but its client can also patch, and ask who the user is. Only the commands leaked
+// and access use it.
 func Patcher(env *command.Env) (client.Client, error) {
 	if c, ok := env.Cluster.(client.Client); ok {
 		return c, nil
@@ -110,7 +112,9 @@ var ErrWrite = errors.New("the plugin only reads")
 type readAndPatch struct{ next http.RoundTripper }
 
 func (t readAndPatch) RoundTrip(r *http.Request) (*http.Response, error) {
-	if r.Method == http.MethodPatch {
+	// The API server stores no SelfSubjectReview.
+	asksWho := r.Method == http.MethodPost && strings.HasSuffix(r.URL.Path, "/apis/authentication.k8s.io/v1/selfsubjectreviews")
+	if r.Method == http.MethodPatch || asksWho {
 		return t.next.RoundTrip(r)
 	}
 	return readOnly(t).RoundTrip(r)

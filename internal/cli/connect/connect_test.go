@@ -157,6 +157,8 @@ clusters: [{name: c, cluster: {server: "`+server.URL+`"}}], contexts: [{name: te
 	}
 	if patcher, err := Patcher(env); err != nil || !errors.Is(patcher.Delete(t.Context(), secret), ErrWrite) {
 		t.Errorf("the client of leaked can delete, or is missing: %v", err)
+	} else if err := patcher.Create(t.Context(), secret); !errors.Is(err, ErrWrite) {
+		t.Errorf("a create gave %v", err)
 	}
 	if secret.Namespace != "shop" {
 		t.Errorf("got the namespace %q, want the context's", secret.Namespace)

@@ -74,14 +74,8 @@ func Write(w io.Writer, o runtime.Object, comments ...string) error {
 		return fmt.Errorf("cannot encode a manifest: %w", err)
 	}
 	arrange(root)
-
-	var body bytes.Buffer
-	encoder := yaml.NewEncoder(&body)
-	encoder.SetIndent(2)
-	if err := encoder.Encode(root); err != nil {
-		return fmt.Errorf("cannot encode a manifest: %w", err)
-	}
-	if err := encoder.Close(); err != nil {
+	body, err := Encode(root)
+	if err != nil {
 		return fmt.Errorf("cannot encode a manifest: %w", err)
 	}
 	var out strings.Builder
@@ -89,6 +83,22 @@ func Write(w io.Writer, o runtime.Object, comments ...string) error {
 	for _, c := range comments {
 		out.WriteString("# " + terminal.Safe(c) + "\n")
 	}
+	_, err = io.WriteString(w, out.String()+body)
+	return err
+}
+
+// Encode returns the result of Node as text that is safe to print.
+func Encode(root *yaml.Node) (string, error) {
+	var body bytes.Buffer
+	encoder := yaml.NewEncoder(&body)
+	encoder.SetIndent(2)
+	if err := encoder.Encode(root); err != nil {
+		return "", err
+	}
+	if err := encoder.Close(); err != nil {
+		return "", err
+	}
+	var out strings.Builder
 	for _, r := range body.String() {
 		// Only double-quoted strings have such characters, and the encoder leaves some unescaped.
 		if isHidden(r) {
@@ -97,8 +107,7 @@ func Write(w io.Writer, o runtime.Object, comments ...string) error {
 			out.WriteRune(r)
 		}
 	}
-	_, err = io.WriteString(w, out.String())
-	return err
+	return out.String(), nil
 }
 
 // arrange puts apiVersion first, and drops status.

@@ -1,0 +1,182 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package access
+
+import (
+	"context"
+	"fmt"
+	"io"
+	"time"
+	"unicode/utf8"
+
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+)
+
+const pollInterval = 500 * time.Millisecond
+
+// The limits of the APIProduct's schema, in characters. No API server checks an entry that is only printed.
+const (
+	maxText = 300
+	maxName = 253
+)
+
+// onConflict spreads the retries of owners who decide at the same moment.
+var onConflict = wait.Backoff{Steps: 50, Duration: 20 * time.Millisecond, Factor: 1.05, Jitter: 4}
+
+// DecisionFlags are the arguments that approve and deny share.
+type DecisionFlags struct {
+	Access  string        `arg:"" help:"The access, as access list shows it." name:"NAMESPACE/NAME"`
+	Product string        `help:"The APIProduct. Default: the one in the namespace that has the access." placeholder:"NAME"`
+	Plan    string        `help:"The plan, if the access has one plan and asks for another." placeholder:"NAME"`
+	Expires string        `help:"When the decision ends: a date (at 00:00 UTC), a time as in RFC 3339, a duration such as 12h or 30d, or never." placeholder:"TIME"`
+	Note    string        `help:"A remark to keep with the decision. Anyone who may read the product can read it." placeholder:"TEXT"`
+	Timeout time.Duration `default:"3m" help:"How long to wait for the gateway."`
+}
+
+// A decision is an approval or denial on its way into a product.
+type decision struct {
+	env     *command.Env
+	cluster client.Client
+	// product is as it was before the edit.
+	product product
+	// wanted is what the user asks for, and edit what that means for the product.
+	wanted entry
+	edit   edit
+	// gitOps names the tool that deploys the product from Git, or is empty.
+	gitOps string
+}
+
+// prepare finds the access and its plan. It changes nothing.
+func (f DecisionFlags) prepare(ctx context.Context, env *command.Env, in list, reason string) (*decision, error) {
+	now := time.Now()
+	if utf8.RuneCountInString(f.Note) > maxText || utf8.RuneCountInString(reason) > maxText {
+		return nil, fmt.Errorf("a note or a reason may have at most %d characters; shorten it", maxText)
+	}
+	expiry, err := parseExpiry(f.Expires, now)
+	if err != nil {
+		return nil, err
+	}
+	cluster, err := connect.Patcher(env)
+	if err != nil {
+		return nil, err
+	}
+	products, err := readProducts(ctx, cluster, connect.Namespace(env), f.Product)
+	if err != nil {
+		return nil, err
+	}
+	p, request, err := chooseProduct(products, f.Access)
+	if err != nil {
+		return nil, err
+	}
+	if request.Plan, err = choosePlan(p, request, in, f.Plan, now); err != nil {
+		return nil, err
+	}
+	by, err := userName(ctx, cluster)
+	if err != nil {
+		// A denial must not wait for a name.
+		env.Log.Warnf("the entry does not say who decided, because the API server does not tell your name: %v", err)
+	}
+	wanted := entry{Request: request, ExpiresAt: expiry, Reason: reason, Note: f.Note, By: fmt.Sprintf("%.*s", maxName, by), At: string(grant.InstantOf(now))}
+	return &decision{env: env, cluster: cluster, product: p, wanted: wanted, edit: decideEdit(p, in, wanted, now), gitOps: fieldmanager.GitOpsTool(&p)}, nil
+}
+
+// record writes the decision into the product, and returns the generation that has it.
+func (d *decision) record(ctx context.Context) (generation int64, err error) {
+	err = retry.RetryOnConflict(onConflict, func() (err error) {
+		if generation = d.product.Generation; !d.edit.isNew {
+			return nil
+		}
+		if generation, err = patch(ctx, d.cluster, d.product, d.edit); !kerrors.IsConflict(err) {
+			return err
+		}
+		p, readErr := readProduct(ctx, d.cluster, d.product.key())
+		if readErr != nil {
+			return readErr
+		}
+		d.product, d.edit = p, decideEdit(p, d.edit.in, d.wanted, time.Now())
+		return err
+	})
+	if err != nil {
+		return 0, err
+	}
+	verb, until := map[list]string{approvals: "Approved", denials: "Denied"}[d.edit.in], ""
+	if d.edit.entry.ExpiresAt != "" {
+		until = " until " + d.edit.entry.ExpiresAt
+	}
+	d.say("%s plan %q of %s for %s%s.", verb, d.wanted.Plan, d.product, nameOf(d.wanted.Request), until)
+	return generation, nil
+}
+
+// say prints a result. If Git manages the product, standard output is kept for the entry to commit.
+func (d *decision) say(format string, args ...any) {
+	if d.gitOps != "" {
+		d.env.Log.Infof(format, args...)
+		return
+	}
+	fmt.Fprintln(d.env.Stdout, terminal.Safe(fmt.Sprintf(format, args...)))
+}
+
+func (d *decision) printEntry() error {
+	text, err := d.edit.yaml()
+	if err == nil {
+		_, err = io.WriteString(d.env.Stdout, text)
+	}
+	if err != nil {
+		return fmt.Errorf("cannot print the %s: %w", d.edit.in.noun(), err)
+	}
+	return nil
+}
+
+// await waits until the gateway has the result, and prints the outcome.
+func (d *decision) await(ctx context.Context, generation int64, timeout time.Duration) error {
+	var last outcome
+	progress := d.env.Log.Progress("Waiting for the gateway", 0)
+	// Requests do not get the deadline, so that even the shortest timeout looks once.
+	_ = wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) { // last has the outcome.
+		p, err := readProduct(ctx, d.cluster, d.product.key())
+		if last = decideOutcome(p, d.edit.in, d.wanted.Request, generation, time.Now()); err != nil {
+			last = outcome{missing: err.Error()}
+		}
+		return last.missing == "", nil
+	})
+	progress.End()
+	if last.missing != "" {
+		return fmt.Errorf("the %s for %s is recorded, but not confirmed: %s. To wait longer, run this command again", d.edit.in.noun(), nameOf(d.wanted.Request), last.missing)
+	}
+	if last.result != "" {
+		d.say("%s", last.result)
+	}
+	if d.edit.isNew && d.product.isReplacedByApply(d.edit.in) {
+		last.doubts = append(last.doubts, fmt.Sprintf("the manifest of %s has spec.%s, and its next client-side apply replaces that list; add the entry to the manifest now", d.product, d.edit.in))
+	}
+	for _, doubt := range last.doubts {
+		d.env.Log.Warnf("%s", doubt)
+	}
+	if len(last.doubts) > 0 {
+		return command.ErrFindings
+	}
+	return nil
+}

@@ -1,0 +1,99 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package access
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+)
+
+// An outcome says what the gateway has made of a decision so far.
+type outcome struct {
+	// missing says what the gateway does not have yet. It is empty once there is nothing to wait for.
+	missing string
+	// result says what the gateway has, and doubts why that may not be what the owner expects.
+	result string
+	doubts []string
+}
+
+// lastingReasons keep an approved access from working until somebody acts.
+var lastingReasons = []string{
+	string(v1alpha1.ReasonSuspended), string(v1alpha1.ReasonExpired), grant.ReasonSunset, grant.ReasonRemoved, grant.ReasonNamespaceNotAllowed,
+}
+
+// decideOutcome judges a decision by the product's roster. generation is the product's with the decision.
+func decideOutcome(p product, in list, r grant.Request, generation int64, now time.Time) outcome {
+	refusal := p.rules.Answer(r, now).Refusal
+	if in == approvals && refusal != "" || in == denials && refusal != grant.ReasonDenied {
+		return outcome{doubts: []string{fmt.Sprintf("the %s is no longer in force: it has expired, or somebody has edited %s since; see access list", in.noun(), p)}}
+	}
+	// An older roster is no proof: the access may have got a token since.
+	if p.roster == nil || p.roster.Generation < generation {
+		return outcome{missing: "Crossplane has not reconciled the product; ask the administrator whether Crossplane runs, and whether the product is paused"}
+	}
+	listings := slices.DeleteFunc(p.listings(r), func(l grant.Listing) bool { return l.Plan != r.Plan })
+	if len(listings) == 0 && p.gap() != "" {
+		return outcome{missing: p.gap()}
+	}
+	credential := "token"
+	if p.rules.LLM != nil {
+		credential = "key"
+	}
+	if in == approvals {
+		return outcomeOfApproval(listings, credential)
+	}
+	return outcomeOfDenial(listings, credential)
+}
+
+func outcomeOfApproval(listings []grant.Listing, credential string) outcome {
+	const advice = "the team's APIAccess says why"
+	if len(listings) == 0 {
+		return outcome{missing: fmt.Sprintf("the access has no %s; %s", credential, advice)}
+	}
+	for _, l := range listings {
+		switch {
+		case slices.Contains(lastingReasons, l.Reason):
+			return outcome{doubts: []string{fmt.Sprintf("the %s does not work, for the reason %s; %s", credential, l.Reason, advice)}}
+		case l.Reason != "":
+			return outcome{missing: fmt.Sprintf("the access is %s, with the reason %s; %s", l.State, l.Reason, advice)}
+		case l.State != grant.Active:
+			return outcome{missing: fmt.Sprintf("the access is %s; %s", l.State, advice)}
+		}
+	}
+	return outcome{result: "The gateway accepts its " + credential + "."}
+}
+
+func outcomeOfDenial(listings []grant.Listing, credential string) outcome {
+	o := outcome{result: "It has no " + credential + " with this plan."}
+	for _, l := range listings {
+		switch l.State {
+		case grant.Active, grant.Unknown:
+			return outcome{missing: fmt.Sprintf("the gateway may still accept the %s; ask the administrator to run kubectl apiplatform doctor", credential)}
+		case grant.Inactive:
+			o.result = "The gateway refuses its " + credential + "."
+		case grant.Requested:
+		}
+		if l.Warning != "" {
+			o.doubts = append(o.doubts, l.Warning)
+		}
+	}
+	return o
+}
