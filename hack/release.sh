@@ -133,7 +133,7 @@ build_for_registry() {
   done
 
   # A package cannot carry ClusterRoles or admission policies.
-  { cat examples/access/roles.yaml; echo ---; cat examples/access/policy.yaml; } >"$out/apiplatform-roles.yaml"
+  { cat examples/access/roles.yaml; echo ---; cat examples/access/policy.yaml; echo ---; cat examples/access/owner.yaml; } >"$out/apiplatform-roles.yaml"
 
   cp -R cluster/charts/provider-apiplatform "$tmp/chart"
   edit "s|$upstream/|$public/|" "$tmp/chart/values.yaml" "$tmp/chart/README.md"

@@ -1,5 +1,5 @@
-# The roles for self-service. Apply this file and policy.yaml once per cluster: a Crossplane
-# package can carry neither. Do not give teams Crossplane's own crossplane-edit instead, which
+# The roles for self-service. Apply this file, policy.yaml and owner.yaml once per cluster: a Crossplane
+# package cannot carry them. Do not give teams Crossplane's own crossplane-edit instead, which
 # can also write products, managed resources and status. See docs/self-service.md.
 #
 # With Kubernetes' edit or admin in its namespace, a team can request access, change the

@@ -1,5 +1,6 @@
 # A platform team's namespace and two teams' namespaces. Each team has Kubernetes' edit in
-# its own namespace, and may browse all products. Needs ../roles.yaml and ../policy.yaml.
+# its own namespace, and may browse all products. The group owners decides who may use the products
+# in the namespace platform. Needs ../roles.yaml, ../policy.yaml and ../owner.yaml.
 apiVersion: v1
 kind: Namespace
 metadata:
@@ -45,3 +46,12 @@ roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: apiplatf
 subjects:
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: shop}
 - {apiGroup: rbac.authorization.k8s.io, kind: Group, name: mobile}
+---
+apiVersion: rbac.authorization.k8s.io/v1
+kind: RoleBinding
+metadata:
+  namespace: platform
+  name: owners
+roleRef: {apiGroup: rbac.authorization.k8s.io, kind: ClusterRole, name: apiplatform-product-owner}
+subjects:
+- {apiGroup: rbac.authorization.k8s.io, kind: Group, name: owners}

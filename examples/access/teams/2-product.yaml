@@ -5,6 +5,9 @@ metadata:
   namespace: platform
   name: music
 spec:
+  description: Albums and artists
+  documentationURL: https://docs.example.org/music
+  contact: music@example.org
   # The namespaces that may request access, besides the product's own.
   allowedNamespaces:
     matchLabels:

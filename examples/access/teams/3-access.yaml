@@ -1,4 +1,4 @@
-# A team's request, from its own namespace. See docs/self-service.md#request-access.
+# A team's request, from its own namespace. See docs/teams.md#request-access.
 apiVersion: access.apiplatform.crossplane.io/v1alpha1
 kind: APIAccess
 metadata:

@@ -1,4 +1,4 @@
-# A request as a claim, for a plan that needs approval. See docs/self-service.md#wait-for-approval.
+# A request as a claim, for a plan that needs approval. See docs/teams.md#wait-for-approval.
 apiVersion: legacy.apiplatform.crossplane.io/v1alpha1
 kind: APIAccess
 metadata:
