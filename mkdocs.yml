@@ -29,6 +29,8 @@ nav:
     - credentials.md
   - Serve teams:
     - self-service.md
+    - product-owners.md
+    - teams.md
     - models.md
     - compositions.md
   - Operate:
@@ -48,6 +50,7 @@ nav:
   - glossary.md
   - Fields of every kind: reference.md
   - annotations.md
+  - self-service-reference.md
   - plugin.md
   - operations.md
 

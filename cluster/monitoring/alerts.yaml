@@ -305,9 +305,7 @@ spec:
         summary: A request for APIProduct {{ $labels.product_namespace }}/{{ $labels.product_name }} has waited more than a day.
         description: >-
           A team has waited {{ $value | humanizeDuration }} for the owner of APIProduct
-          {{ $labels.product_namespace }}/{{ $labels.product_name }} to approve its request. List the requests, oldest first, with
-          `kubectl -n {{ $labels.product_namespace }} get apiproduct {{ $labels.product_name }} -o jsonpath='{.status.waiting}'`.
-          To approve one, add it to spec.approvals, in Git or with
-          `kubectl -n {{ $labels.product_namespace }} patch apiproduct {{ $labels.product_name }} --type json
-          -p '[{"op":"add","path":"/spec/approvals/-","value":{"namespace":"NAMESPACE","name":"NAME","plan":"PLAN"}}]'`.
-          To refuse one, add it to spec.denials.
+          {{ $labels.product_namespace }}/{{ $labels.product_name }} to approve its request. List the requests with
+          `kubectl apiplatform access list -n {{ $labels.product_namespace }} --product {{ $labels.product_name }}`.
+          Approve one with `kubectl apiplatform access approve -n {{ $labels.product_namespace }} NAMESPACE/NAME`,
+          or refuse it with access deny.

@@ -97,7 +97,7 @@ func composedNames(product *unstructured.Unstructured, field string) []string {
 func (s *selfService) steps() []step {
 	return []step{
 		{
-			name: "Create the roles, their admission policy and the namespaces platform, shop and mobile: examples/access/roles.yaml, examples/access/policy.yaml, examples/access/teams/1-namespaces.yaml",
+			name: "Create the roles, their admission policies and the namespaces platform, shop and mobile: examples/access/roles.yaml, examples/access/policy.yaml, examples/access/owner.yaml, examples/access/teams/1-namespaces.yaml",
 			do:   func(ctx context.Context) error { return s.applyAll(ctx, s.teams...) },
 		},
 		{
@@ -130,11 +130,12 @@ const teamCommands = `As the team shop, browse the catalogue, request access, re
 As the team mobile, request a plan that needs approval, with a claim:
 
   kubectl apply -f examples/access/teams/4-claim.yaml --as=dev --as-group=mobile
-  kubectl -n mobile get apiaccesses.legacy.apiplatform.crossplane.io --as=dev --as-group=mobile
+  kubectl -n mobile get apiaccess,claim --as=dev --as-group=mobile
 
-As the platform team, approve the request and look at the gateway:
+As the product's owner, approve the request with the kubectl plugin (docs/plugin.md#install), and look at the gateway:
 
-  kubectl -n platform patch apiproduct music --type json -p '[{"op":"add","path":"/spec/approvals/-","value":{"namespace":"mobile","name":"player","plan":"gold"}}]'
+  kubectl apiplatform access list -n platform --as=ada --as-group=owners
+  kubectl apiplatform access approve -n platform mobile/player --as=ada --as-group=owners
 `
 
 // instructions suggests commands to try as each team.

@@ -104,7 +104,7 @@ func TestCluster(t *testing.T) {
 	})
 
 	w.then("CleanUp", func(w *world) {
-		w.sh(`kubectl delete -f examples/access/roles.yaml -f examples/access/policy.yaml -f examples/access/teams/1-namespaces.yaml
+		w.sh(`kubectl delete -f examples/access/roles.yaml -f examples/access/policy.yaml -f examples/access/owner.yaml -f examples/access/teams/1-namespaces.yaml
 			kubectl -n default delete secret web-shop-token reports-token
 			helm uninstall crossplane --namespace $1
 			kubectl delete validatingwebhookconfiguration crossplane-no-usages
@@ -136,7 +136,8 @@ func (w *world) isUninstalled() {
 
 func selfService(w *world) {
 	const page = "docs/self-service.md#"
-	w.play(page+"install", page+"prepare-for-teams", page+"offer-a-product", page+"request-access", page+"wait-for-approval", page+"approve-a-request")
+	w.play(page+"install", page+"prepare-for-teams", page+"offer-a-product",
+		"docs/teams.md#request-access", "docs/teams.md#wait-for-approval", "docs/product-owners.md#see-who-has-access", "docs/product-owners.md#approve-a-request")
 	w.passes(w.caller("/music/v1.0/albums", "shop", "jukebox"))
 	player := w.caller("/music/v1.0/albums", "mobile", "player")
 	w.passes(player)

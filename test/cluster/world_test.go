@@ -86,7 +86,9 @@ func newWorld(t *testing.T) *world {
 	clone, home := t.TempDir(), t.TempDir()
 	w.must(page.Clone(root, clone))
 
-	path := os.Getenv("PATH")
+	plugin, err := controlplane.BuildProgram(t.Context(), "kubectl-apiplatform")
+	w.must(err)
+	path := filepath.Dir(plugin) + string(os.PathListSeparator) + os.Getenv("PATH")
 	for _, tool := range []string{"kubectl", "helm", "crane"} {
 		path = filepath.Dir(w.tool(tool)) + string(os.PathListSeparator) + path
 	}

@@ -33,16 +33,16 @@ func TestRequestAlert(t *testing.T) {
 	}
 	description := strings.NewReplacer(
 		"{{ $labels.product_namespace }}", "platform", "{{ $labels.product_name }}", "music",
-		"NAMESPACE", "mobile", "NAME", "player", "PLAN", "gold",
+		"NAMESPACE", "mobile", "NAME", "player",
 	).Replace(rules[i].Annotations["description"])
 	commands := regexp.MustCompile("`(kubectl [^`]+)`").FindAllStringSubmatch(description, -1)
 	if len(commands) != 2 {
 		t.Errorf("want a command that lists and one that approves, got %q", commands)
 	}
-	manual := read(t, "docs", "self-service.md")
+	manual := read(t, "docs", "product-owners.md")
 	for _, command := range commands {
 		if !strings.Contains(manual, "$ "+command[1]+"\n") {
-			t.Errorf("docs/self-service.md lacks the command %s", command[1])
+			t.Errorf("docs/product-owners.md lacks the command %s", command[1])
 		}
 	}
 }

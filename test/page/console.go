@@ -64,7 +64,7 @@ func commands(b Block) []command {
 }
 
 var (
-	reading = regexp.MustCompile(`^(kubectl( (--context|-n) \S+)? (get|describe|events) |curl |test )|--dry-run=server`)
+	reading = regexp.MustCompile(`^(kubectl( (--context|-n) \S+)? (get|describe|events|apiplatform access list) |curl |test )|--dry-run=server`)
 	writing = regexp.MustCompile(`(^| )(-X|-d|--data\S*)( |$)`)
 	failing = regexp.MustCompile(`^(Error from server|error:|The \S+ "\S+" is invalid)`)
 )
