@@ -220,6 +220,10 @@ test-cluster: tools $(OLD_PACKAGES) ## Install the packages as Pods by the manua
 bench: tools-integration ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick uses small numbers; BENCH_STRICT=1 fails on a regression; see docs/performance.md)
 	go run ./test/bench -n $(N) $(ARGS)
 
+.PHONY: bench-accesses
+bench-accesses: $(OLD_PACKAGES) tools ## Fail if 250 accesses get Ready, or an approval arrives, over 10 % slower than with the newest release, or FROM=v…
+	@BASELINE=$(abspath $(OLD_PACKAGES)) ACCESSES=$(or $(ACCESSES),250x16) $(RUN) -count=1 -v -timeout 90m -run '^TestManyAccesses$$' $(TESTFLAGS) ./test/crossplane
+
 .PHONY: mutants
 mutants: ## Disable one guard at a time and check that a test fails (ARGS='status-first …' selects some; ARGS=--check only checks that they apply)
 	go run ./test/mutants $(ARGS)

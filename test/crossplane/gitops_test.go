@@ -59,9 +59,9 @@ func entriesLeaveGit(w *world) {
 		w.t.Errorf("doctor would remove entries that the manifest has: %q", commands)
 	}
 
-	predicted := clitest.Run[diff.Command](w.t, clitest.Options{Env: map[string]string{"KUBECONFIG": w.kubeconfig}, Stdin: manifest}, "-f", "-", "--fail-on", "suspend")
-	if predicted.Code != 0 || strings.Count(predicted.Stdout, "because the field manager kubectl-patch owns it") != 2 {
-		w.t.Errorf("want diff to say that the approvals and the denial stay, got %+v", predicted)
+	predicted := clitest.Run[diff.Command](w.t, clitest.Options{Env: map[string]string{"KUBECONFIG": w.kubeconfig}, Stdin: manifest}, "-f", "-", "--fail-on", "refused")
+	if predicted.Code != 1 || strings.Count(predicted.Stdout, "because the field manager kubectl-patch owns it") != 2 {
+		w.t.Errorf("want diff to fail, and to say that the approvals and the denial stay, got %+v", predicted)
 	}
 	w.apply(product)
 	commands := w.removals("platform/games")
@@ -70,16 +70,64 @@ func entriesLeaveGit(w *world) {
 	}
 	w.answers(call, http.StatusOK)
 
-	shell := exec.CommandContext(w.t.Context(), "sh", "-ec", strings.Join(commands, "\n"))
-	shell.Env = slices.Concat(shared.pages.reader.Env, []string{"KUBECONFIG=" + w.kubeconfig})
-	if out, err := shell.CombinedOutput(); err != nil {
-		w.t.Fatalf("%q: %v: %s", commands, err, out)
-	}
+	w.shell(strings.Join(commands, "\n"))
 	w.answers(call, http.StatusForbidden)
 	for _, list := range []string{"approvals", "denials"} {
 		if left, _, _ := unstructured.NestedSlice(w.get(product).Object, "spec", list); len(left) > 0 {
 			w.t.Errorf("spec.%s still has %v", list, left)
 		}
+	}
+	ownerWorksWithGit(w, product, call)
+}
+
+// ownerWorksWithGit has the access shop/arcade approved through Git, and denied past it. A sync is a server-side
+// apply with the field manager of Argo CD or Flux.
+func ownerWorksWithGit(w *world, product *unstructured.Unstructured, call emulator.Call) {
+	owner, inGit := w.asOwner(), product.DeepCopy()
+	sync := func(tool string) {
+		w.t.Helper()
+		if err := w.kube.Apply(w.t.Context(), client.ApplyConfigurationFromUnstructured(inGit.DeepCopy()), client.FieldOwner(tool), client.ForceOwnership); err != nil {
+			w.t.Fatal(err)
+		}
+	}
+	overlay(inGit.Object, map[string]any{"spec": map[string]any{"denials": []any{}}})
+	sync("argocd-controller")
+	toCommit := owner.decides(1, "approve", "shop/arcade", "--note", "yes: #1")
+	if entries, _, _ := unstructured.NestedSlice(w.get(product).Object, "spec", "approvals"); len(entries) > 0 {
+		w.t.Errorf("approve has bypassed Git: %v", entries)
+	}
+	overlay(inGit.Object, w.object("apiVersion: "+product.GetAPIVersion()+"\nkind: APIProduct\n"+toCommit.Stdout).Object)
+	sync("argocd-controller")
+	owner.decides(0, "approve", "shop/arcade")
+	w.answersNow(call, http.StatusOK)
+
+	if denied := owner.decides(0, "deny", "shop/arcade"); !strings.Contains(denied.Stdout, "name: arcade") {
+		w.t.Errorf("deny prints no entry: %+v", denied)
+	}
+	w.answersNow(call, http.StatusForbidden)
+	for _, tool := range []string{"argocd-controller", "kustomize-controller"} {
+		sync(tool)
+		if entries, _, _ := unstructured.NestedSlice(w.get(product).Object, "spec", "denials"); len(entries) != 1 {
+			w.t.Errorf("after a sync by %s, the denials are %v", tool, entries)
+		}
+	}
+	for _, m := range w.get(product).GetManagedFields() {
+		// Before each apply, Flux takes over the fields of these managers.
+		if strings.HasPrefix(m.Manager, "kubectl") && strings.Contains(m.FieldsV1.String(), "arcade") {
+			w.t.Errorf("Flux would undo what %s wrote", m.Manager)
+		}
+	}
+	_, removal, _ := strings.Cut(owner.decides(1, "approve", "shop/arcade").Stderr, "run: ")
+	owner.shell(removal)
+	w.answers(call, http.StatusOK)
+}
+
+func (w *world) shell(script string) {
+	w.t.Helper()
+	shell := exec.CommandContext(w.t.Context(), "sh", "-ec", script)
+	shell.Env = slices.Concat(shared.pages.reader.Env, []string{"KUBECONFIG=" + w.kubeconfig})
+	if out, err := shell.CombinedOutput(); err != nil {
+		w.t.Fatalf("%s: %v: %s", script, err, out)
 	}
 }
 

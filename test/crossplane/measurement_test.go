@@ -68,10 +68,14 @@ func (c counts) String() string {
 	return fmt.Sprintf("%.5g (%s)", total, strings.Join(parts, ", "))
 }
 
-// costs are CPU seconds by process, stored writes and write requests by resource, Crossplane's
+// costs are a step's duration, CPU seconds by process, stored writes and write requests by resource, Crossplane's
 // reconciles by resource, and its function calls. Stored writes include the API server's attempts
 // that etcd refuses as outdated.
-type costs struct{ cpu, writes, requests, reconciles, calls counts }
+type costs struct {
+	took time.Duration
+
+	cpu, writes, requests, reconciles, calls counts
+}
 
 // measure logs how long a step takes, and what it costs until the cluster has calmed down.
 func (m *measurement) measure(step string, do func()) costs {
@@ -84,7 +88,7 @@ func (m *measurement) measure(step string, do func()) costs {
 	m.calm()
 	calmed, after := time.Since(started), m.costs()
 	used := costs{
-		after.cpu.since(before.cpu), after.writes.since(before.writes), after.requests.since(before.requests),
+		took, after.cpu.since(before.cpu), after.writes.since(before.writes), after.requests.since(before.requests),
 		after.reconciles.since(before.reconciles), after.calls.since(before.calls),
 	}
 	load, _ := os.ReadFile("/proc/loadavg")

@@ -46,7 +46,7 @@ func TestManyApprovals(t *testing.T) {
 	in(t).pushed()
 	shared.core.Stop()
 	shared.plane.Stop()
-	m := startAsInProduction(t)
+	m := startAsInProduction(t, shared.packages)
 	product, example := m.example("access/models/2-product.yaml")[0], m.example("access/models/3-access.yaml")[0]
 	m.apply(slices.Concat(m.example("access/roles.yaml"), m.example("access/policy.yaml"), m.example("access/teams/1-namespaces.yaml"),
 		m.example("quickstart/1-gateway.yaml"), m.example("access/models/1-provider.yaml"))...)

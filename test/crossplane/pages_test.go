@@ -44,7 +44,11 @@ type pages struct {
 
 // readPages, for a reader who keeps all files in a folder.
 func readPages(ctx context.Context, dir string) (*pages, error) {
-	path := os.Getenv("PATH")
+	plugin, err := controlplane.BuildProgram(ctx, "kubectl-apiplatform")
+	if err != nil {
+		return nil, err
+	}
+	path := filepath.Dir(plugin) + string(os.PathListSeparator) + os.Getenv("PATH")
 	for _, tool := range []string{"kubectl", "helm"} {
 		binary, err := controlplane.FindBinary(ctx, tool)
 		if err != nil {
@@ -145,7 +149,9 @@ func TestHelm(t *testing.T) {
 }
 
 // A newcomer gets an access on what make sandbox CORE=1 starts, where the Configuration
-// brings provider and function.
+// brings provider and function. The product's owner then takes the product to the sunset of its API.
+//
+// contract: R12, R13, G10
 func TestGettingStarted(t *testing.T) {
 	ownCluster.join(t)
 	box, err := sandbox.Start(t.Context(), sandbox.Options{Packages: shared.packages, LogDir: t.TempDir()})
@@ -159,14 +165,14 @@ func TestGettingStarted(t *testing.T) {
 	}
 	w := &world{t: t, core: box.Crossplane, kube: kube, gw: box.Emulator, kubeconfig: box.ControlPlane.Kubeconfig()}
 	product := w.example("access/teams/2-product.yaml")
-	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/policy.yaml"), w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
+	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/policy.yaml"), w.example("access/owner.yaml"),
+		w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
 	w.has(ready, product...)
+	w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
 	w.play("docs/getting-started.md")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)
-	w.play("docs/self-service.md#see-who-has-access")
-	w.play("docs/self-service.md#end-an-access")
 	t.Run("Further", func(t *testing.T) {
-		for name, story := range map[string]func(*world){"Owner": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit} {
+		for name, story := range map[string]func(*world){"Owner": ownerRunsProduct, "Entries": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				story(&world{t: t, core: w.core, kube: kube, gw: w.gw, kubeconfig: w.kubeconfig})

@@ -43,10 +43,12 @@ func TestRoles(t *testing.T) {
 		"edit":                  {"An editor also writes them.", onAccesses(write)},
 		"admin":                 {"A namespace's admin can do no more than an editor.", onAccesses(write)},
 		"apiplatform-catalogue": {"The catalogue role only reads products.", map[string]string{"apiproducts.access.apiplatform.crossplane.io": read}},
+		"apiplatform-product-owner": {"An owner also patches them, within the admission policy.",
+			map[string]string{"apiproducts.access.apiplatform.crossplane.io": "decide get list patch watch"}},
 	}
 
 	w := in(t)
-	objects := append(w.example("access/roles.yaml"), w.object("apiVersion: v1\nkind: Namespace\nmetadata: {name: "+namespace+"}"))
+	objects := append(slices.Concat(w.example("access/roles.yaml"), w.example("access/owner.yaml")), w.object("apiVersion: v1\nkind: Namespace\nmetadata: {name: "+namespace+"}"))
 	for role := range cases {
 		objects = append(objects, w.object(fmt.Sprintf(`
 apiVersion: rbac.authorization.k8s.io/v1

@@ -50,6 +50,7 @@ import (
 //
 //	ACCESSES   the runs, each as accesses x clients: 200x1,200x16,1000x16
 //	IDLE       how long nothing may be written (default: 5m)
+//	BASELINE   a folder with a release's packages, to compare with in place of the full run: see make bench-accesses
 //	CORE_ARGS  flags for Crossplane (default: none)
 //	PROFILES   a folder for CPU profiles of Crossplane and the API server (default: none are taken)
 //
@@ -73,7 +74,40 @@ func TestManyAccesses(t *testing.T) {
 		if badAccesses != nil || badClients != nil || n < 2*approved || c < 1 {
 			t.Fatalf("ACCESSES has %q: write at least %d accesses and their clients, as in 200x16", run, 2*approved)
 		}
-		t.Run(run, func(t *testing.T) { manyAccesses(startAsInProduction(t), n, c, idle) })
+		if baseline := os.Getenv("BASELINE"); baseline != "" {
+			t.Run(run, func(t *testing.T) { compareAccesses(t, baseline, n, c) })
+			continue
+		}
+		t.Run(run, func(t *testing.T) { manyAccesses(startAsInProduction(t, shared.packages), n, c, idle) })
+	}
+}
+
+// compareAccesses fails if accesses get Ready, or an approval arrives, over 10 % slower than with other packages.
+func compareAccesses(t *testing.T, baseline string, n, clients int) {
+	// One approval takes a few seconds, which vary by more than the margin.
+	const approvals = 3
+	measure := func(name, packages string) counts {
+		seconds := counts{}
+		if !t.Run(name, func(t *testing.T) {
+			m := startAsInProduction(t, packages)
+			e := m.offerToMany(n)
+			seconds["ready"] = m.measure("ready", func() { m.applyUntilReady(e.asks, clients) }).took.Seconds()
+			m.counted(e.product, n)
+			tokens := m.approvedTokens(e)
+			for round := range approvals {
+				seconds["approval"] += m.withdrawAndApprove(e, tokens, round).took.Seconds() / approvals
+			}
+		}) {
+			t.FailNow()
+		}
+		return seconds
+	}
+	before, now := measure("baseline", baseline), measure("current", shared.packages)
+	for _, step := range []string{"ready", "approval"} {
+		ratio := now[step] / before[step]
+		if t.Logf("%s: %.1f s, against %.1f s with the baseline: ratio %.2f", step, now[step], before[step], ratio); ratio > 1.1 {
+			t.Errorf("%s is over 10 %% slower than with the baseline", step)
+		}
 	}
 }
 
@@ -82,7 +116,7 @@ const approved = 10
 
 // startAsInProduction starts a cluster in which Crossplane and the provider have their default flags,
 // apart from CORE_ARGS.
-func startAsInProduction(t *testing.T) *measurement {
+func startAsInProduction(t *testing.T, packages string) *measurement {
 	ctx, dir := t.Context(), t.TempDir()
 	must := func(err error) {
 		t.Helper()
@@ -107,16 +141,30 @@ func startAsInProduction(t *testing.T) *measurement {
 	kube, err := client.NewWithWatch(plane.RESTConfig(), client.Options{Scheme: newScheme()})
 	must(err)
 	w.kube = kube
-	must(w.core.PushAll(ctx, shared.packages, "v0.2.0"))
+	must(w.core.PushAll(ctx, packages, "v0.2.0"))
 	// The provider would restart to use these permissions.
 	w.apply(w.example("access/roles.yaml")...)
 	must(w.core.Install(ctx, crossplane.Configuration("v0.2.0")))
 	return &measurement{world: w, plane: plane, watcher: kube}
 }
 
-func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
+// An estate is a product, and accesses to it that are yet to be applied.
+type estate struct {
+	product *unstructured.Unstructured
+	asks    []*unstructured.Unstructured
+	// approvals is the patch that approves the first accesses.
+	approvals string
+	// large is the namespace of the last inLarge accesses.
+	large   *unstructured.Unstructured
+	inLarge int
+}
+
+func (m *measurement) offerToMany(n int) estate {
 	const namespaces = 20
 	product := m.example("access/teams/2-product.yaml")[0]
+	for _, field := range []string{"description", "documentationURL", "contact"} {
+		unstructured.RemoveNestedField(product.Object, "spec", field) // A baseline may lack it.
+	}
 	m.apply(slices.Concat(m.example("access/roles.yaml"), m.example("access/policy.yaml"), m.example("access/teams/1-namespaces.yaml"), m.example("quickstart/1-gateway.yaml"))...)
 	for i := range namespaces {
 		m.apply(m.object(fmt.Sprintf("apiVersion: v1\nkind: Namespace\nmetadata: {name: team-%d, labels: {api-consumer: 'true'}}", i)))
@@ -142,35 +190,54 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 	m.edit(product, approvals)
 	m.has(ready, product)
 	m.calm()
+	return estate{product: product, asks: asks, approvals: approvals, large: large, inLarge: inLarge}
+}
 
+func (m *measurement) approvedTokens(e estate) (tokens []string) {
+	for _, ask := range e.asks[:approved] {
+		tokens = append(tokens, string(m.granted(ask, "gold", "ACTIVE")["token"]))
+	}
+	return tokens
+}
+
+// withdrawAndApprove measures the withdrawal of the approvals and their return, and returns the costs of the latter.
+func (m *measurement) withdrawAndApprove(e estate, tokens []string, round int) (last costs) {
+	for _, step := range []struct {
+		name, patch string
+		open        bool
+	}{{"withdrawal", `{"spec":{"approvals":null}}`, false}, {"approval", e.approvals, true}} {
+		// Measure the worst case. Crossplane's queue has a product's accesses in the order of
+		// their last reconciles.
+		for _, ask := range e.asks[:approved] {
+			m.edit(ask, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/step":"%s-%d"}}}`, step.name, round))
+		}
+		m.calm()
+		last = m.measure(step.name, func() {
+			m.edit(e.product, step.patch)
+			m.routerFollows(tokens, step.open)
+		})
+	}
+	return last
+}
+
+func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
+	e := m.offerToMany(n)
+	product, asks := e.product, e.asks
 	m.measure("ready", func() { m.applyUntilReady(asks, clients) })
 	m.counted(product, n)
+	m.measure("list", func() {
+		if got := m.runAccess("list"); got.Code != 0 || strings.Count(got.Stdout, " ACTIVE ") != n {
+			m.t.Errorf("access list has %d of %d accesses, and exit code %d: %s", strings.Count(got.Stdout, " ACTIVE "), n, got.Code, got.Stderr)
+		}
+	})
 	// After a burst Crossplane drops the product's events for five minutes, and the function polls meanwhile.
 	m.measure("settling", func() { time.Sleep(min(2*idle, 6*time.Minute)) })
 	if used := m.measure("idle", func() { time.Sleep(idle) }); len(used.writes) > 0 {
 		m.t.Errorf("idle accesses are written: %s", used.writes)
 	}
 
-	var tokens []string
-	for _, ask := range asks[:approved] {
-		tokens = append(tokens, string(m.granted(ask, "gold", "ACTIVE")["token"]))
-	}
-	others := m.versionsOfOthers(asks[:approved])
-	for _, step := range []struct {
-		name, patch string
-		open        bool
-	}{{"withdrawal", `{"spec":{"approvals":null}}`, false}, {"approval", approvals, true}} {
-		// Measure the worst case. Crossplane's queue has a product's accesses in the order of
-		// their last reconciles.
-		for _, ask := range asks[:approved] {
-			m.edit(ask, fmt.Sprintf(`{"metadata":{"annotations":{"example.org/step":%q}}}`, step.name))
-		}
-		m.calm()
-		m.measure(step.name, func() {
-			m.edit(product, step.patch)
-			m.routerFollows(tokens, step.open)
-		})
-	}
+	tokens, others := m.approvedTokens(e), m.versionsOfOthers(asks[:approved])
+	m.withdrawAndApprove(e, tokens, 0)
 	m.measure("suspension", func() {
 		m.edit(asks[0], `{"spec":{"suspended":true}}`)
 		m.routerFollows(tokens[:1], false)
@@ -194,7 +261,7 @@ func manyAccesses(m *measurement, n, clients int, idle time.Duration) {
 		}
 		return nil
 	})
-	m.closeNamespace(large, asks[n-inLarge:], clients)
+	m.closeNamespace(e.large, asks[n-e.inLarge:], clients)
 	m.within(patience, "withdrawal without Crossplane", func() {
 		m.edit(product, `{"spec":{"approvals":null}}`)
 		m.routerFollows(tokens, false)

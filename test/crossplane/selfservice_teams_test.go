@@ -154,17 +154,20 @@ func teamsInTheirNamespaces(w *world) {
 			shop.apply(jukebox)
 			token = string(shop.granted(jukebox, "bronze", "ACTIVE")["token"])
 		})
-		shop.play("docs/self-service.md#request-access")
+		shop.play("docs/teams.md#request-access")
 	})
 
 	w.then("Approve", func(w *world) {
 		mobile := w.as("mobile")
-		mobile.play("docs/self-service.md#wait-for-approval")
+		mobile.play("docs/teams.md#wait-for-approval")
 		if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(player), &corev1.Secret{}); !kerrors.IsNotFound(err) {
 			w.t.Errorf("want no Secret before the approval, got: %v", err)
 		}
-		w.play("docs/self-service.md#approve-a-request")
-		w.within(promptly, "from the approval to the gateway", func() { mobile.granted(player, "gold", "ACTIVE") })
+		owner := w.asOwner()
+		owner.play("docs/product-owners.md#see-who-has-access")
+		// The page approves twice, and each command waits until the gateway has its result.
+		w.within(2*promptly, "from the approvals to the gateway", func() { owner.play("docs/product-owners.md#approve-a-request") })
+		mobile.granted(player, "gold", "ACTIVE")
 		mobile.has(ready, player)
 	})
 

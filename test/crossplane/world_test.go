@@ -72,6 +72,17 @@ func in(t *testing.T) *world {
 // as a person of a group, who may do what is granted to that.
 func (w *world) as(group string) *world {
 	w.t.Helper()
+	return w.asUser("somebody", group)
+}
+
+// asOwner is the owner of the products in the namespace platform, who has only the shipped role.
+func (w *world) asOwner() *world {
+	w.t.Helper()
+	return w.asUser("ada", "owners")
+}
+
+func (w *world) asUser(name, group string) *world {
+	w.t.Helper()
 	person := *w
 	person.kubeconfig = filepath.Join(w.t.TempDir(), "kubeconfig")
 	file, err := clientcmd.LoadFromFile(w.kubeconfig)
@@ -79,7 +90,7 @@ func (w *world) as(group string) *world {
 		w.t.Fatal(err)
 	}
 	for _, user := range file.AuthInfos {
-		user.Impersonate, user.ImpersonateGroups = "somebody", []string{group}
+		user.Impersonate, user.ImpersonateGroups = name, []string{group}
 	}
 	if err := clientcmd.WriteToFile(*file, person.kubeconfig); err != nil {
 		w.t.Fatal(err)
