@@ -56,8 +56,10 @@ func (c *composite) refuseIdleWithdrawal() {
 	if c.stored == nil || c.Pruned || c.Action != Unchanged && c.Action != Update {
 		return
 	}
-	isSuspended := func(o fields) bool { return fieldsAt(o, "spec")["suspended"] == true }
-	if c.keepsGrant || isSuspended(c.object) && !isSuspended(c.stored) && meta.IsPaused(&unstructured.Unstructured{Object: c.object}) {
+	isSuspended, _ := fieldsAt(c.object, "spec")["suspended"].(bool)
+	wasSuspended, _ := fieldsAt(c.stored, "spec")["suspended"].(bool)
+	suspendsWhilePaused := isSuspended && !wasSuspended && meta.IsPaused(&unstructured.Unstructured{Object: c.object})
+	if c.keepsGrant || suspendsWhilePaused {
 		c.Action = Refused
 		c.note(noEffect)
 	}

@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 type check struct {
@@ -207,24 +206,7 @@ func checkExpiry(out findings, f *facts) {
 		}
 		*to = append(*to, o)
 	}
-	// Crossplane reverts an edit of a composed Subscription or ApiKey, so those need other remedies.
-	var bySunset, byApproval, byTeam []Object
-	addGranted := func(to *[]Object, o Object, owner *inventory.Resource, at *time.Time) {
-		if owner != nil && at != nil {
-			if access, _, composed := grant.AccessOf(owner); composed {
-				o = Object{Kind: grant.KindAccess, Namespace: access.Namespace, Name: access.Name}
-				switch p := grant.Recorded(owner.GetAnnotations()); grant.InstantOf(*at) {
-				case p.Sunset:
-					to = &bySunset
-				case p.ApprovedUntil:
-					to = &byApproval
-				default:
-					to = &byTeam
-				}
-			}
-		}
-		add(to, o, at)
-	}
+	var accesses expiringAccesses
 	var bundles []Object
 	for _, c := range f.Certificates {
 		o := Object{Kind: gateway.KindCertificate, Name: c.Name}
@@ -247,7 +229,8 @@ func checkExpiry(out findings, f *facts) {
 	}
 	for _, k := range f.Keys {
 		owner := f.cluster.Owner(gateway.KindAPIKey, inventory.KeyID(k.Parent, k.Name), k.CreatedAt)
-		addGranted(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, owner, k.ExpiresAt)
+		to, o := accesses.orElse(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, owner, k.ExpiresAt)
+		add(to, o, k.ExpiresAt)
 	}
 	for _, p := range f.Plans {
 		if p.Status != string(gatewayv1alpha1.SubscriptionPlanInactive) {
@@ -257,7 +240,8 @@ func checkExpiry(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		if owner := f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt); owner != nil && s.Status == gateway.SubscriptionActive {
 			if mg, ok := owner.Managed.(*gatewayv1alpha1.Subscription); ok && mg.Spec.ExpiresAt != nil {
-				addGranted(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, owner, &mg.Spec.ExpiresAt.Time)
+				to, o := accesses.orElse(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, owner, &mg.Spec.ExpiresAt.Time)
+				add(to, o, &mg.Spec.ExpiresAt.Time)
 			}
 		}
 	}
@@ -270,11 +254,7 @@ func checkExpiry(out findings, f *facts) {
 	out.group(Warning, "keys"+when, "Set a later expiry, rotate a key that has expiresIn, or delete the key; an expired key still counts against the quota.", keys)
 	out.group(Warning, "active plans"+when, "The gateway does not enforce a plan's expiryTime: set a later time, or set the plan to INACTIVE and move its subscriptions.", plans)
 	out.group(Warning, "Subscriptions"+when, "If access is to go on, set a later spec.expiresAt.", subscriptions)
-	out.group(Warning, "accesses whose API reaches its sunset soon",
-		"Each team has to create an APIAccess to the API's successor, and move its calls there. The product's owner can set a later deprecation.sunset.", bySunset)
-	out.group(Warning, "accesses whose approval has expired or expires soon",
-		"If access is to go on, the product's owner extends the approval with kubectl apiplatform access approve NAMESPACE/NAME --expires TIME.", byApproval)
-	out.group(Warning, "accesses"+when, "If access is to go on, the team sets a later spec.expiresAt in its APIAccess.", byTeam)
+	accesses.report(out)
 }
 
 // statusOf returns the status of a Certificate, which knows all its certificates, or a zero status.
