@@ -64,6 +64,9 @@ status:
     it
   observedGeneration: 0
   reason: ProductMissing
+  requestedApi: v1
+  requestedPlan: bronze
+  requestedProduct: default/books
   summary: 'no access: ProductMissing'
 ---
 apiVersion: v1

@@ -59,6 +59,9 @@ spec:
     - apiVersion: protection.crossplane.io/v1beta1
       kind: Usage
       name: books-42b13554869f
+    - apiVersion: v1
+      kind: ConfigMap
+      name: apiplatform-accesses-books
   denials: []
   ownTokens: Deny
   plans:
@@ -281,6 +284,26 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
+---
+apiVersion: v1
+data:
+  accesses.json: '{"generation":0,"accesses":[]}'
+kind: ConfigMap
+metadata:
+  annotations:
+    crossplane.io/composition-resource-name: roster
+  labels:
+    access.apiplatform.crossplane.io/product: books
+    crossplane.io/composite: books
+  name: apiplatform-accesses-books
+  namespace: default
+  ownerReferences:
+  - apiVersion: access.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: APIProduct
+    name: books
+    uid: d55dad60-cd83-5979-b63d-1b73b2f8978b
 ---
 apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
