@@ -77,12 +77,12 @@ func entriesLeaveGit(w *world) {
 			w.t.Errorf("spec.%s still has %v", list, left)
 		}
 	}
-	ownerWorksWithGit(w, product, call)
+	ownerWorksWithGit(w, product, ask, call)
 }
 
 // ownerWorksWithGit has the access shop/arcade approved through Git, and denied past it. A sync is a server-side
 // apply with the field manager of Argo CD or Flux.
-func ownerWorksWithGit(w *world, product *unstructured.Unstructured, call emulator.Call) {
+func ownerWorksWithGit(w *world, product, ask *unstructured.Unstructured, call emulator.Call) {
 	owner, inGit := w.asOwner(), product.DeepCopy()
 	sync := func(tool string) {
 		w.t.Helper()
@@ -99,12 +99,12 @@ func ownerWorksWithGit(w *world, product *unstructured.Unstructured, call emulat
 	overlay(inGit.Object, w.object("apiVersion: "+product.GetAPIVersion()+"\nkind: APIProduct\n"+toCommit.Stdout).Object)
 	sync("argocd-controller")
 	owner.decides(0, "approve", "shop/arcade")
-	w.answersNow(call, http.StatusOK)
+	w.confirmed(ask, call, http.StatusOK)
 
 	if denied := owner.decides(0, "deny", "shop/arcade"); !strings.Contains(denied.Stdout, "name: arcade") {
 		w.t.Errorf("deny prints no entry: %+v", denied)
 	}
-	w.answersNow(call, http.StatusForbidden)
+	w.confirmed(ask, call, http.StatusForbidden)
 	for _, tool := range []string{"argocd-controller", "kustomize-controller"} {
 		sync(tool)
 		if entries, _, _ := unstructured.NestedSlice(w.get(product).Object, "spec", "denials"); len(entries) != 1 {

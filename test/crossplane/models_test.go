@@ -81,9 +81,9 @@ func teamsGetModels(w *world) {
 	owner := w.asOwner()
 	owner.lists("chat", "shop/assistant team REQUESTED ApprovalPending", "mobile/helper trial ACTIVE", "shop/assistant trial ACTIVE")
 	owner.decides(0, "approve", "shop/assistant")
-	w.answersNow(chat, http.StatusOK)
+	w.answers(chat, http.StatusOK)
 	owner.decides(0, "deny", "mobile/helper")
-	w.answersNow(emulator.Chat("/llm/mobile/helper", string(secret.Data["apiKey"])), http.StatusUnauthorized)
+	w.answers(emulator.Chat("/llm/mobile/helper", string(secret.Data["apiKey"])), http.StatusUnauthorized)
 
 	w.edit(product, `{"spec":{"approvals":[`+mobiles+`]}}`)
 	w.answers(chat, http.StatusNotFound)

@@ -78,12 +78,14 @@ func (w *world) lists(product string, want ...string) {
 	})
 }
 
-// answersNow is answers without the wait, for the moment after a command has reported success.
-func (w *world) answersNow(call emulator.Call, status int) {
+// confirmed checks that a command has not reported success before the gateway had the result. It then waits for
+// the router.
+func (w *world) confirmed(ask *unstructured.Unstructured, call emulator.Call, status int) {
 	w.t.Helper()
-	if got := w.gw.Call(call).Status; got != status {
-		w.t.Errorf("%s answers %d, not %d", call.Path, got, status)
+	if sub, _ := w.gw.Subscription(string(w.secretOf(ask, "token").Data["subscriptionId"])); (sub.Status == "ACTIVE") != (status == http.StatusOK) {
+		w.t.Errorf("the subscription of %s is still %q", ask.GetName(), sub.Status)
 	}
+	w.answers(call, status)
 }
 
 // callOf returns a call to a version of the product music, with the token that an access has now.
@@ -141,10 +143,10 @@ func ownerRunsProduct(w *world) {
 		}
 		owner.lists("music", "mobile/player gold ACTIVE", "shop/jukebox bronze ACTIVE")
 		owner.play("docs/product-owners.md#end-an-access")
-		w.answersNow(call, http.StatusForbidden)
+		w.confirmed(jukebox, call, http.StatusForbidden)
 		w.as("shop").tells(jukebox, "Accepted", "Denied", `"Too many calls"; choose another plan, or ask the owner to remove the entry in spec.denials; the owner's contact is "music@example.org"`)
 		owner.play("docs/product-owners.md#take-a-denial-back")
-		w.answersNow(call, http.StatusOK)
+		w.confirmed(jukebox, call, http.StatusOK)
 	})
 
 	w.then("SecondVersion", func(w *world) {
@@ -166,7 +168,7 @@ func ownerRunsProduct(w *world) {
 		}
 		deciding.Wait()
 		// The claim names no API, and gets the one that it was made for.
-		w.answersNow(w.callOf(radio, "v1"), http.StatusOK)
+		w.confirmed(radio, w.callOf(radio, "v1"), http.StatusOK)
 		w.tells(kiosk, "Accepted", "Denied", "")
 		patch(owner, `{"op":"add","path":"/spec/denials/-","value":{"namespace":"shop","name":"jukbox","plan":"bronze"}}`)
 	})
@@ -199,7 +201,7 @@ func ownerRunsProduct(w *world) {
 			team := w.as(ask.GetNamespace())
 			team.shows(ask, "reason", "ApiDeprecated")
 			team.shows(ask, "expiresAt", sunset)
-			team.shell(fmt.Sprintf(`kubectl -n %s get apiaccess,claim | grep '%s .* ApiDeprecated  *%s'`, ask.GetNamespace(), ask.GetName(), sunset))
+			team.shell(fmt.Sprintf(`kubectl -n %s get apiaccess,apiaccess.legacy | grep '%s .* ApiDeprecated  *%s'`, ask.GetNamespace(), ask.GetName(), sunset))
 			team.hasEvent(ask, "ExpiresSoon", `create an access to its successor, API "v2"`)
 		}
 	})
@@ -208,13 +210,14 @@ func ownerRunsProduct(w *world) {
 		shop, second := w.as("shop"), w.variant(jukebox, "jukebox-v2", "")
 		old, late := w.callOf(jukebox, "v1"), w.callOf(player, "v1")
 		shop.play("docs/teams.md#move-to-a-new-version")
+		w.answers(w.callOf(second, "v2"), http.StatusOK)
 		app.call(shop)
 		app.mount(shop, second)
 		app.call(shop)
 		shop.delete(jukebox)
 		w.answers(old, http.StatusForbidden)
 
-		w.answersNow(late, http.StatusOK)
+		w.answers(late, http.StatusOK)
 		patch(w.asOwner(), sunsetAt(inSeconds(2)))
 		w.answers(late, http.StatusForbidden)
 		app.call(shop)

@@ -138,7 +138,7 @@ func TestDecisions(t *testing.T) {
 		says string
 		want lines
 	}{
-		"Approve": {roster: lines{works}, args: "approve shop/jukebox --expires 2200-01-01 --note ticket", says: "The gateway accepts its token.", want: lines{"approval shop/jukebox gold ada " + later + " ticket"}},
+		"Approve": {roster: lines{works}, args: "approve shop/jukebox --expires 2200-01-01 --note ticket", says: "The gateway accepts its token,", want: lines{"approval shop/jukebox gold ada " + later + " ticket"}},
 		"SecondRun": {spec: "approvals: [" + gold + ", by: bob, expiresAt: '" + later + "'}]", roster: lines{works}, args: "approve shop/jukebox", says: "until " + later,
 			want: lines{"approval shop/jukebox gold bob " + later}},
 		"ForEver": {spec: "approvals: [" + gold + ", by: bob, expiresAt: '" + later + "'}]", roster: lines{works}, args: "approve shop/jukebox --expires never", want: lines{"approval shop/jukebox gold ada"}},
@@ -151,7 +151,7 @@ func TestDecisions(t *testing.T) {
 			args: "approve shop/jukebox", says: "accepts its key", want: lines{"approval a/b gold", "approval shop/jukebox gold ada"}},
 		"TeamHasSuspended": {roster: lines{"shop/jukebox gold INACTIVE Suspended"}, args: "approve shop/jukebox", code: 1, says: "for the reason Suspended", want: lines{"approval shop/jukebox gold ada"}},
 
-		"Deny":        {roster: lines{refused}, args: "deny shop/jukebox --reason abuse --expires " + later, says: "The gateway refuses its token.", want: lines{"denial shop/jukebox bronze ada " + later + " abuse"}},
+		"Deny":        {roster: lines{refused}, args: "deny shop/jukebox --reason abuse --expires " + later, says: "The gateway refuses its token,", want: lines{"denial shop/jukebox bronze ada " + later + " abuse"}},
 		"DenyRequest": {roster: lines{waits}, args: "deny shop/jukebox", says: "It has no token", want: lines{"denial shop/jukebox gold ada"}},
 		"StillActive": {roster: lines{works}, args: "deny shop/jukebox", code: 2, says: "may still accept the token", want: lines{"denial shop/jukebox gold ada"}},
 		"NoProof":     {roster: lines{"shop/jukebox gold UNKNOWN"}, args: "deny shop/jukebox", code: 2, says: "may still accept the token", want: lines{"denial shop/jukebox gold ada"}},

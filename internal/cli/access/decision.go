@@ -156,9 +156,10 @@ func (d *decision) await(ctx context.Context, generation int64, timeout time.Dur
 	progress := d.env.Log.Progress("Waiting for the gateway", 0)
 	// Requests do not get the deadline, so that even the shortest timeout looks once.
 	_ = wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) { // last has the outcome.
-		p, err := readProduct(ctx, d.cluster, d.product.key())
-		if last = decideOutcome(p, d.edit.in, d.wanted.Request, generation, time.Now()); err != nil {
+		if p, err := readProduct(ctx, d.cluster, d.product.key()); err != nil {
 			last = outcome{missing: err.Error()}
+		} else {
+			last = decideOutcome(p, d.edit.in, d.wanted.Request, generation, time.Now())
 		}
 		return last.missing == "", nil
 	})

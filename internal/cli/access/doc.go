@@ -28,6 +28,6 @@ package access
 // Command is kubectl apiplatform access.
 type Command struct {
 	List    List    `cmd:"" help:"List the requests and holders of the products in a namespace."`
-	Approve Approve `cmd:"" help:"Give an access its plan, and wait until its token or key works."`
+	Approve Approve `cmd:"" help:"Give an access its plan, and wait until the gateway has its token or key."`
 	Deny    Deny    `cmd:"" help:"Refuse a request or suspend an access, and wait until the gateway refuses it."`
 }

@@ -34,6 +34,9 @@ type outcome struct {
 	doubts []string
 }
 
+// routersFollow ends a result. Nothing shows when the routers have read the gateway's change.
+const routersFollow = ", and its routers follow within seconds."
+
 // lastingReasons keep an approved access from working until somebody acts.
 var lastingReasons = []string{
 	string(v1alpha1.ReasonSuspended), string(v1alpha1.ReasonExpired), grant.ReasonSunset, grant.ReasonRemoved, grant.ReasonNamespaceNotAllowed,
@@ -78,7 +81,7 @@ func outcomeOfApproval(listings []grant.Listing, credential string) outcome {
 			return outcome{missing: fmt.Sprintf("the access is %s; %s", l.State, advice)}
 		}
 	}
-	return outcome{result: "The gateway accepts its " + credential + "."}
+	return outcome{result: "The gateway accepts its " + credential + routersFollow}
 }
 
 func outcomeOfDenial(listings []grant.Listing, credential string) outcome {
@@ -88,7 +91,7 @@ func outcomeOfDenial(listings []grant.Listing, credential string) outcome {
 		case grant.Active, grant.Unknown:
 			return outcome{missing: fmt.Sprintf("the gateway may still accept the %s; ask the administrator to run kubectl apiplatform doctor", credential)}
 		case grant.Inactive:
-			o.result = "The gateway refuses its " + credential + "."
+			o.result = "The gateway refuses its " + credential + routersFollow
 		case grant.Requested:
 		}
 		if l.Warning != "" {

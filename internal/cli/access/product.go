@@ -34,7 +34,7 @@ import (
 )
 
 // fieldManager must not begin with kubectl, or Flux would undo a denial at its next sync:
-// https://fluxcd.io/flux/faq/#why-are-kubectl-edits-rolled-back-by-flux
+// https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go
 const fieldManager = "apiplatform-access"
 
 var productKind = schema.GroupVersionKind{Group: grant.Group, Version: grant.Version, Kind: grant.KindProduct}
