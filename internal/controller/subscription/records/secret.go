@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -46,7 +47,7 @@ const (
 )
 
 // StoreSecret merges details into the connection Secret. issuedAt is zero unless details has a newly generated
-// token, or a replacement's token. It returns the Secret's version before and after.
+// token, or a token that replaces another. It returns the Secret's version before and after.
 func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	if i := w.CR.Spec.Invocation; i != nil {
 		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
@@ -83,6 +84,9 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 	change := connectionsecret.Change{Data: details, Annotations: map[string]string{}}
 	if !issuedAt.IsZero() {
 		change.Annotations = issueAnnotations(cr, issuedAt)
+	}
+	if spec.GeneratesToken(cr) {
+		change.APISeenAt = CreatedAt(cr)
 	}
 	if other := SecondID(cr); other != "" {
 		// After a rebuild, this annotation tells the provider which subscription to delete when the overlap ends.

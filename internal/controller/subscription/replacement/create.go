@@ -49,13 +49,15 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 		return r.sendStatusAlone(ctx, step, err)
 	}
 	r.memory.sentToken = t.Value
+	// A subscription that is suspended for a leak needs this create, even if its token and plan are the same.
+	mayBeNeedless := t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID && !r.leaks.State().ClosesCurrent
 	s, err := r.postReplacement(ctx, step, step.Attempt.PlanID)
 	switch {
 	case err == nil:
 		return r.recordCreate(ctx, step, s, nil)
 	case gateway.IsConflict(err):
 		return r.handleTakenToken(ctx, step, err)
-	case remote.Rejected(err) && t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID:
+	case remote.Rejected(err) && mayBeNeedless:
 		// Probably only the Secret was restored, and the plan takes no new subscriptions.
 		return r.giveUpOnSecond(ctx, step)
 	case !gateway.MayHaveBeenApplied(err):
@@ -151,6 +153,10 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		return r.giveUpOnSecond(ctx, step)
 	case step.Token.State == token.Applied:
 		return r.deleteAndCreate(ctx, step)
+	case step.Token.State == token.Unknown && r.leaks.State().ClosesCurrent:
+		// The suspended subscription has either this token or a leaked token, and only its deletion shows which.
+		// If the create then gets another 409, the token is another subscription's.
+		return r.deleteAndCreate(ctx, step)
 	case step.Token.State == token.Changed:
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
@@ -158,14 +164,15 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step.Baseline), conflict))
 	}
 	listed, err := r.ListAPI(ctx, step.Attempt.APIID)
-	if err == nil && len(listed) > 1 && !spec.GeneratesToken(r.CR) {
+	if err != nil {
+		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+	}
+	if len(listed) > 1 && !spec.GeneratesToken(r.CR) {
+		// A user's token may be a sibling's, and a legacy gateway cannot trace the 409.
 		return r.giveUpOnSecond(ctx, step)
 	}
-	if err == nil {
-		// No other subscription can have the token.
-		r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
-	}
-	return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+	r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
+	return r.forgetCreate(ctx, step.Baseline)
 }
 
 // giveUpOnSecond handles a refused create whose token the owned subscription may already have. An in-place
@@ -226,11 +233,20 @@ func (r *Replacer) createOrRestore(ctx context.Context, step Step, repeated bool
 	case err == nil:
 		return r.recordCreate(ctx, step, s, refusal)
 	case refused(err):
-		// The subscription now counts as deleted externally, and is recreated from the spec.
+		// The subscription now counts as deleted externally, and is recreated from the spec. During an overlap,
+		// replaceLeaked is repeated instead.
 		return cmp.Or(r.forgetCreate(ctx, step.Baseline), refusal)
+	case gateway.IsConflict(err) && r.isStrangersToken(ctx, step):
+		err = cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
 	}
 	r.Found.Unready = beingCreatedAgain(step.Baseline)
 	return err
+}
+
+// isStrangersToken reports whether the 409 of a create was not caused by the late result of an earlier create.
+func (r *Replacer) isStrangersToken(ctx context.Context, step Step) bool {
+	found, ambiguous, err := r.owners.FindResult(ctx, step.Inputs)
+	return found == nil && ambiguous == nil && err == nil
 }
 
 func beingCreatedAgain(b *record.Baseline) string {
@@ -258,6 +274,10 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 
 	r.endCreate()
 	r.StartReadLag()
+	if replaces.Token != nil {
+		records.SetCreateToken(r.CR, replaces.Token)
+		secrets.MarkUnchanged(r.CR, replaces.Token)
+	}
 	r.memory.sentToken = ""
 	r.Recorder.Event(r.CR, replacedEvent(replaces.ID, s.ID))
 	if s.SubscriptionPlanID != step.Attempt.PlanID {

@@ -20,11 +20,12 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Differs names the readable fields in which a subscription differs from the spec.
+// Differs names the readable fields in which a subscription differs from the spec. Each of them causes an update.
 func Differs(d Desired, s gateway.Subscription) []string {
 	var fields []string
 	if d.Status != "" && d.Status != s.Status {
@@ -46,7 +47,7 @@ func DescribeDifferences(d Desired, s gateway.Subscription, fields []string) str
 		case FieldSubscriptionPlanID:
 			parts = append(parts, fmt.Sprintf("the subscriptionPlanId should be %q, but the gateway has %q", d.Plan.ID, s.SubscriptionPlanID))
 		default:
-			parts = append(parts, "the gateway may have another subscriptionToken")
+			parts = append(parts, "the gateway may have another "+f)
 		}
 	}
 	return strings.Join(parts, "; ")
@@ -81,4 +82,9 @@ func Suspended(status string) string {
 // Revives reports whether a desired status could let a revoked token pass again.
 func Revives(observed, desired string) bool {
 	return observed == gateway.SubscriptionRevoked && desired != gateway.SubscriptionRevoked
+}
+
+// SameMillisecond compares a gateway's times. Gateways differ in the finer digits that they keep.
+func SameMillisecond(a, b time.Time) bool {
+	return a.Truncate(time.Millisecond).Equal(b.Truncate(time.Millisecond)) || gateway.SameTime(a.Truncate(time.Microsecond), b.Truncate(time.Microsecond))
 }
