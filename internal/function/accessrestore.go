@@ -63,11 +63,17 @@ func (m member) role() string {
 // annotation is part of every restore.
 func (m member) subscriptionID() string { return meta.GetExternalName(m.Object) }
 
+// hasRecorded reports whether a Subscription names a subscription as its own, or as the second one of a replacement.
+func (m member) hasRecorded(id string) bool {
+	return id == m.subscriptionID() || id == text(m.Object.Object, "status", "replacement", "secondId")
+}
+
 // A teamSecret is what the function reads of the Secret that several Subscriptions name.
 type teamSecret struct {
 	// Holder is the UID of the Secret's controller. It is empty until the Secret names a subscription.
 	Holder string
-	// IDs are the subscription that the Secret names, and the other subscription of an overlap.
+	// IDs are the subscription that the Secret names, and the other subscription of an overlap. A team can
+	// forge them, so they may delay the removal of a duplicate, but never release one.
 	IDs []string
 }
 
@@ -215,7 +221,11 @@ func decideDuplicate(m, kept member, secret teamSecret) duplicateAction {
 	case !secret.isHeldBy(kept):
 		// It may get the Secret at any moment, and its deletion would then end the token.
 		return duplicateKeep
-	case id != "" && !slices.Contains(secret.IDs, id):
+	case id != "" && !kept.hasRecorded(id) && slices.Contains(secret.IDs, id):
+		// Only the Secret says that the kept Subscription has this subscription, and a team can write the Secret.
+		// A release could leave the token active without an owner, and a deletion could end the token in use.
+		return duplicateKeep
+	case id != "" && !kept.hasRecorded(id):
 		// It has another subscription, whose token is not in the Secret. The deletion ends that token.
 		return duplicateDrop
 	case mayDelete(m):

@@ -125,8 +125,18 @@ func TestRestoredSubscription(t *testing.T) {
 		},
 		"SecondHasSecret": {
 			reason:   "The restored Subscription must not delete the subscription that both have recorded.",
-			observed: observed{nameSubscription: second, alias: adopted}, holder: "new", inSecret: "kept",
+			observed: observed{nameSubscription: sub("new", controlled, recorded), alias: adopted}, holder: "new", inSecret: "kept",
 			want: map[string]string{nameSubscription: "new", alias: "old released"},
+		},
+		"Overlap": {
+			reason:   "The second subscription of an overlap has an owner too.",
+			observed: observed{nameSubscription: sub("new", controlled, `status: {replacement: {secondId: kept}}`), alias: adopted}, holder: "new", inSecret: "another",
+			want: map[string]string{nameSubscription: "new", alias: "old released"},
+		},
+		"OnlyInSecret": {
+			reason:   "A team can write any ID into its Secret, and that token must not lose its owner.",
+			observed: observed{nameSubscription: second, alias: adopted}, holder: "new", inSecret: "kept",
+			want: map[string]string{nameSubscription: "new", alias: "old"},
 		},
 		"Released": {
 			observed: observed{nameSubscription: sub("new", controlled, released), alias: adopted}, holder: "old", inSecret: "kept",
