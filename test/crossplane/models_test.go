@@ -80,7 +80,7 @@ func teamsGetModels(w *world) {
 	w.answers(chat, http.StatusTooManyRequests)
 	owner := w.asOwner()
 	owner.lists("chat", "shop/assistant team REQUESTED ApprovalPending", "mobile/helper trial ACTIVE", "shop/assistant trial ACTIVE")
-	owner.decides(0, "approve", "shop/assistant")
+	owner.decides(0, "approve", "shop/assistant", "--plan", "team")
 	w.answers(chat, http.StatusOK)
 	owner.decides(0, "deny", "mobile/helper")
 	w.answers(emulator.Chat("/llm/mobile/helper", string(secret.Data["apiKey"])), http.StatusUnauthorized)

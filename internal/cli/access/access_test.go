@@ -143,9 +143,9 @@ func TestDecisions(t *testing.T) {
 			want: lines{"approval shop/jukebox gold bob " + later}},
 		"ForEver": {spec: "approvals: [" + gold + ", by: bob, expiresAt: '" + later + "'}]", roster: lines{works}, args: "approve shop/jukebox --expires never", want: lines{"approval shop/jukebox gold ada"}},
 		"Renew":   {spec: "approvals: [" + gold + ", expiresAt: '2020-01-01T00:00:00Z'}]", roster: lines{works}, args: "approve shop/jukebox", want: lines{"approval shop/jukebox gold ada"}},
-		"TakeDenialBack": {spec: "denials: [" + bronze + "}, " + gold + "}]", roster: lines{works}, args: "approve shop/jukebox",
+		"TakeDenialBack": {spec: "denials: [" + bronze + "}, " + gold + "}]", roster: lines{works}, args: "approve shop/jukebox", says: `Removed the denial of plan "gold".`,
 			want: lines{"approval shop/jukebox gold ada", "denial shop/jukebox bronze"}},
-		"ApproveMove": {roster: lines{"shop/jukebox bronze ACTIVE", waits}, args: "approve shop/jukebox", code: 2, says: "is recorded, but not confirmed: the access is REQUESTED",
+		"ApproveMove": {roster: lines{"shop/jukebox bronze ACTIVE", waits}, args: "approve shop/jukebox --plan gold", code: 2, says: "is recorded, but not confirmed: the access is REQUESTED",
 			want: lines{"approval shop/jukebox gold ada"}},
 		"ModelHasOneApproval": {spec: "llm: {}, approvals: [" + bronze + "}, {namespace: a, name: b, plan: gold}, {namespace: shop, name: jukebox, plan: tin}]", roster: lines{works},
 			args: "approve shop/jukebox", says: "accepts its key", want: lines{"approval a/b gold", "approval shop/jukebox gold ada"}},
@@ -158,7 +158,16 @@ func TestDecisions(t *testing.T) {
 		"SameName":    {roster: lines{refused, "shop/jukebox bronze ACTIVE"}, args: "deny shop/jukebox", code: 2, says: "may still accept", want: lines{"denial shop/jukebox bronze ada"}},
 		"OpenAPI":     {roster: lines{refused + " calls still pass"}, args: "deny shop/jukebox", code: 1, says: "Warning: calls still pass", want: lines{"denial shop/jukebox bronze ada"}},
 
-		"TwoPlans":   {roster: lines{"shop/jukebox bronze ACTIVE", waits}, args: "deny shop/jukebox", code: 2, says: "pass --plan bronze (ACTIVE) or --plan gold (REQUESTED)"},
+		"TwoPlans":        {roster: lines{"shop/jukebox bronze ACTIVE", waits}, args: "deny shop/jukebox", code: 2, says: "pass --plan bronze (ACTIVE) or --plan gold (REQUESTED)"},
+		"ApproveOneOfTwo": {roster: lines{"shop/jukebox bronze ACTIVE", waits}, args: "approve shop/jukebox", code: 2, says: "several plans"},
+		"OneOfTwoIsDenied": {spec: "denials: [" + gold + "}]", roster: lines{"shop/jukebox bronze ACTIVE", "shop/jukebox gold REQUESTED Denied"}, args: "deny shop/jukebox --expires 1h",
+			code: 2, says: "several plans", want: lines{"denial shop/jukebox gold"}},
+		"DenyUnlisted": {spec: "approvals: [" + gold + "}]", args: "deny shop/jukebox", says: "Only an entry", want: lines{"approval shop/jukebox gold", "denial shop/jukebox gold ada"}},
+		"DenyUnlistedMove": {spec: "approvals: [" + gold + "}]", roster: lines{"shop/jukebox bronze ACTIVE"}, args: "deny shop/jukebox --plan gold", says: "It has no token",
+			want: lines{"approval shop/jukebox gold", "denial shop/jukebox gold ada"}},
+		"ApproveUnlisted": {spec: "denials: [" + gold + "}]", args: "approve shop/jukebox", code: 2, says: "is recorded, but not confirmed", want: lines{"approval shop/jukebox gold ada"}},
+		"TwoUnlisted": {spec: "approvals: [" + gold + "}, " + bronze + "}]", args: "deny shop/jukebox", code: 2, says: "pass --plan bronze or --plan gold",
+			want: lines{"approval shop/jukebox gold", "approval shop/jukebox bronze"}},
 		"OtherPlan":  {roster: lines{works}, args: "deny shop/jukebox --plan bronze", code: 2, says: "pass --plan gold"},
 		"Typo":       {roster: lines{"a/b gold ACTIVE", "mobile/player gold ACTIVE", "shop/juice gold ACTIVE", works}, args: "deny shop/jukbox", code: 2, says: "the nearest are shop/jukebox, shop/juice, "},
 		"OnlyName":   {roster: lines{"a/b gold ACTIVE", works}, args: "approve jukebox", code: 2, says: "the nearest are shop/jukebox, a/b"},
@@ -167,8 +176,15 @@ func TestDecisions(t *testing.T) {
 
 		"ApproveInGit": {metadata: byFlux, spec: "denials: [" + gold + "}]", roster: lines{waits}, args: "approve shop/jukebox", code: 1, says: `{"op":"remove","path":"/spec/denials/0"}`,
 			want: lines{"denial shop/jukebox gold"}},
-		"ApprovedInGit":   {metadata: byFlux, spec: "approvals: [" + gold + "}]", roster: lines{works}, args: "approve shop/jukebox", says: "accepts its token", want: lines{"approval shop/jukebox gold"}},
-		"DenyInGit":       {metadata: byFlux, roster: lines{refused}, args: "deny shop/jukebox", says: "spec:\n  denials:\n    - namespace: shop\n", want: lines{"denial shop/jukebox bronze ada"}},
+		"ApprovedInGit": {metadata: byFlux, spec: "approvals: [" + gold + "}]", roster: lines{works}, args: "approve shop/jukebox", says: "accepts its token", want: lines{"approval shop/jukebox gold"}},
+		"DenyInGit":     {metadata: byFlux, roster: lines{refused}, args: "deny shop/jukebox", says: "spec:\n  denials:\n    - namespace: shop\n", want: lines{"denial shop/jukebox bronze ada"}},
+		"ExpiredInGit": {metadata: byFlux, spec: "denials: [" + bronze + ", expiresAt: '2020-01-01T00:00:00Z'}]", roster: lines{refused}, args: "deny shop/jukebox", code: 1,
+			says: "the next sync restores its expiry", want: lines{"denial shop/jukebox bronze ada"}},
+		"ClientSideSecondRun": {metadata: byArgoCD, spec: "denials: [" + bronze + "}]", roster: lines{refused}, args: "deny shop/jukebox", code: 1, says: "add the entry to the manifest now",
+			want: lines{"denial shop/jukebox bronze"}},
+		"ClientSideUnconfirmed": {metadata: byArgoCD, roster: lines{works}, args: "deny shop/jukebox", code: 2, says: "add the entry to the manifest now", want: lines{"denial shop/jukebox gold ada"}},
+		"ClientSideCommitted": {metadata: strings.Replace(byArgoCD, "[]", `[{"namespace":"shop","name":"jukebox","plan":"bronze"}]`, 1), spec: "denials: [" + bronze + "}]", roster: lines{refused},
+			args: "deny shop/jukebox", want: lines{"denial shop/jukebox bronze"}},
 		"ClientSideApply": {metadata: byArgoCD, roster: lines{refused}, args: "deny shop/jukebox", code: 1, says: "add the entry to the manifest now", want: lines{"denial shop/jukebox bronze ada"}},
 	}
 	for name, tc := range cases {
@@ -210,6 +226,24 @@ func TestAnotherOwnerIsFirst(t *testing.T) {
 	}
 	if diff := cmp.Diff([]string{"approval a/b gold ada", "approval shop/jukebox gold ada", "denial c/d gold"}, w.entries()); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
+	}
+}
+
+// contract: G10
+func TestApproveKeepsADenialThatArrivesMeanwhile(t *testing.T) {
+	for _, spec := range []string{"", "denials: [{namespace: shop, name: jukebox, plan: gold, reason: trial}]"} {
+		w := newWorld(t, "", spec, "shop/jukebox gold INACTIVE")
+		w.intercept.Patch = func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, opts ...client.PatchOption) error {
+			w.intercept.Patch = nil
+			w.run("deny", "shop/jukebox", "--reason", "abuse")
+			return c.Patch(ctx, o, patch, opts...)
+		}
+		if got := w.run("approve", "shop/jukebox"); got.Code != 2 || !strings.Contains(got.Stderr, "has just written the denial") {
+			t.Errorf("%q: got %+v", spec, got)
+		}
+		if diff := cmp.Diff([]string{"denial shop/jukebox gold ada abuse"}, w.entries()); diff != "" {
+			t.Errorf("%q: -want, +got:\n%s", spec, diff)
+		}
 	}
 }
 

@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
@@ -31,11 +30,15 @@ const maxSuggestions = 3
 
 func nameOf(r grant.Request) string { return r.Namespace + "/" + r.Name }
 
-// chooseProduct returns the product that lists an access, which is written namespace/name.
+// chooseProduct returns the product that lists an access, or else has an entry for it. access is namespace/name.
 func chooseProduct(products []product, access string) (product, grant.Request, error) {
 	namespace, name, _ := strings.Cut(access, "/")
 	r := grant.Request{Namespace: namespace, Name: name}
 	found := slices.DeleteFunc(slices.Clone(products), func(p product) bool { return len(p.listings(r)) == 0 })
+	if len(found) == 0 {
+		// The roster lacks an approved access that waits for its product, and that access gets its token or key later.
+		found = slices.DeleteFunc(slices.Clone(products), func(p product) bool { return len(p.plansInEntries(r)) == 0 })
+	}
 	switch len(found) {
 	case 0:
 		return product{}, r, unknownAccess(products, access)
@@ -99,30 +102,46 @@ func editDistance(a, b string) int {
 }
 
 // choosePlan returns the plan that a decision is about. named is the value of --plan.
-func choosePlan(p product, access grant.Request, in list, named string, now time.Time) (string, error) {
-	var all, open []string
-	for _, l := range p.listings(access) {
-		all = append(all, l.Plan)
-		// Of two plans, the user means the one for which the decision changes something.
-		if refusal := p.rules.Answer(l.Request, now).Refusal; in == approvals && refusal != "" || in == denials && refusal != grant.ReasonDenied {
-			open = append(open, l.Plan)
-		}
+func choosePlan(p product, access grant.Request, named string) (string, error) {
+	listed, inEntries := p.listedPlans(access), p.plansInEntries(access)
+	plans := listed
+	if len(listed) == 0 {
+		plans = inEntries
 	}
-	all, open = slices.Compact(all), slices.Compact(open)
 	switch {
-	case slices.Contains(all, named):
+	case slices.Contains(listed, named), slices.Contains(inEntries, named):
 		return named, nil
 	case named != "":
-		return "", fmt.Errorf("%s neither has nor asks for plan %q; pass --plan %s", nameOf(access), named, strings.Join(all, " or --plan "))
-	case len(all) == 1:
-		return all[0], nil
-	case len(open) == 1:
-		return open[0], nil
+		return "", fmt.Errorf("%s neither has nor asks for plan %q; pass --plan %s", nameOf(access), named, strings.Join(plans, " or --plan "))
+	case len(plans) == 1:
+		return plans[0], nil
+	case len(listed) == 0:
+		return "", fmt.Errorf("%s has entries for several plans of %s; pass --plan %s", p, nameOf(access), strings.Join(plans, " or --plan "))
 	}
-	// A guess could cut off a team whose owner meant only to decline its move to another plan.
+	// A guess could cut off a team whose owner meant only to decline its move to another plan, or grant that move
+	// when the owner meant to extend the current plan.
 	var choices []string
 	for _, l := range p.listings(access) {
 		choices = append(choices, fmt.Sprintf("--plan %s (%s)", l.Plan, l.State))
 	}
 	return "", fmt.Errorf("%s has or asks for several plans; pass %s", nameOf(access), strings.Join(choices, " or "))
+}
+
+// listedPlans returns the plans that an access has or asks for, according to the roster.
+func (p product) listedPlans(access grant.Request) (plans []string) {
+	for _, l := range p.listings(access) {
+		plans = append(plans, l.Plan)
+	}
+	return slices.Compact(plans)
+}
+
+// plansInEntries returns the plans of an access's approvals and denials.
+func (p product) plansInEntries(access grant.Request) (plans []string) {
+	for _, e := range slices.Concat(p.entries[approvals], p.entries[denials]) {
+		if nameOf(e.Request) == nameOf(access) {
+			plans = append(plans, e.Plan)
+		}
+	}
+	slices.Sort(plans)
+	return slices.Compact(plans)
 }

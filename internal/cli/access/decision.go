@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"slices"
 	"time"
 	"unicode/utf8"
 
@@ -50,7 +51,7 @@ var onConflict = wait.Backoff{Steps: 50, Duration: 20 * time.Millisecond, Factor
 type DecisionFlags struct {
 	Access  string        `arg:"" help:"The access, as access list shows it." name:"NAMESPACE/NAME"`
 	Product string        `help:"The APIProduct. Default: the one in the namespace that has the access." placeholder:"NAME"`
-	Plan    string        `help:"The plan, if the access has one plan and asks for another." placeholder:"NAME"`
+	Plan    string        `help:"The plan. Required if the access has one plan and asks for another." placeholder:"NAME"`
 	Expires string        `help:"When the decision ends: a date (at 00:00 UTC), a time as in RFC 3339, a duration such as 12h or 30d, or never." placeholder:"TIME"`
 	Note    string        `help:"A remark to keep with the decision. Anyone who may read the product can read it." placeholder:"TEXT"`
 	Timeout time.Duration `default:"3m" help:"How long to wait for the gateway."`
@@ -67,6 +68,8 @@ type decision struct {
 	edit   edit
 	// gitOps names the tool that deploys the product from Git, or is empty.
 	gitOps string
+	// hasWarned is true after a warning that sets the exit code.
+	hasWarned bool
 }
 
 // prepare finds the access and its plan. It changes nothing.
@@ -91,8 +94,11 @@ func (f DecisionFlags) prepare(ctx context.Context, env *command.Env, in list, r
 	if err != nil {
 		return nil, err
 	}
-	if request.Plan, err = choosePlan(p, request, in, f.Plan, now); err != nil {
+	if request.Plan, err = choosePlan(p, request, f.Plan); err != nil {
 		return nil, err
+	}
+	if !slices.Contains(p.listedPlans(request), request.Plan) {
+		env.Log.Infof("Only an entry of %s names plan %q for %s. The access may wait for the product, or may not exist.", p, request.Plan, nameOf(request))
 	}
 	by, err := userName(ctx, cluster)
 	if err != nil {
@@ -105,6 +111,7 @@ func (f DecisionFlags) prepare(ctx context.Context, env *command.Env, in list, r
 
 // record writes the decision into the product, and returns the generation that has it.
 func (d *decision) record(ctx context.Context) (generation int64, err error) {
+	seen := d.edit.removed(d.product)
 	err = retry.RetryOnConflict(onConflict, func() (err error) {
 		if generation = d.product.Generation; !d.edit.isNew {
 			return nil
@@ -117,6 +124,12 @@ func (d *decision) record(ctx context.Context) (generation int64, err error) {
 			return readErr
 		}
 		d.product, d.edit = p, decideEdit(p, d.edit.in, d.wanted, time.Now())
+		for i, e := range d.edit.removed(p) {
+			if !slices.Contains(seen, e) {
+				return fmt.Errorf("nothing has changed, because somebody has just written the %s of plan %q for %s into %s; check it with access list, and run this command again to remove it",
+					d.edit.remove[i].in.noun(), e.Plan, nameOf(e.Request), p)
+			}
+		}
 		return err
 	})
 	if err != nil {
@@ -127,7 +140,29 @@ func (d *decision) record(ctx context.Context) (generation int64, err error) {
 		until = " until " + d.edit.entry.ExpiresAt
 	}
 	d.say("%s plan %q of %s for %s%s.", verb, d.wanted.Plan, d.product, nameOf(d.wanted.Request), until)
+	for _, at := range d.edit.remove {
+		if at.in == denials {
+			d.say("Removed the %s.", describeDenial(d.product.entries[denials][at.index]))
+		}
+	}
 	return generation, nil
+}
+
+func describeDenial(e entry) string {
+	text := fmt.Sprintf("denial of plan %q", e.Plan)
+	if e.By != "" {
+		text += fmt.Sprintf(" by %q", e.By)
+	}
+	if e.Reason != "" {
+		text += fmt.Sprintf(", with the reason %q", e.Reason)
+	}
+	return text
+}
+
+// warn prints a doubt about the decision, and makes the command exit with 1.
+func (d *decision) warn(format string, args ...any) {
+	d.env.Log.Warnf(format, args...)
+	d.hasWarned = true
 }
 
 // say prints a result. If Git manages the product, standard output is kept for the entry to commit.
@@ -152,6 +187,9 @@ func (d *decision) printEntry() error {
 
 // await waits until the gateway has the result, and prints the outcome.
 func (d *decision) await(ctx context.Context, generation int64, timeout time.Duration) error {
+	if d.product.isUndoneByApply(d.edit) {
+		d.warn("the manifest of %s has spec.%s without this entry, and its next client-side apply replaces that list; add the entry to the manifest now", d.product, d.edit.in)
+	}
 	var last outcome
 	progress := d.env.Log.Progress("Waiting for the gateway", 0)
 	// Requests do not get the deadline, so that even the shortest timeout looks once.
@@ -170,13 +208,10 @@ func (d *decision) await(ctx context.Context, generation int64, timeout time.Dur
 	if last.result != "" {
 		d.say("%s", last.result)
 	}
-	if d.edit.isNew && d.product.isReplacedByApply(d.edit.in) {
-		last.doubts = append(last.doubts, fmt.Sprintf("the manifest of %s has spec.%s, and its next client-side apply replaces that list; add the entry to the manifest now", d.product, d.edit.in))
-	}
 	for _, doubt := range last.doubts {
-		d.env.Log.Warnf("%s", doubt)
+		d.warn("%s", doubt)
 	}
-	if len(last.doubts) > 0 {
+	if d.hasWarned {
 		return command.ErrFindings
 	}
 	return nil

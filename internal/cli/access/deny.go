@@ -59,12 +59,12 @@ func (c *Deny) Run(ctx context.Context, env *command.Env) error {
 			return err
 		}
 		if i := d.product.find(denials, d.wanted.Request); i >= 0 && d.product.entries[denials][i].ExpiresAt != d.edit.entry.ExpiresAt {
-			env.Log.Warnf("if Git has the former denial, the next sync restores its expiry; commit the entry now")
+			d.warn("if Git has the former denial, the next sync restores its expiry; commit the entry now")
 		}
 	}
 	err = d.await(ctx, generation, c.Timeout)
 	if slices.ContainsFunc(d.product.rules.Plans, func(p grant.Plan) bool { return p.Approval != grant.ApprovalManual }) {
-		env.Log.Infof("The team can still get any plan that needs no approval, with a new APIAccess.")
+		env.Log.Infof("The team can still get any plan that needs no approval, by changing its plan, or with a new APIAccess.")
 	}
 	return err
 }

@@ -112,6 +112,14 @@ func decideEdit(p product, in list, wanted entry, now time.Time) edit {
 	return e
 }
 
+// removed returns the entries that the edit removes from a product, in the order of e.remove.
+func (e edit) removed(p product) (entries []entry) {
+	for _, at := range e.remove {
+		entries = append(entries, p.entries[at.in][at.index])
+	}
+	return entries
+}
+
 // patch returns the edit as a JSON patch. The API server answers with a conflict if the product has changed
 // since it was read, so that the patch cannot hit another owner's entry.
 func (e edit) patch(p product) []byte {
@@ -148,11 +156,18 @@ func (e edit) yaml() (string, error) {
 	return manifest.Encode(node)
 }
 
-// isReplacedByApply reports whether the product's manifest has the list, and is applied on the client side. Such
-// an apply replaces the whole list, whoever added its entries.
-func (p product) isReplacedByApply(in list) bool {
+// isUndoneByApply reports whether the product's manifest is applied on the client side, and has the list without
+// the edit's entry, or with another expiry. Such an apply replaces the whole list, whoever added its entries.
+func (p product) isUndoneByApply(e edit) bool {
 	var applied struct {
 		Spec map[list]json.RawMessage `json:"spec"`
 	}
-	return json.Unmarshal([]byte(p.Annotations[corev1.LastAppliedConfigAnnotation]), &applied) == nil && applied.Spec[in] != nil
+	if json.Unmarshal([]byte(p.Annotations[corev1.LastAppliedConfigAnnotation]), &applied) != nil || applied.Spec[e.in] == nil {
+		return false
+	}
+	var entries []entry
+	_ = json.Unmarshal(applied.Spec[e.in], &entries) // A list that cannot be read lacks the entry.
+	return !slices.ContainsFunc(entries, func(other entry) bool {
+		return other.Request == e.entry.Request && grant.ParseInstant(other.ExpiresAt) == grant.ParseInstant(e.entry.ExpiresAt)
+	})
 }

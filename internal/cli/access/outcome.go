@@ -42,10 +42,18 @@ var lastingReasons = []string{
 	string(v1alpha1.ReasonSuspended), string(v1alpha1.ReasonExpired), grant.ReasonSunset, grant.ReasonRemoved, grant.ReasonNamespaceNotAllowed,
 }
 
+// isInForce reports whether the product grants a request, for an approval, or denies it, for a denial.
+func (p product) isInForce(in list, r grant.Request, now time.Time) bool {
+	refusal := p.rules.Answer(r, now).Refusal
+	if in == denials {
+		return refusal == grant.ReasonDenied
+	}
+	return refusal == ""
+}
+
 // decideOutcome judges a decision by the product's roster. generation is the product's with the decision.
 func decideOutcome(p product, in list, r grant.Request, generation int64, now time.Time) outcome {
-	refusal := p.rules.Answer(r, now).Refusal
-	if in == approvals && refusal != "" || in == denials && refusal != grant.ReasonDenied {
+	if !p.isInForce(in, r, now) {
 		return outcome{doubts: []string{fmt.Sprintf("the %s is no longer in force: it has expired, or somebody has edited %s since; see access list", in.noun(), p)}}
 	}
 	// An older roster is no proof: the access may have got a token since.
