@@ -17,6 +17,9 @@ limitations under the License.
 package doctor
 
 import (
+	"fmt"
+	"maps"
+	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
@@ -25,15 +28,19 @@ import (
 
 // expiringAccesses groups accesses by what ends them. They need their own remedies, because Crossplane reverts an
 // edit of a composed Subscription or ApiKey.
-type expiringAccesses struct{ bySunset, byApproval, byTeam []Object }
+type expiringAccesses struct {
+	bySunset, byTeam []Object
+	// byApproval has a group for each plan, because the remedy names the plan.
+	byApproval map[string]*[]Object
+}
 
-// orElse returns the access that composed a resource, and the group for its expiry. For any other resource, it
+// groupFor returns the group for a composed resource's expiry, and its access. For any other resource, it
 // returns the given group and object.
-func (e *expiringAccesses) orElse(group *[]Object, o Object, owner *inventory.Resource, at *time.Time) (*[]Object, Object) {
+func (e *expiringAccesses) groupFor(group *[]Object, o Object, owner *inventory.Resource, at *time.Time) (*[]Object, Object) {
 	if owner == nil || at == nil {
 		return group, o
 	}
-	access, _, composed := grant.AccessOf(owner)
+	access, plan, composed := grant.AccessOf(owner)
 	if !composed {
 		return group, o
 	}
@@ -42,7 +49,13 @@ func (e *expiringAccesses) orElse(group *[]Object, o Object, owner *inventory.Re
 	case p.Sunset:
 		return &e.bySunset, o
 	case p.ApprovedUntil:
-		return &e.byApproval, o
+		if e.byApproval == nil {
+			e.byApproval = map[string]*[]Object{}
+		}
+		if e.byApproval[plan] == nil {
+			e.byApproval[plan] = &[]Object{}
+		}
+		return e.byApproval[plan], o
 	}
 	return &e.byTeam, o
 }
@@ -50,7 +63,9 @@ func (e *expiringAccesses) orElse(group *[]Object, o Object, owner *inventory.Re
 func (e *expiringAccesses) report(out findings) {
 	out.group(Warning, "accesses whose API reaches its sunset soon",
 		"Each team has to create an APIAccess to the API's successor, and move its calls there. The product's owner can set a later deprecation.sunset.", e.bySunset)
-	out.group(Warning, "accesses whose approval has expired or expires soon",
-		"If access is to go on, the product's owner extends the approval with kubectl apiplatform access approve NAMESPACE/NAME --expires TIME.", e.byApproval)
+	for _, plan := range slices.Sorted(maps.Keys(e.byApproval)) {
+		out.group(Warning, fmt.Sprintf("accesses whose approval for plan %q has expired or expires soon", plan),
+			fmt.Sprintf("If access is to go on, the product's owner extends the approval with kubectl apiplatform access approve NAMESPACE/NAME --plan %s --expires TIME.", plan), *e.byApproval[plan])
+	}
 	out.group(Warning, "accesses that have expired or expire soon", "If access is to go on, the team sets a later spec.expiresAt in its APIAccess.", e.byTeam)
 }

@@ -229,7 +229,7 @@ func checkExpiry(out findings, f *facts) {
 	}
 	for _, k := range f.Keys {
 		owner := f.cluster.Owner(gateway.KindAPIKey, inventory.KeyID(k.Parent, k.Name), k.CreatedAt)
-		to, o := accesses.orElse(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, owner, k.ExpiresAt)
+		to, o := accesses.groupFor(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, owner, k.ExpiresAt)
 		add(to, o, k.ExpiresAt)
 	}
 	for _, p := range f.Plans {
@@ -240,7 +240,7 @@ func checkExpiry(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		if owner := f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt); owner != nil && s.Status == gateway.SubscriptionActive {
 			if mg, ok := owner.Managed.(*gatewayv1alpha1.Subscription); ok && mg.Spec.ExpiresAt != nil {
-				to, o := accesses.orElse(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, owner, &mg.Spec.ExpiresAt.Time)
+				to, o := accesses.groupFor(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, owner, &mg.Spec.ExpiresAt.Time)
 				add(to, o, &mg.Spec.ExpiresAt.Time)
 			}
 		}

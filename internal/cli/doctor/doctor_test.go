@@ -226,7 +226,7 @@ func TestOwnersAndExpiry(t *testing.T) {
 func TestExpiryOfAnAccess(t *testing.T) {
 	soon := time.Now().Add(72 * time.Hour).UTC().Truncate(time.Second)
 	for cause, remedy := range map[string]string{
-		grant.AnnotationSunset: "the API's successor", grant.AnnotationApprovedUntil: "access approve NAMESPACE/NAME --expires", "other": "spec.expiresAt in its APIAccess",
+		grant.AnnotationSunset: "the API's successor", grant.AnnotationApprovedUntil: "access approve NAMESPACE/NAME --plan gold --expires", "other": "spec.expiresAt in its APIAccess",
 	} {
 		f := newFixture(t, emulator.Options{Generation: emulator.InPlace})
 		f.addAPI("books", "/books", validated)
