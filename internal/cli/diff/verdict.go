@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // These are in the configuration's reference.
@@ -56,7 +57,7 @@ func (p *preview) withComposites(results []Result) []Result {
 		if c.Action == "" {
 			c.decide(parts, p.deleted)
 		}
-		c.refuseIdleWithdrawal()
+		c.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
 		if c.indirect && c.isNews() {
 			c.note("it is not in the files")
 		}
@@ -94,8 +95,9 @@ func (c *composite) decide(parts []*Result, deleted sets.Set[fullName]) {
 			if isNew || !c.indirect && c.isEdited() {
 				c.Reason = now.reason
 				c.note(now.message)
-				// To ask for an approval is no mistake.
-				if now.reason != reasonApprovalPending {
+				// To ask for an approval is no mistake, and neither is a product's denial of an access that stays as it is.
+				isDeniedByProduct := now.reason == grant.ReasonDenied && !c.isEdited()
+				if now.reason != reasonApprovalPending && !isDeniedByProduct {
 					c.Action = Refused
 				}
 			}

@@ -38,10 +38,14 @@ import (
 
 const noEffect = "this withdrawal would have no effect"
 
-// refuseIdleWithdrawal refuses a withdrawal in a resource that is paused, or may not write.
-func (it *item) refuseIdleWithdrawal(now time.Time) {
+// refuseWithdrawalWithoutEffect refuses a withdrawal in a resource that is paused, or may not write.
+func (it *item) refuseWithdrawalWithoutEffect(now time.Time) {
 	// A note says why the provider would do nothing. Without one, the gateway has the withdrawal already.
-	if it.Action != Unchanged || len(it.Notes) == 0 || it.stored == nil || withdrawal.Pending(it.stored, false, now) != "" {
+	providerDoesNothing := it.Action == Unchanged && len(it.Notes) > 0
+	if !providerDoesNothing || it.stored == nil {
+		return
+	}
+	if wasPending := withdrawal.Pending(it.stored, false, now) != ""; wasPending {
 		return
 	}
 	if pending := withdrawal.Pending(it.mg, false, now); pending != "" {
@@ -50,10 +54,12 @@ func (it *item) refuseIdleWithdrawal(now time.Time) {
 	}
 }
 
-// refuseIdleWithdrawal refuses a grant that stays, a new denial that matches nothing, and the suspension of a
-// paused access.
-func (c *composite) refuseIdleWithdrawal() {
-	if c.stored == nil || c.Pruned || c.Action != Unchanged && c.Action != Update {
+// refuseWithdrawalWithoutEffect refuses a grant that stays, a new denial that matches nothing or has expired,
+// and the suspension of a paused access.
+func (c *composite) refuseWithdrawalWithoutEffect(now time.Time) {
+	existsBeforeAndAfter := c.stored != nil && !c.Pruned
+	wouldPass := c.Action == Unchanged || c.Action == Update
+	if !existsBeforeAndAfter || !wouldPass {
 		return
 	}
 	isSuspended, _ := fieldsAt(c.object, "spec")["suspended"].(bool)
@@ -67,6 +73,22 @@ func (c *composite) refuseIdleWithdrawal() {
 		c.Action, c.Reason = Refused, "Unmatched"
 		c.note(fmt.Sprintf("%s: no access has or asks for the plan in the denial %s; compare the entry with kubectl apiplatform access list", noEffect, firstOf(unmatched)))
 	}
+	if expired := c.newExpiredDenials(now); len(expired) > 0 {
+		c.Action = Refused
+		c.note(fmt.Sprintf("%s: the expiresAt of the denial %s has passed; set a later time, or remove the entry to allow the access", noEffect, firstOf(expired)))
+	}
+}
+
+// newExpiredDenials returns the denials that the files add or change, and that have expired. A denial that has
+// expired since it was applied fails no later change.
+func (c *composite) newExpiredDenials(now time.Time) (expired []string) {
+	stored := rulesOf(c.stored).Denials
+	for _, d := range rulesOf(c.object).Denials {
+		if grant.ParseInstant(d.ExpiresAt).HasPassed(now) && !slices.Contains(stored, d) {
+			expired = append(expired, d.Request.String())
+		}
+	}
+	return expired
 }
 
 // isKeptGrant reports whether a field or entry of a product gives access, and stays against the manifest's intent.

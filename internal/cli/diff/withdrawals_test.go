@@ -33,7 +33,7 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 			"spec: {productRef: {namespace: default, name: maps}, plan: gold, application: new}}\n"
 		subscription = "---\n{apiVersion: gateway.apiplatform.crossplane.io/v1alpha1, kind: Subscription, metadata: {name: own}, " +
 			"spec: {forProvider: {apiId: maps.v1, applicationId: own}, writeConnectionSecretToRef: {name: own}}}\n"
-		stale  = "{namespace: team, name: gone, plan: free}"
+		stale  = "{namespace: team, name: gone, plan: free}, {namespace: team, name: former, plan: free, expiresAt: '2020-01-01T00:00:00Z'}"
 		paused = ", annotations: {crossplane.io/paused: 'true'}}"
 	)
 	denying := func(entry string) string { return productYAML + "  denials: [" + stale + ", " + entry + "]\n" }
@@ -42,15 +42,17 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 	w.offer(teamYAML + denying("") + homeYAML + guestsYAML + waitingYAML + subscription)
 
 	for name, tc := range map[string]struct {
-		files string
-		code  int
-		idle  bool
+		files       string
+		code        int
+		hasNoEffect bool
 	}{
 		"MistypedName":   {denying("{namespace: team, name: ap, plan: free}"), 1, true},
 		"OtherPlan":      {denying("{namespace: team, name: app, plan: gold}"), 1, true},
 		"UnknownPlan":    {denying("{namespace: team, name: app, plan: fre}"), 1, true},
 		"Holder":         {denying("{namespace: team, name: app, plan: free}"), 1, false},
-		"Request":        {denying("{namespace: team, name: new, plan: gold}"), 1, false},
+		"Request":        {denying("{namespace: team, name: new, plan: gold}"), 0, false},
+		"Expired":        {denying("{namespace: team, name: app, plan: free, expiresAt: '2020-01-01T00:00:00Z'}"), 1, true},
+		"ChangedExpiry":  {strings.Replace(denying(""), "2020-", "2021-", 1), 1, true},
 		"OlderDenial":    {denying(""), 0, false},
 		"PausedAccess":   {strings.NewReplacer("{name: home}", "{name: home"+paused, "plan: free", "plan: free, suspended: true").Replace(homeYAML), 1, true},
 		"PausedRevoked":  {strings.Replace(revoked, "metadata: {name: own}", "metadata: {name: own"+paused, 1), 1, true},
@@ -61,8 +63,8 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			got := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: tc.files}, "-f", "-", "-o", "markdown", "--fail-on", "refused,conflict,delete,suspend")
 			heading, _, _ := strings.Cut(got.Stdout, "\n")
-			if got.Code != tc.code || strings.Contains(got.Stdout, noEffect) != tc.idle || tc.idle && !strings.Contains(heading, "1 refused") {
-				t.Errorf("want exit code %d, and no effect to be %t, got %+v", tc.code, tc.idle, got)
+			if got.Code != tc.code || strings.Contains(got.Stdout, noEffect) != tc.hasNoEffect || tc.hasNoEffect && !strings.Contains(heading, "1 refused") {
+				t.Errorf("want exit code %d, and no effect to be %t, got %+v", tc.code, tc.hasNoEffect, got)
 			}
 		})
 	}
