@@ -53,9 +53,14 @@ var namesOwner = regexp.MustCompile(`the product's owner|the owner of APIProduct
 // quoteContact says how to reach the product's owner, in each message that names the owner. t is nil for an
 // access without a Subscription or ApiKey.
 func (c accessFacts) quoteContact(v *decision, t *target) {
-	// A namespace that never had access must not learn that the product exists. After a refused change of
-	// spec.productRef, a message may be about either of two products.
-	if c.Product == nil || t == nil && c.Product.Excluded || t != nil && t.Product != c.Spec.ProductRef {
+	if c.Product == nil {
+		return
+	}
+	// A namespace that never had access must not learn that the product exists.
+	neverHadAccess := t == nil && c.Product.Excluded
+	// After a refused change of spec.productRef, a message may be about either of two products.
+	hasOtherProduct := t != nil && t.Product != c.Spec.ProductRef
+	if neverHadAccess || hasOtherProduct {
 		return
 	}
 	var contact string

@@ -138,12 +138,12 @@ func TestMessagesQuoteTheContact(t *testing.T) {
 		args   teamCase
 		quotes bool
 	}{
-		"Waiting":       {teamCase{access: []string{wantsGold}}, true},
-		"Denied":        {teamCase{product: []string{denied("bronze")}, subscription: []string{asIs}}, true},
-		"NoSuccessor":   {teamCase{product: []string{deprecatedV1(`{}`)}, subscription: []string{asIs}}, true},
-		"Excluded":      {teamCase{namespace: []string{unlabelled}, subscription: []string{asIs}}, true},
-		"NeverAllowed":  {teamCase{namespace: []string{unlabelled}}, false},
-		"TeamsOwnFault": {teamCase{access: []string{`spec: {plan: platinum}`}}, false},
+		"Waiting":          {teamCase{access: []string{wantsGold}}, true},
+		"Denied":           {teamCase{product: []string{denied("bronze")}, subscription: []string{asIs}}, true},
+		"NoSuccessor":      {teamCase{product: []string{deprecatedV1(`{}`)}, subscription: []string{asIs}}, true},
+		"ForAdministrator": {teamCase{namespace: []string{unlabelled}, subscription: []string{asIs}}, false},
+		"NeverAllowed":     {teamCase{namespace: []string{unlabelled}}, false},
+		"TeamsOwnFault":    {teamCase{access: []string{`spec: {plan: platinum}`}}, false},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

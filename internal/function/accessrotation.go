@@ -85,7 +85,7 @@ func writtenBy(id string, subscription *unstructured.Unstructured) bool {
 }
 
 // explainLegacy returns the message for a change that a legacy gateway cannot make in place. It gives the
-// remedies for the product's owner and for the access's owner.
+// remedies for the administrator and for the access's owner.
 func (c accessFacts) explainLegacy(t target, sub *resource, detail string) string {
 	inForce, _ := conditionOf(sub.Object, TypeTokenInForce)
 	plan := c.appliedPlan(sub).Name
@@ -93,7 +93,7 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	policy := v1alpha1.ReplacementPolicy(text(sub.Object.Object, "spec", "replacementPolicy"))
 	newToken := inForce.Reason == string(v1alpha1.ReasonLegacyGateway)
 	allow := func(change string, needed v1alpha1.ReplacementPolicy) string {
-		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the owner of APIProduct %s has to set spec.replacementPolicy to %s", change, t.Product, needed)
+		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the administrator of APIProduct %s has to set spec.replacementPolicy to %s", change, t.Product, needed)
 	}
 	switch {
 	case generated && !sub.Keys[keyToken]:
@@ -103,7 +103,7 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	case newToken:
 		return allow("a token", v1alpha1.ReplaceZeroDowntime) + "; until then, the earlier token stays valid"
 	case plan == t.Plan:
-		return fmt.Sprintf("the owner of APIProduct %s has to resolve this: %s", t.Product, detail)
+		return fmt.Sprintf("the administrator of APIProduct %s has to resolve this: %s", t.Product, detail)
 	case policy == v1alpha1.ReplaceAllowDowntime:
 		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider cannot confirm which token the gateway has: the owner of this access has to rotate the token, or set spec.plan back to %q", plan)
 	case policy == v1alpha1.ReplaceZeroDowntime:

@@ -206,7 +206,7 @@ func TestExplainLegacy(t *testing.T) {
 		gold     = metadata + "spec: {forProvider: {subscriptionPlanIdRef: {name: books.gold}}}\n"
 	)
 	sameToken, newToken := `status: {`+reports(isFalse, "LegacyGateway", "InForce")+`}`, `status: {`+reports(isFalse, "LegacyGateway", "LegacyGateway")+`}`
-	const allow = `the owner of APIProduct "books" has to set spec.replacementPolicy to `
+	const allow = `the administrator of APIProduct "books" has to set spec.replacementPolicy to `
 	cases := map[string]struct {
 		args accessCase
 		want string

@@ -175,7 +175,7 @@ func checkConfig(t target) *condition {
 	if t.Product.Namespace == "" || text(t.ProviderConfigRef, "kind") != "ProviderConfig" {
 		return nil
 	}
-	return refusal(reasonConfigNotShared, "the APIProduct %s uses a ProviderConfig, which serves only that namespace; the product's owner has to name a ClusterProviderConfig in spec.providerConfigRef", t.Product)
+	return refusal(reasonConfigNotShared, "the APIProduct %s uses a ProviderConfig, which serves only that namespace; the administrator has to name a ClusterProviderConfig in spec.providerConfigRef", t.Product)
 }
 
 // checkApproval refuses a new plan that is not approved. decidePermission handles the current plan.

@@ -19,6 +19,7 @@ package function
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 	"strings"
 	"time"
@@ -129,7 +130,7 @@ func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.
 	}
 	l := listing(c.planAtGateway(rules, access, asked, o), tokenStateAtGateway(r))
 	if l.State == grant.Inactive {
-		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r), ". But "), ignoredSuspension(r))
+		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r), ". But "), c.ignoredSuspension(access.API))
 	}
 	if l.Plan == asked {
 		return []grant.Listing{l}
@@ -158,7 +159,7 @@ func (c productFacts) planAtGateway(rules grant.Rules, access grant.Access, aske
 func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan string, r *resource) string {
 	o, recorded := r.Object.Object, grant.Recorded(r.Object.GetAnnotations())
 	// The product does not read Namespaces. The access and the provider do.
-	access.Excluded = recorded.Withheld == grant.ReasonNamespaceNotAllowed || text(o, "status", "grant", "withdrawn") == access.Exclusion()
+	access.Excluded = recorded.Withheld == grant.ReasonNamespaceNotAllowed || access.IsExclusion(text(o, "status", "grant", "withdrawn"))
 	p := rules.Permit(access, recorded, c.Now, plan)
 	_, applied := managedState(nil, r)
 	switch {
@@ -217,11 +218,18 @@ func isUnanswered(r *resource) bool {
 	return !known || applied.Status == isUnknown || applied.Reason == string(v1alpha1.ReasonGatewayChanged)
 }
 
-// ignoredSuspension returns the provider's warning that a Subscription's API admits calls without a token, or "".
-func ignoredSuspension(sub *resource) string {
-	applied, _ := conditionOf(sub.Object, TypeApplied)
-	if _, rest, found := strings.Cut(applied.Message, ", but calls to API"); found {
-		return "calls to API" + rest
+// ignoredSuspension returns a warning if one of the product's APIs admits calls without a token, or "".
+func (c productFacts) ignoredSuspension(api string) string {
+	restAPI := c.Observed[prefixAPI+api]
+	if restAPI == nil {
+		return ""
+	}
+	switch v1alpha1.SubscriptionValidation(text(restAPI.Object.Object, "status", "atProvider", "subscriptionValidation")) {
+	case v1alpha1.SubscriptionValidationConditional:
+		return fmt.Sprintf("calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; ask the administrator to remove the condition", api)
+	case v1alpha1.SubscriptionValidationMissing:
+		return fmt.Sprintf("calls to API %q still pass, because some or all of its operations lack the policy subscription-validation; ask the administrator to add that policy", api)
+	case v1alpha1.SubscriptionValidationEnforced:
 	}
 	return ""
 }

@@ -25,6 +25,7 @@ import (
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
@@ -55,7 +56,6 @@ func TestRoster(t *testing.T) {
 		inactive   = `status: {atProvider: {status: INACTIVE}}`
 		noStatus   = `status: null`
 		forDemo    = `spec: {purpose: demo}`
-		openToAll  = `status: {conditions: [{type: Applied, status: "True", message: 'the subscription is INACTIVE, but calls to API "books.v1" still pass'}]}`
 		isRenewing = `status: {replacement: {oldId: x}, conditions: [{type: Synced, status: "False"}]}`
 	)
 	bronze, asksGold := teamCase{}, teamCase{access: []string{wantsGold, forDemo}}
@@ -89,8 +89,6 @@ func TestRoster(t *testing.T) {
 		"Restored":       {"A lost status is no proof.", denied("bronze"), objects{composedBy(t, bronze, noStatus)}, nil, []string{"v1 bronze UNKNOWN Denied"}},
 		"LostResponse":   {"The create may have worked.", denied("bronze"), objects{composedBy(t, bronze, inactive, `status: {createAttempt: {apiId: books.v1}}`)}, nil, []string{"v1 bronze UNKNOWN Denied"}},
 		"FailedRotation": {"The second subscription may be active.", denied("bronze"), objects{composedBy(t, bronze, inactive, isRenewing)}, nil, []string{"v1 bronze UNKNOWN Denied"}},
-		"OpenAPI": {"The suspension keeps nobody out.", denied("bronze"), objects{composedBy(t, bronze, inactive, openToAll)}, nil,
-			[]string{`v1 bronze INACTIVE Denied calls to API "books.v1" still pass`}},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -108,6 +106,32 @@ func TestRoster(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+// A suspension keeps nobody out of an API that does not ask for a token.
+//
+// contract: R12
+func TestRosterWarnsOfAnOpenAPI(t *testing.T) {
+	holder := composedBy(t, teamCase{}, `status: {atProvider: {status: INACTIVE}}`)
+	for validation, want := range map[v1alpha1.SubscriptionValidation]string{
+		v1alpha1.SubscriptionValidationEnforced:    "",
+		v1alpha1.SubscriptionValidationConditional: `calls to API "v1" still pass if`,
+		v1alpha1.SubscriptionValidationMissing:     `calls to API "v1" still pass, because`,
+	} {
+		status, err := json.Marshal(v1alpha1.RestApiObservation{SubscriptionValidation: validation})
+		if err != nil {
+			t.Fatal(err)
+		}
+		api := testObject{Is: "apiV1", Change: changes(t, fmt.Sprintf(`status: {atProvider: %s}`, status))}
+		rsp := runArgs(t, testArgs{
+			XR: "openProduct", Change: changes(t, denied("bronze")), Observed: map[string]testObserved{prefixAPI + "v1": {testObject: api}},
+			Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {holder}, requireRequests: nil},
+		})
+		got := rosterIn(t, rsp).Accesses[0]
+		if got.State != grant.Inactive || !strings.HasPrefix(got.Warning, want) || (got.Warning == "") != (want == "") {
+			t.Errorf("%s: want the warning %q, got %+v", validation, want, got)
+		}
 	}
 }
 

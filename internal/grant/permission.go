@@ -19,6 +19,7 @@ package grant
 import (
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -34,7 +35,15 @@ type Access struct {
 
 // Exclusion is the cause of a suspension for which Excluded is true.
 func (a Access) Exclusion() string {
-	return fmt.Sprintf("APIProduct %s no longer allows namespace %q; it comes back with the same token once the product's owner allows the namespace in spec.allowedNamespaces", a.Product, a.Namespace)
+	return a.exclusionFault() + "it comes back with the same token once the administrator allows the namespace in spec.allowedNamespaces"
+}
+
+// IsExclusion reports whether a recorded cause is the access's Exclusion. It ignores the advice, which
+// another version of the provider may have worded differently.
+func (a Access) IsExclusion(cause string) bool { return strings.HasPrefix(cause, a.exclusionFault()) }
+
+func (a Access) exclusionFault() string {
+	return fmt.Sprintf("APIProduct %s no longer allows namespace %q; ", a.Product, a.Namespace)
 }
 
 // A Permission is a product's decision about an access.
@@ -78,7 +87,7 @@ func (s Rules) Permit(a Access, earlier Permission, now time.Time, plans ...stri
 		p.withhold(ReasonSunset, s.Retirement(a.API, p.Sunset, now))
 	}
 	if !offered && a.API != "" && s.RemovalPolicy == RemovalSuspend {
-		p.withhold(ReasonRemoved, fmt.Sprintf("APIProduct %s no longer has API %q; create an access to another API, or ask the product's owner to put it back", a.Product, a.API))
+		p.withhold(ReasonRemoved, fmt.Sprintf("APIProduct %s no longer has API %q; create an access to another API, or ask the administrator to put it back", a.Product, a.API))
 	}
 	for _, name := range slices.Compact(plans) {
 		plan, offered := s.plan(name)
@@ -87,7 +96,7 @@ func (s Rules) Permit(a Access, earlier Permission, now time.Time, plans ...stri
 			p.ManualPlans = append(p.ManualPlans, name)
 		}
 		if !offered && s.RemovalPolicy == RemovalSuspend {
-			p.withhold(ReasonRemoved, fmt.Sprintf("APIProduct %s no longer has plan %q; move the access to another plan, or ask the product's owner to put it back", a.Product, name))
+			p.withhold(ReasonRemoved, fmt.Sprintf("APIProduct %s no longer has plan %q; move the access to another plan, or ask the administrator to put it back", a.Product, name))
 		}
 		answer := s.answer(Request{Namespace: a.Namespace, Name: a.Name, Plan: name}, manual, now)
 		p.ApprovedUntil = Earliest(p.ApprovedUntil, answer.Until)

@@ -80,7 +80,7 @@ func decideVeto(f facts) Veto {
 	}
 	if f.LabelsUnknown {
 		// A namespace that was closed stays closed, and the product's other rules still count.
-		f.Access.Excluded = last.Withdrawn == f.Access.Exclusion()
+		f.Access.Excluded = f.Access.IsExclusion(last.Withdrawn)
 	}
 	if a, ok := f.Product.Spec.ModelApproval(f.Access.Namespace, f.Access.Name); ok {
 		// The proxy has the budget of the approved plan, whichever plan the access asks for.
