@@ -10,7 +10,8 @@ spec:
     singular: xapiaccess
     categories: [apiplatform]
   # Crossplane refuses any change of names or claimNames, even a new short name or category, and the
-  # upgrade of the Configuration then fails. Crossplane itself adds the category claim.
+  # upgrade of the Configuration then fails. Crossplane itself adds the category claim. The rule is in
+  # https://github.com/crossplane/crossplane/blob/main/apis/apiextensions/v1/xrd_types.go
   claimNames:
     kind: APIAccess
     plural: apiaccesses
