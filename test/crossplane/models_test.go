@@ -78,8 +78,12 @@ func teamsGetModels(w *world) {
 	shop.edit(ask, `{"spec":{"plan":"team"}}`)
 	shop.tells(ask, "Accepted", "ApprovalPending", "has to change {namespace: shop, name: assistant, plan: trial}")
 	w.answers(chat, http.StatusTooManyRequests)
-	w.edit(product, `{"spec":{"approvals":[`+shops+","+mobiles+`]}}`)
+	owner := w.asOwner()
+	owner.lists("chat", "shop/assistant team REQUESTED ApprovalPending", "mobile/helper trial ACTIVE", "shop/assistant trial ACTIVE")
+	owner.decides(0, "approve", "shop/assistant", "--plan", "team")
 	w.answers(chat, http.StatusOK)
+	owner.decides(0, "deny", "mobile/helper")
+	w.answers(emulator.Chat("/llm/mobile/helper", string(secret.Data["apiKey"])), http.StatusUnauthorized)
 
 	w.edit(product, `{"spec":{"approvals":[`+mobiles+`]}}`)
 	w.answers(chat, http.StatusNotFound)

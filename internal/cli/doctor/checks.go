@@ -206,6 +206,7 @@ func checkExpiry(out findings, f *facts) {
 		}
 		*to = append(*to, o)
 	}
+	var accesses expiringAccesses
 	var bundles []Object
 	for _, c := range f.Certificates {
 		o := Object{Kind: gateway.KindCertificate, Name: c.Name}
@@ -227,7 +228,9 @@ func checkExpiry(out findings, f *facts) {
 		out.skip("the expiry of the further certificates in these bundles", "the gateway shows only one of each", bundles)
 	}
 	for _, k := range f.Keys {
-		add(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, k.ExpiresAt)
+		owner := f.cluster.Owner(gateway.KindAPIKey, inventory.KeyID(k.Parent, k.Name), k.CreatedAt)
+		to, o := accesses.groupFor(&keys, Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}, owner, k.ExpiresAt)
+		add(to, o, k.ExpiresAt)
 	}
 	for _, p := range f.Plans {
 		if p.Status != string(gatewayv1alpha1.SubscriptionPlanInactive) {
@@ -237,7 +240,8 @@ func checkExpiry(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		if owner := f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt); owner != nil && s.Status == gateway.SubscriptionActive {
 			if mg, ok := owner.Managed.(*gatewayv1alpha1.Subscription); ok && mg.Spec.ExpiresAt != nil {
-				add(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, &mg.Spec.ExpiresAt.Time)
+				to, o := accesses.groupFor(&subscriptions, Object{Kind: gateway.KindSubscription, Name: mg.Namespace + "/" + mg.Name}, owner, &mg.Spec.ExpiresAt.Time)
+				add(to, o, &mg.Spec.ExpiresAt.Time)
 			}
 		}
 	}
@@ -250,6 +254,7 @@ func checkExpiry(out findings, f *facts) {
 	out.group(Warning, "keys"+when, "Set a later expiry, rotate a key that has expiresIn, or delete the key; an expired key still counts against the quota.", keys)
 	out.group(Warning, "active plans"+when, "The gateway does not enforce a plan's expiryTime: set a later time, or set the plan to INACTIVE and move its subscriptions.", plans)
 	out.group(Warning, "Subscriptions"+when, "If access is to go on, set a later spec.expiresAt.", subscriptions)
+	accesses.report(out)
 }
 
 // statusOf returns the status of a Certificate, which knows all its certificates, or a zero status.
