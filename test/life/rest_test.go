@@ -72,7 +72,7 @@ func (w *world) isValid(c *consumer) bool {
 	if !mayDelete(o) || w.hasForeignSecret(c) || unusable || w.Keys && v.closed {
 		return false
 	}
-	switch o.GetCondition(v1alpha1.TypeApplied).Reason {
+	switch o.GetCondition(v1alpha1.TypeApplied).Reason { //nolint:exhaustive // No other reason excuses a resource.
 	case v1alpha1.ReasonLegacyGateway:
 		return !w.Legacy
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused, v1alpha1.ReasonAmbiguousAttempt:

@@ -85,7 +85,7 @@ func (c *composite) newExpiredDenials(now time.Time) (expired []string) {
 	stored := rulesOf(c.stored).Denials
 	for _, d := range rulesOf(c.object).Denials {
 		if grant.ParseInstant(d.ExpiresAt).HasPassed(now) && !slices.Contains(stored, d) {
-			expired = append(expired, d.Request.String())
+			expired = append(expired, d.String())
 		}
 	}
 	return expired
@@ -117,7 +117,7 @@ func (c *composite) newUnmatchedDenials() (unmatched []string) {
 	}
 	for _, d := range rulesOf(c.object).Denials {
 		if !known[d.Request] {
-			unmatched = append(unmatched, d.Request.String())
+			unmatched = append(unmatched, d.String())
 		}
 	}
 	return unmatched

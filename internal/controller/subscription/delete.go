@@ -45,7 +45,7 @@ type deletion struct {
 func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observation, error) {
 	if o := e.askAboutLostCreate(ctx, in); o != nil {
 		if _, ambiguous, _ := e.owners.FindResult(ctx, in); ambiguous != nil {
-			return o, nil
+			return o, nil //nolint:nilerr // The answer may resolve the ambiguity.
 		}
 	}
 	find := e.findBothToDelete

@@ -59,10 +59,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	if err != nil {
 		return in, nil, err
 	}
-	if in.Baseline != nil && e.memory.hadSubscription && !secret.Abandoned() {
-		// This process has seen the recorded subscription and has not replaced it, so only a user can name a successor.
-		listed = slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return s.ID != secret.ID && s.ID != meta.GetExternalName(e.CR) })
-	}
+	listed = e.withoutStrangers(in, listed, secret)
 	v, unowned, err := e.owners.FindPredecessor(ctx, in, listed, secret)
 	if err != nil {
 		return in, nil, err
@@ -101,6 +98,15 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	}
 	in, err = e.claimForCreate(ctx, in, secret, unowned)
 	return in, nil, err
+}
+
+// withoutStrangers drops the subscriptions that cannot have replaced the recorded subscription. If this process has
+// seen that subscription and has not replaced it, only a user can name a successor.
+func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscription, secret records.RestoredSecret) []gateway.Subscription {
+	if in.Baseline == nil || !e.memory.hadSubscription || secret.Abandoned() {
+		return listed
+	}
+	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return s.ID != secret.ID && s.ID != meta.GetExternalName(e.CR) })
 }
 
 // decideAdoption returns Named if the external-name or the Secret names the subscription, and
