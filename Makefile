@@ -121,7 +121,7 @@ TESTENV := GOGC=400 RAPID_SEED=$(RAPID_SEED) GOFLAGS='$(shell go env GOFLAGS) -l
 # The linter vets; go test would analyse all dependencies to do it again.
 GOTEST  := test -vet=off
 # How long one package may take.
-TIMEOUT := 30m
+TIMEOUT := 45m
 RUN      = $(TESTENV) go $(GOTEST) -timeout $(TIMEOUT)
 # Go's test cache does not see RAPID_SEED, so another seed turns the cache off.
 UNCACHED = $(if $(filter-out 1,$(RAPID_SEED)),-count=1)

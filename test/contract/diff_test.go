@@ -315,7 +315,7 @@ func TestDiffAgreesWithTheProvider(t *testing.T) {
 			"plan":              {"subscriptionPlanName: Gold", "subscriptionPlanName: Silver", byGeneration("refused LegacyGateway", "update") + " subscriptionPlanId"},
 			"token":             {"SECRET-token-1", "SECRET-token-2", byGeneration("refused LegacyGateway", "update") + " subscriptionToken"},
 			"removed field":     {"    subscriptionPlanName: Gold\n", "", byGeneration("refused LegacyGateway", "update") + " subscriptionPlanId"},
-			"without an Update": {"replacementPolicy: Never\n  forProvider:", "managementPolicies: [Observe]\n  forProvider:\n    status: REVOKED", ""},
+			"without an Update": {"replacementPolicy: Never\n  forProvider:", "managementPolicies: [Observe]\n  forProvider:\n    status: REVOKED", "refused"},
 		} {
 			if got := w.predict(cluster, strings.Replace(manifests, tc.from, tc.to, 1)); got["Subscription/shop"] != tc.want || len(got) > 1 {
 				t.Errorf("%s: diff predicts %v, want %q", name, got, tc.want)

@@ -463,6 +463,9 @@ func mayProbe(objects []unstructured.Unstructured, keepStatus bool) (n int) {
 		if o.GetKind() == gatewayv1alpha1.SubscriptionKind && !hasStatus && (overlaps || !own || config == recordedExclusive) {
 			n++
 		}
+		if strings.Contains(o.GetAnnotations()[recordedAttempt], `"byClock":true`) {
+			n++ // The token tells the result of a lost create from a stranger's subscription.
+		}
 	}
 	return n
 }

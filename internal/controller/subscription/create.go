@@ -143,8 +143,8 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 	case e.Gateway.AcceptsIDs():
 	case inBurst && !afterUnanswered:
 		// Record the gateway's time in place of a list, which would grow with every create. A subscription that
-		// was created by then is not this create's result.
-		a.Known, a.ByClock = owner.CreatedUpTo(now), true
+		// was created well before then is not this create's result.
+		a.Known, a.ByClock = owner.CreatedBefore(now), true
 	default:
 		a.Known, err = e.owners.ExistingIDs(ctx, read, d)
 	}

@@ -155,18 +155,23 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 // replicaSkew is how far apart the clocks of a gateway's replicas may be, with the delay of a response.
 const replicaSkew = time.Minute + 2*time.Second
 
+// CreatedBefore stands, in the record of a create, for the subscriptions that surely existed when one of the
+// gateway's replicas had the time now.
+func CreatedBefore(now time.Time) []string { return CreatedUpTo(now.Add(-replicaSkew)) }
+
 // existedBefore reports whether a subscription surely existed before a create, and cameAfter whether it surely did
-// not. Neither is so for a subscription that is dated near the gateway's time in the create's record.
+// not. Neither is so for a subscription that is dated near the create by the gateway's clock.
 func existedBefore(a *record.Attempt, id string, createdAt time.Time) bool {
 	if a.ByClock {
-		createdAt = createdAt.Add(replicaSkew)
+		// The release v0.5.0 recorded the gateway's time itself, and allowed for a second between replicas.
+		createdAt = createdAt.Add(time.Second)
 	}
 	return isKnown(a, id, createdAt)
 }
 
 func cameAfter(a *record.Attempt, id string, createdAt time.Time) bool {
 	if a.ByClock {
-		createdAt = createdAt.Add(-replicaSkew)
+		createdAt = createdAt.Add(-2 * replicaSkew)
 	}
 	return !isKnown(a, id, createdAt)
 }
