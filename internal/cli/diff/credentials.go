@@ -113,14 +113,6 @@ func (p *preview) checkKey(ctx context.Context, it *item) {
 	} else if it.Action == Delete {
 		p.freeCredential(ctx, it, "")
 	}
-	if key, ok := it.mg.(*v1alpha1.ApiKey); ok && key.Spec.Rotation == nil {
-		// The provider deletes the old key first, so its value is free even if the gateway refuses the new value.
-		for _, u := range it.frees {
-			if c := (claim{it.site, u}); p.taken[c] == it.String() {
-				delete(p.taken, c)
-			}
-		}
-	}
 }
 
 // claimCredential is for a write that sends a token or a key. The gateway shows neither, so a value is
