@@ -18,17 +18,19 @@ metadata:
     friendly-kind-name.meta.crossplane.io/agent.gateway.apiplatform.crossplane.io: A2A agent
     friendly-kind-name.meta.crossplane.io/apikey.gateway.apiplatform.crossplane.io: API key
     friendly-kind-name.meta.crossplane.io/managedsecret.gateway.apiplatform.crossplane.io: Gateway secret
-    friendly-kind-name.meta.crossplane.io/certificate.gateway.apiplatform.crossplane.io: Trusted certificate
+    friendly-kind-name.meta.crossplane.io/certificate.gateway.apiplatform.crossplane.io: Certificate
     meta.crossplane.io/maintainer: The maintainers of provider-apiplatform, https://github.com/crossplane-contrib/provider-apiplatform/issues
     meta.crossplane.io/source: https://github.com/crossplane-contrib/provider-apiplatform
     meta.crossplane.io/license: Apache-2.0
-    meta.crossplane.io/description: APIs, subscriptions, API keys, secrets, certificates, and MCP and LLM proxies on WSO2 API Platform gateways, declared as Kubernetes objects.
+    meta.crossplane.io/description: REST and GraphQL APIs, LLM, MCP and agent proxies, and their subscriptions, keys and certificates on WSO2 API Platform gateways, declared as Kubernetes objects.
     # An SVG image: a gate with a road through it.
     meta.crossplane.io/iconURI: data:image/svg+xml;base64,PHN2ZyB4bWxucz0iaHR0cDovL3d3dy53My5vcmcvMjAwMC9zdmciIHZpZXdCb3g9IjAgMCA0OCA0OCI+PHRpdGxlPnByb3ZpZGVyLWFwaXBsYXRmb3JtPC90aXRsZT48cmVjdCB3aWR0aD0iNDgiIGhlaWdodD0iNDgiIHJ4PSIxMCIgZmlsbD0iIzM1MzA0ZSIvPjxwYXRoIGQ9Ik0xMSAzN1YyM2ExMyAxMyAwIDAgMSAyNiAwdjE0IiBmaWxsPSJub25lIiBzdHJva2U9IiNmZmYiIHN0cm9rZS13aWR0aD0iNCIgc3Ryb2tlLWxpbmVjYXA9InJvdW5kIi8+PHBhdGggZD0iTTE4IDM3VjI1bTEyIDEyVjI1IiBzdHJva2U9IiNmMmIyMzQiIHN0cm9rZS13aWR0aD0iNCIgc3Ryb2tlLWxpbmVjYXA9InJvdW5kIi8+PHBhdGggZD0iTTggMzdoMzIiIHN0cm9rZT0iI2ZmZiIgc3Ryb2tlLXdpZHRoPSI0IiBzdHJva2UtbGluZWNhcD0icm91bmQiLz48Y2lyY2xlIGN4PSIyNCIgY3k9IjIyIiByPSIzIiBmaWxsPSIjNTFjOWMyIi8+PC9zdmc+
     meta.crossplane.io/readme: |
-      Manages APIs, subscriptions, API keys, secrets, certificates, and MCP and LLM proxies on one or more
-      [WSO2 API Platform](https://github.com/wso2/api-platform) gateways. Use the managed resources directly or in
-      compositions. All of them are namespaced.
+      Manages APIs, AI proxies and their callers' access on one or more
+      [WSO2 API Platform](https://github.com/wso2/api-platform) gateways. The provider corrects drift, rotates and
+      revokes tokens and keys, and changes or deletes only what its resources own. All managed resources are
+      namespaced. Use them directly, in your own compositions, or through `configuration-apiplatform`, with which
+      teams request access themselves. Start with [the manual](https://github.com/crossplane-contrib/provider-apiplatform#readme).
 
       | kind | purpose |
       |---|---|
@@ -36,9 +38,9 @@ metadata:
       | `GraphQLApi` | A GraphQL endpoint with its backend and policies. |
       | `SubscriptionPlan` | A rate limit for the subscriptions that use the plan. |
       | `Subscription` | An application's access to an API, with a plan, a token and a status. |
-      | `ApiKey` | A key for an API, an LLM provider or an LLM proxy. |
+      | `ApiKey` | A key for a REST or GraphQL API, an agent, an LLM provider or an LLM proxy. |
       | `ManagedSecret` | An encrypted secret on the gateway, from a Kubernetes Secret. |
-      | `Certificate` | CAs with which the gateway verifies upstreams. |
+      | `Certificate` | CAs with which the gateway verifies backends or callers, or the gateway's own client certificate. |
       | `Mcp` | A proxy for an MCP server. |
       | `Agent` | A proxy for an A2A agent. |
       | `LlmProviderTemplate` | Where an LLM vendor's API reports token counts and model names. |
@@ -46,12 +48,12 @@ metadata:
       | `LlmProxy` | An application's entry to an LLM provider, with its own policies. |
       | `ClusterProviderConfig`, `ProviderConfig` | The endpoint and credentials of a gateway. |
 
-      The provider corrects drift, and changes or deletes only the gateway objects that its resources own. Conditions
-      report whether a spec is applied and, if not, why.
+      The provider supports gateways from 1.1.0 to 2026.10.0. Versions 2026.09.24 and 2026.10.0 are
+      [tested only against an emulator](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/docs/testing.md#gateway-versions).
+      Before 2026.10.0, a subscription's token or plan changes only if `spec.replacementPolicy` allows a new subscription.
 
-      On gateway 2026.10.0, the provider changes a subscription's plan in place, and rotates the token when you
-      edit its Secret. Gateways before 2026.10.0 can suspend and revoke a subscription, but cannot change its plan
-      or token.
+      A gateway that is connected to WSO2's hosted control plane
+      [deletes the provider's plans, subscriptions and keys](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/docs/connect.md#wso2s-control-plane).
 
       To use `allowedNamespaces` in a ClusterProviderConfig, the provider needs permission to read namespaces.
       Crossplane does not grant that permission, so apply
