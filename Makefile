@@ -16,7 +16,7 @@ ARGS    ?=
 CHART   := cluster/charts/provider-apiplatform
 
 # What make generate writes, for git.
-GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md $(CHART)/files \
+GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md docs/reference $(CHART)/files \
   $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml gitops/argocd.yaml)
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
@@ -106,7 +106,7 @@ generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the
 	@mkdir -p package && rm -rf package/crds && mv .cache/crds package/crds
 	go run ./hack/configuration
 	go run ./hack/kindlists
-	go run ./hack/reference package/crds package/configuration docs/reference.md
+	go run ./hack/reference
 	@# What the chart has of others; Helm reads nothing outside of a chart.
 	@rm -rf $(CHART)/files && mkdir -p $(CHART)/files/crds $(CHART)/files/monitoring
 	@cp package/crds/*.yaml $(CHART)/files/crds/ && cp cluster/monitoring/* $(CHART)/files/monitoring/

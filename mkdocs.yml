@@ -13,6 +13,7 @@ nav:
 - Tasks:
   - Set up:
     - install.md
+    - upgrade.md
     - connect.md
     - production.md
     - from-gateway-operator.md
@@ -48,11 +49,13 @@ nav:
   - testing.md
 - Reference:
   - glossary.md
-  - Fields of every kind: reference.md
   - annotations.md
   - self-service-reference.md
   - plugin.md
   - operations.md
+  # hack/site/reference.py adds the page of each kind.
+  - Kinds:
+    - All kinds: reference.md
 
 # With --strict, each warning fails the build.
 validation:
@@ -100,5 +103,5 @@ plugins:
 hooks:
 - hack/site/github_markdown.py
 - hack/site/diagrams.py
-- hack/site/reference_search.py
+- hack/site/reference.py
 - hack/site/tables.py

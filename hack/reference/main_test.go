@@ -17,11 +17,14 @@ limitations under the License.
 package main
 
 import (
+	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -92,68 +95,175 @@ func TestFields(t *testing.T) {
 	}
 }
 
-// generated returns the page for the repository's CRDs and XRDs.
-func generated(t *testing.T) string {
+var repository = os.DirFS(filepath.Join("..", ".."))
+
+// generated returns the pages for the repository's CRDs, XRDs and examples.
+func generated(t *testing.T) map[string]string {
 	t.Helper()
-	file, packages := filepath.Join(t.TempDir(), "reference.md"), filepath.Join("..", "..", "package")
-	if err := run(filepath.Join(packages, "crds"), filepath.Join(packages, "configuration"), file); err != nil {
-		t.Fatal(err)
-	}
-	page, err := os.ReadFile(file)
+	pages, err := generate(repository)
 	if err != nil {
 		t.Fatal(err)
 	}
-	return string(page)
+	return pages
 }
 
-// The committed page matches the CRDs and XRDs.
+// pagesIn returns the reference's pages in a folder of docs.
+func pagesIn(t *testing.T, docs string) map[string]string {
+	t.Helper()
+	names, err := fs.Glob(os.DirFS(docs), "reference/*.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages := map[string]string{}
+	for _, name := range append(names, "reference.md") {
+		text, err := os.ReadFile(filepath.Join(docs, name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		pages[name] = string(text)
+	}
+	return pages
+}
+
 func TestUpToDate(t *testing.T) {
-	committed, err := os.ReadFile(filepath.Join("..", "..", "docs", "reference.md"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	if diff := cmp.Diff(strings.Split(generated(t), "\n"), strings.Split(string(committed), "\n")); diff != "" {
-		t.Errorf("docs/reference.md is out of date; run make generate. -want, +got:\n%s", diff)
+	if diff := cmp.Diff(generated(t), pagesIn(t, filepath.Join("..", "..", "docs"))); diff != "" {
+		t.Errorf("the reference is out of date; run make generate. -want, +got:\n%s", diff)
 	}
 }
 
-// Other pages link to these headings, so each must occur exactly once.
-func TestSections(t *testing.T) {
-	var got []string
-	for line := range strings.Lines(generated(t)) {
-		if heading, ok := strings.CutPrefix(line, "## "); ok {
-			got = append(got, strings.TrimSpace(heading))
+func TestStalePageIsDeleted(t *testing.T) {
+	docs := t.TempDir()
+	want := map[string]string{"reference.md": "index", "reference/kept.md": "new"}
+	for _, pages := range []map[string]string{{"reference/kept.md": "old", "reference/gone.md": "old"}, want} {
+		if err := write(docs, pages); err != nil {
+			t.Fatal(err)
 		}
 	}
-	want := []string{"RestApi", "SubscriptionPlan", "Subscription", "ManagedSecret", "Mcp", "LlmProviderTemplate", "LlmProvider", "LlmProxy", "Agent", "ApiKey", "Certificate", "ProviderConfig", "ClusterProviderConfig", "APIProduct", "APIAccess", "ProviderConfigUsage"}
-	// test/kinds checks that a later kind has its heading.
-	got = slices.DeleteFunc(got, func(heading string) bool { return !slices.Contains(want, heading) })
-	if diff := cmp.Diff(want, got); diff != "" {
+	if diff := cmp.Diff(want, pagesIn(t, docs)); diff != "" {
+		t.Errorf("-want, +got:\n%s", diff)
+	}
+}
+
+// The reference was once one page. Each of its anchors stands right before a link to the new place.
+func TestOldAnchors(t *testing.T) {
+	want := map[string]string{
+		"providerconfigusage":                   "providerconfigusage.md",
+		"providerconfigusage-providerconfigref": "providerconfigusage.md#providerconfigref",
+		"providerconfigusage-resourceref":       "providerconfigusage.md#resourceref",
+	}
+	for spec, kinds := range map[string]string{
+		"specforprovider": "restapi subscriptionplan subscription managedsecret mcp llmprovidertemplate llmprovider llmproxy agent graphqlapi apikey certificate",
+		"spec":            "providerconfig clusterproviderconfig apiproduct apiaccess",
+	} {
+		for kind := range strings.FieldsSeq(kinds) {
+			want[kind], want[kind+"-spec"], want[kind+"-status"] = kind+".md", kind+".md#"+spec, kind+".md#status"
+		}
+	}
+	index := generated(t)["reference.md"]
+	for anchor, target := range want {
+		if !regexp.MustCompile(`<a id="` + anchor + `"></a>\[\w+\]\(reference/` + regexp.QuoteMeta(target) + `\)`).MatchString(index) {
+			t.Errorf("reference.md#%s does not lead to a link to reference/%s", anchor, target)
+		}
+	}
+}
+
+// A page starts with an example of its kind, and then has the fields that users set most.
+func TestExampleComesFirst(t *testing.T) {
+	kinds, err := read(repository)
+	if err != nil {
+		t.Fatal(err)
+	}
+	pages := generated(t)
+	for _, k := range kinds {
+		// Only the provider creates this kind.
+		if k.name == "ProviderConfigUsage" {
+			continue
+		}
+		page, want := pages["reference/"+fileOf(k.name)], []string{"## Example", "## spec", "## status"}
+		if k.managed {
+			want = slices.Insert(want, 1, "## spec.forProvider")
+		}
+		if got := regexp.MustCompile(`(?m)^## .*`).FindAllString(page, len(want)); !slices.Equal(want, got) {
+			t.Errorf("%s has the headings %q, want %q", k.name, got, want)
+		}
+		if !strings.Contains(page, "```yaml\napiVersion: "+k.apiVersion+"\nkind: "+k.name+"\n") {
+			t.Errorf("%s has no example; add one to examples/%s, or choose one in hack/reference/examples.go", k.name, strings.ToLower(k.name))
+		}
+	}
+}
+
+func TestExampleOf(t *testing.T) {
+	files := fstest.MapFS{
+		"examples/thing/a.yaml":          {Data: []byte("kind: Other\nref:\n  kind: Thing\n")},
+		"examples/thing/b.yaml":          {Data: []byte("# The file.\nkind: Thing\n# The field.\nb: 1\n---\nkind: Secret\n---\nkind: Thing\n---\nkind: Secret\n")},
+		"examples/quickstart/3-api.yaml": {Data: []byte("kind: Other\n")},
+	}
+	cases := map[string]struct {
+		kind    string
+		want    example
+		wantErr bool
+	}{
+		"FirstObjectOfTheKind": {kind: "Thing", want: example{file: "examples/thing/b.yaml", manifest: "kind: Thing\n# The field.\nb: 1", otherKinds: []string{"Secret"}}},
+		"NewKind":              {kind: "New"},
+		"ChosenFileLacksKind":  {kind: "RestApi", wantErr: true},
+		"ChosenFileIsGone":     {kind: "Subscription", wantErr: true},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			got, err := exampleOf(files, tc.kind)
+			if (err != nil) != tc.wantErr {
+				t.Errorf("exampleOf(…) returned error %v, want an error: %t", err, tc.wantErr)
+			}
+			if diff := cmp.Diff(tc.want, got, cmp.AllowUnexported(example{})); diff != "" {
+				t.Errorf("-want, +got:\n%s", diff)
+			}
+		})
+	}
+}
+
+// A field moves to the shared page only if it is the same in every kind, with all that is below it.
+func TestShare(t *testing.T) {
+	spec := row{path: "spec"}
+	same := []row{{path: "spec.same"}, {path: "spec.same[].a"}}
+	first := []row{{path: "spec.sameStart"}, {path: "spec.ref"}, {path: "spec.ref.a"}, {path: "spec.ref.b", meaning: "One."}}
+	second := []row{{path: "spec.ref"}, {path: "spec.ref.a"}, {path: "spec.ref.b", meaning: "Two."}}
+	kinds := [][]section{{{head: spec, rows: slices.Concat(same, first)}}, {{head: spec, rows: slices.Concat(second, same)}}}
+
+	got := append([][]section{share(kinds)}, kinds...)
+	want := [][]section{
+		{{head: spec, rows: same}},
+		{{head: spec, rows: first, shared: []string{"same"}}},
+		{{head: spec, rows: second, shared: []string{"same"}}},
+	}
+	if diff := cmp.Diff(want, got, cmp.AllowUnexported(section{}, row{})); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }
 
 func TestEveryFieldIsDescribed(t *testing.T) {
-	for line := range strings.Lines(generated(t)) {
-		if strings.HasSuffix(line, "|  |\n") {
-			t.Errorf("a field has no description: %s", line)
+	for name, page := range generated(t) {
+		for line := range strings.Lines(page) {
+			if strings.HasSuffix(line, "|  |\n") {
+				t.Errorf("%s: a field has no description: %s", name, line)
+			}
 		}
 	}
 }
 
 // The composite kinds list their own fields, and link to the fields that they embed.
 func TestCompositeKinds(t *testing.T) {
-	page := generated(t)
+	pages := generated(t)
+	page := pages["reference/apiproduct.md"] + pages["reference/apiaccess.md"]
 	for _, want := range []string{
-		"| [APIAccess](#apiaccess) | `apiacc` | `access.apiplatform.crossplane.io/v1alpha1` | Namespaced |",
-		"| `spec.ownTokens` | string | `\"Deny\"` | one of `Deny`, `Allow` |",
-		"| `spec.productRef.name` | string |  | required; 1 to 63 characters |",
+		"API version: `access.apiplatform.crossplane.io/v1alpha1`. Scope: Namespaced. Short name: `apiacc`.",
+		"| `ownTokens` | string | `\"Deny\"` | one of `Deny`, `Allow` |",
+		"| `productRef.name` | string |  | required; 1 to 63 characters |",
 		"The claim, kind `APIAccess` in `legacy.apiplatform.crossplane.io/v1alpha1`, has the same fields",
-		"of a [RestApi](#restapi), without `subscriptionPlanRefs`, `subscriptionPlans`. |",
-		"of a [SubscriptionPlan](#subscriptionplan). Only the fields that differ are listed here. |",
+		"of a [RestApi](restapi.md), without `subscriptionPlanRefs`, `subscriptionPlans`. |",
+		"of a [SubscriptionPlan](subscriptionplan.md). Only the fields that differ are listed here. |",
 	} {
 		if !strings.Contains(page, want) {
-			t.Errorf("the page lacks %q", want)
+			t.Errorf("the pages lack %q", want)
 		}
 	}
 	var repeated []string
@@ -163,7 +273,7 @@ func TestCompositeKinds(t *testing.T) {
 		}
 	}
 	// planName is optional in a product, and required in a SubscriptionPlan.
-	if diff := cmp.Diff([]string{"spec.plans[].forProvider.planName"}, repeated); diff != "" {
+	if diff := cmp.Diff([]string{"plans[].forProvider.planName"}, repeated); diff != "" {
 		t.Errorf("embedded fields that have a row: -want, +got:\n%s", diff)
 	}
 }

@@ -61,10 +61,11 @@ def site_link(source, link, repo_url):
     relative, hash_sign, anchor = link.partition("#")
     path = posixpath.normpath(posixpath.join(posixpath.dirname(source), relative))
     file, fragment = ROOT / path, hash_sign + anchor
+    folder = posixpath.dirname(source) or "docs"
     if path == "README.md":
-        return HOME + fragment
+        return posixpath.relpath("docs/" + HOME, folder) + fragment
     if path.startswith("docs/") and not file.is_dir():
-        return path.removeprefix("docs/") + fragment
+        return posixpath.relpath(path, folder) + fragment
 
     if path.startswith("..") or not file.exists():
         log.warning("%s links to %s, which is not in the repository", source, link)

@@ -78,13 +78,17 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// The README lists every page of the manual.
+// The README lists every page of the manual, and the reference's index lists the pages of the kinds.
 func TestListed(t *testing.T) {
 	all := pages(t)
 	for name := range all {
-		listed := slices.ContainsFunc(all["README.md"].Links, func(l page.Link) bool { return l.Target == name })
+		index := "README.md"
+		if strings.HasPrefix(name, "docs/reference/") {
+			index = "docs/reference.md"
+		}
+		listed := slices.ContainsFunc(all[index].Links, func(l page.Link) bool { return path.Join(path.Dir(index), l.Target) == name })
 		if strings.HasPrefix(name, "docs/") && !listed {
-			t.Errorf("README.md does not list %s", name)
+			t.Errorf("%s does not list %s", index, name)
 		}
 	}
 }

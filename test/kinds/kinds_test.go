@@ -56,7 +56,7 @@ const generate = "run make generate"
 var places = []place{
 	{files: in("package/crds/GROUP_PLURAL.yaml"), want: `kind: KIND\n`, todo: generate + ", or correct the plural in the catalogue"},
 	{files: in("cluster/charts/provider-apiplatform/files/crds/GROUP_PLURAL.yaml"), want: `kind: KIND\n`, todo: generate + "; the chart's roles follow from this file"},
-	{files: in("docs/reference.md"), want: `# KIND\n`, todo: generate},
+	{files: in("docs/reference/SINGULAR.md"), want: `# KIND\n`, todo: generate},
 
 	{files: in("internal/connection/*.go"), want: `subscriber: +gateway\.KindGONAME\b`, todo: "declare a collection, and add it to collections", only: isNoArtifact},
 	{files: in("internal/cli/inventory/gateway.go"), want: `\bgateway\.(Kind)?GONAME\b`, todo: "add a field to Gateway, and list the kind", only: isNoArtifact},
