@@ -1,7 +1,6 @@
 """Serves Mermaid from the site itself. The theme would otherwise load it from a CDN."""
 
 import os
-import re
 
 from mkdocs.exceptions import PluginError
 from mkdocs.structure.files import File
@@ -17,8 +16,7 @@ def on_files(files, config):
 
 
 def on_post_page(output, page, **_):
-    output, diagrams = re.subn(r'(?s)<pre class="mermaid">.*?</pre>', r'<div class="diagram">\g<0></div>', output)
-    if not diagrams:
+    if '<pre class="mermaid">' not in output:
         return output
     # The script is large, so only pages with a diagram load it. It must run before the theme's script.
     return output.replace("</main>", f'</main><script src="{get_relative_url(SCRIPT, page.url)}"></script>', 1)
