@@ -17,8 +17,13 @@ limitations under the License.
 package connection
 
 import (
+	"maps"
+	"slices"
+	"strings"
 	"sync"
 	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 const (
@@ -26,13 +31,24 @@ const (
 	// that takes burstGap or longer says too little about the gateway's clock, and does not count.
 	burstCreates = 5
 	burstGap     = 2 * time.Second
+
+	// ReplicaSkew is how far apart the clocks of a gateway's replicas may be, with the delay of a response.
+	ReplicaSkew = time.Minute + burstGap
+	// recentFor is how long a subscription's creation time is too close to the present to show that it exists already.
+	recentFor = 2 * ReplicaSkew
 )
 
 // TimeInBurst returns a time that the gateway's clock has reached, during a burst of creates. The result is behind
-// that clock by as long as the last response took to arrive, which is less than burstGap. ok is false outside a burst.
-func (g *Gateway) TimeInBurst() (t time.Time, ok bool) {
-	return g.gate.endpoint.clock.read(g.gate.pool.o.Now())
+// that clock by as long as the last response took to arrive, which is less than burstGap.
+//
+// ok is false outside a burst. It is also false if a list has shown a recent subscription of the application to the
+// API, because a time cannot tell that subscription from the result of a new create.
+func (g *Gateway) TimeInBurst(api, application string) (t time.Time, ok bool) {
+	return g.gate.endpoint.clock.read(g.gate.pool.o.Now(), caller{g.gate.apiIDs.get(api), application})
 }
+
+// A caller is an application at one API.
+type caller struct{ apiInternalID, application string }
 
 // A gatewayClock follows a gateway's clock by the creation times in its responses.
 type gatewayClock struct {
@@ -41,6 +57,28 @@ type gatewayClock struct {
 	createdAt, answeredAt time.Time
 	// creates counts the creates since the last gap.
 	creates int
+	// recent has the creation times of the newest subscriptions that lists have shown.
+	recent map[caller]time.Time
+}
+
+func (c *gatewayClock) noteListed(listed []gateway.Subscription) {
+	if len(listed) == 0 {
+		return
+	}
+	newest := slices.MaxFunc(listed, func(a, b gateway.Subscription) int { return a.CreatedAt.Compare(b.CreatedAt) })
+	horizon := newest.CreatedAt.Add(-recentFor)
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	if c.recent == nil {
+		c.recent = map[caller]time.Time{}
+	}
+	maps.DeleteFunc(c.recent, func(_ caller, createdAt time.Time) bool { return createdAt.Before(horizon) })
+	for _, s := range listed {
+		key := caller{s.APIID, strings.TrimSpace(s.ApplicationID)}
+		if s.CreatedAt.After(horizon) && s.CreatedAt.After(c.recent[key]) {
+			c.recent[key] = s.CreatedAt
+		}
+	}
 }
 
 func (c *gatewayClock) record(createdAt, sent, now time.Time) {
@@ -56,9 +94,11 @@ func (c *gatewayClock) record(createdAt, sent, now time.Time) {
 	c.creates++
 }
 
-func (c *gatewayClock) read(now time.Time) (time.Time, bool) {
+func (c *gatewayClock) read(now time.Time, s caller) (time.Time, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	since := now.Sub(c.answeredAt)
-	return c.createdAt.Add(since), c.creates >= burstCreates && since < burstGap && !c.createdAt.IsZero()
+	atGateway := c.createdAt.Add(since)
+	inBurst := c.creates >= burstCreates && since < burstGap && !c.createdAt.IsZero()
+	return atGateway, inBurst && c.recent[s].Before(atGateway.Add(-recentFor))
 }

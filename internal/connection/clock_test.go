@@ -29,7 +29,7 @@ func TestSlowCreateIsNoReading(t *testing.T) {
 	}
 	sent := now.Add(-10 * time.Second)
 	c.record(sent, sent, now)
-	if got, ok := c.read(now); !ok || !got.Equal(now) {
+	if got, ok := c.read(now, caller{}); !ok || !got.Equal(now) {
 		t.Errorf("the gateway's time is %v (%t), want %v", got, ok, now)
 	}
 }

@@ -65,7 +65,12 @@ var subscriptions = &collection[gateway.Subscription]{
 	subscriber: gateway.KindSubscription,
 	size:       capacity.OfSubscription,
 	recording: func(n notifier, list listFunc[gateway.Subscription]) listFunc[gateway.Subscription] {
-		return n.gate.census.recording(list, func() { n.gate.pool.changed(n.gate.ref) })
+		counted := n.gate.census.recording(list, func() { n.gate.pool.changed(n.gate.ref) })
+		return func(ctx context.Context) ([]gateway.Subscription, error) {
+			listed, err := counted(ctx)
+			n.gate.endpoint.clock.noteListed(listed)
+			return listed, err
+		}
 	},
 	source: func(c *gateway.Client) gatewaycache.Source[gateway.Subscription] {
 		return gatewaycache.Source[gateway.Subscription]{

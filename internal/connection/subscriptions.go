@@ -53,6 +53,7 @@ func (g *Gateway) ListSubscriptions(ctx context.Context, f gateway.SubscriptionF
 		return slices.Clone(listed), nil
 	}
 	listed, err := g.Client.ListSubscriptions(ctx, f)
+	g.gate.endpoint.clock.noteListed(listed)
 	if f.APIID != "" && len(listed) > 0 {
 		g.gate.apiIDs.set(f.APIID, listed[0].APIID)
 	}

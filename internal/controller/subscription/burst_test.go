@@ -123,6 +123,24 @@ func TestLostCreateInBurst(t *testing.T) {
 	}
 }
 
+// A recent subscription that a list has shown is never mistaken for the result of a lost create.
+//
+// contract: S11
+func TestLostCreateInBurstBesideAListedStranger(t *testing.T) {
+	w := newCachingWorld(t, emulator.Legacy, application("app"))
+	w.byHand(map[string]any{"apiId": "books", "applicationId": "app", "subscriptionToken": otherToken})
+	w.createSteadily(5)
+	w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut().After()))
+	if _, err := w.reconcile("s"); err == nil {
+		t.Fatal("the create was answered")
+	}
+	cr := w.settle("s")
+	wantApplied(t, cr)
+	if id, n := meta.GetExternalName(cr), len(w.Subscriptions()); !w.HoldsToken(id, secretToken) || n != 7 {
+		t.Errorf("%d subscriptions, want 7, of which %q has the token", n, id)
+	}
+}
+
 // contract: S11
 func TestOnlyResultOfLostCreateInBurst(t *testing.T) {
 	t.Run("Recovered", func(t *testing.T) {

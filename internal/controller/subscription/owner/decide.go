@@ -152,12 +152,9 @@ func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) 
 	return Verdict{Candidates: results}
 }
 
-// replicaSkew is how far apart the clocks of a gateway's replicas may be, with the delay of a response.
-const replicaSkew = time.Minute + 2*time.Second
-
 // CreatedBefore stands, in the record of a create, for the subscriptions that surely existed when one of the
 // gateway's replicas had the time now.
-func CreatedBefore(now time.Time) []string { return CreatedUpTo(now.Add(-replicaSkew)) }
+func CreatedBefore(now time.Time) []string { return CreatedUpTo(now.Add(-connection.ReplicaSkew)) }
 
 // existedBefore reports whether a subscription surely existed before a create, and cameAfter whether it surely did
 // not. Neither is so for a subscription that is dated near the create by the gateway's clock.
@@ -171,7 +168,7 @@ func existedBefore(a *record.Attempt, id string, createdAt time.Time) bool {
 
 func cameAfter(a *record.Attempt, id string, createdAt time.Time) bool {
 	if a.ByClock {
-		createdAt = createdAt.Add(-2 * replicaSkew)
+		createdAt = createdAt.Add(-2 * connection.ReplicaSkew)
 	}
 	return !isKnown(a, id, createdAt)
 }
