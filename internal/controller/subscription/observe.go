@@ -142,6 +142,7 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 	e.owners.ReportUnowned(live)
 	in.Immutable = checkImmutable(e.CR, in.Baseline, in.Desired, live)
 	e.memory.hadSubscription = true
+	e.updater.NoteStatus(in.Desired, live)
 
 	if in, o, err = e.observeToken(ctx, in, live); o != nil || err != nil {
 		return o, err

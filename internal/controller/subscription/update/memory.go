@@ -27,9 +27,10 @@ import (
 
 // A Memory describes a resource's last updates.
 type Memory struct {
-	updates  updateMemory
-	statuses statusMemory
-	plans    planMemory
+	updates    updateMemory
+	statuses   statusMemory
+	plans      planMemory
+	withdrawal withdrawalMemory
 }
 
 // NewMemory returns the memory of a resource that this process has not seen before. If the resource's spec is

@@ -85,9 +85,16 @@ func (u *Updater) Put(ctx context.Context, id string, body gateway.SubscriptionU
 	if (spec.Desired{Status: body.Status}).Revokes() {
 		ctx = connection.ForRevocation(ctx)
 	}
+	activates := body.Status == gateway.SubscriptionActive
+	if activates {
+		u.warnOfReactivation(id)
+	}
 	u.memory.statuses.noteSent(body.Status)
 	after, err := u.Gateway.UpdateSubscription(ctx, id, body)
-	if err != nil && gateway.MayHaveBeenApplied(err) && body.Status == gateway.SubscriptionActive {
+	if err == nil && activates && id == u.memory.withdrawal.id {
+		u.memory.withdrawal = withdrawalMemory{}
+	}
+	if err != nil && gateway.MayHaveBeenApplied(err) && activates {
 		u.memory.statuses.noteLostGrant(u.Target.WriteDeadline(u.Now()))
 	}
 	return after, err
