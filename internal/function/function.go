@@ -134,7 +134,7 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 		rsp.Desired.Resources[name] = r
 	}
 
-	if err := setComposite(rsp, composite, v); err != nil {
+	if err := setComposite(rsp, composite, len(req.GetObserved().GetResources()) > 0, v); err != nil {
 		return err
 	}
 	for _, c := range v.Conditions {
@@ -160,7 +160,7 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 }
 
 // setComposite adds a decision's status and readiness to the desired composite resource.
-func setComposite(rsp *fnv1.RunFunctionResponse, composite *unstructured.Unstructured, v decision) error {
+func setComposite(rsp *fnv1.RunFunctionResponse, composite *unstructured.Unstructured, hasComposed bool, v decision) error {
 	xr := rsp.GetDesired().GetComposite()
 	if xr == nil {
 		xr = &fnv1.Resource{}
@@ -179,7 +179,11 @@ func setComposite(rsp *fnv1.RunFunctionResponse, composite *unstructured.Unstruc
 	// Crossplane applies this status together with the conditions from its cache. While that cache lags, an
 	// old and a new status would overwrite each other without end. With a resourceVersion, the API server
 	// refuses the outdated write: https://github.com/crossplane/crossplane/issues/7062
-	(&unstructured.Unstructured{Object: desired}).SetResourceVersion(composite.GetResourceVersion())
+	// The first status has nothing to overwrite. It would always be refused, because Crossplane changes the
+	// resourceVersion just before, when it records the first composed resources.
+	if isFirst := len(fields(composite.Object, "status")) == 0 && !hasComposed; !isFirst {
+		(&unstructured.Unstructured{Object: desired}).SetResourceVersion(composite.GetResourceVersion())
+	}
 	s, err := structpb.NewStruct(desired)
 	if err != nil {
 		return errors.Wrap(err, "cannot encode the status of the composite resource")

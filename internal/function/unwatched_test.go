@@ -19,6 +19,8 @@ package function
 import (
 	"testing"
 	"time"
+
+	"google.golang.org/protobuf/types/known/structpb"
 )
 
 // settledAccess is an access that has nothing left to do, as Crossplane sends it with its product.
@@ -62,10 +64,27 @@ func TestUnwatchedProductIsPolled(t *testing.T) {
 }
 
 func TestStatusIsForTheObservedVersion(t *testing.T) {
-	for _, xr := range []string{"access", "legacyAccess", "product"} {
-		rsp, err := (&Function{}).RunFunction(t.Context(), request(t, testArgs{XR: xr, Change: map[string]any{"metadata": map[string]any{"resourceVersion": "41"}}}))
-		if got := text(rsp.GetDesired().GetComposite().GetResource().AsMap(), "metadata", "resourceVersion"); err != nil || got != "41" {
-			t.Errorf("the desired %s has the resourceVersion %q: %v", xr, got, err)
+	cases := map[string]struct {
+		status map[string]any
+		want   string
+	}{
+		"Later": {status: map[string]any{"summary": "earlier"}, want: "41"},
+		// With a resourceVersion, this status would be refused, and cost each new composite resource a reconcile.
+		"First": {},
+	}
+	for name, tc := range cases {
+		for _, xr := range []string{"access", "legacyAccess", "product"} {
+			req := request(t, testArgs{XR: xr, Change: map[string]any{"metadata": map[string]any{"resourceVersion": "41"}}})
+			req.Observed.Resources = nil
+			status, err := structpb.NewValue(tc.status)
+			if err != nil {
+				t.Fatal(err)
+			}
+			req.Observed.Composite.Resource.Fields["status"] = status
+			rsp, err := (&Function{}).RunFunction(t.Context(), req)
+			if got := text(rsp.GetDesired().GetComposite().GetResource().AsMap(), "metadata", "resourceVersion"); err != nil || got != tc.want {
+				t.Errorf("%s: the desired %s has the resourceVersion %q, want %q: %v", name, xr, got, tc.want, err)
+			}
 		}
 	}
 }
