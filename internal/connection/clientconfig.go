@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // clientConfig is everything that a client is built from. A client is reused while its clientConfig
@@ -113,6 +114,9 @@ func (r *reader) data(ctx context.Context, d Dependency, hint string) (map[strin
 	}
 	if kerrors.IsNotFound(err) {
 		return nil, r.settings.configError(ProblemReferenceMissing, fmt.Sprintf("%s %q does not exist; create it with %s", d.Kind, name, hint))
+	}
+	if secretaccess.IsDenied(err) {
+		return nil, r.settings.configError(ProblemReferenceDenied, fmt.Sprintf("cannot read %s %q: %v", d.Kind, name, err))
 	}
 	if err != nil {
 		return nil, errors.Wrapf(err, "%s: cannot read %s %q", r.settings.ref, d.Kind, name)

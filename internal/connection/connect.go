@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // version identifies the current state of a provider config and its dependencies, from their
@@ -42,11 +43,14 @@ func (p *Pool) version(ctx context.Context, s settings) (string, error) {
 	fmt.Fprintf(&b, "%s/%d", s.uid, s.generation)
 	for _, d := range s.dependencies() {
 		m := partial(d.Kind)
-		if err := p.o.Metadata.Get(ctx, types.NamespacedName{Namespace: d.Namespace, Name: d.Name}, m); err != nil {
-			if !kerrors.IsNotFound(err) {
-				return "", errors.Wrapf(err, "%s: cannot read the metadata of %s \"%s/%s\"", s.ref, d.Kind, d.Namespace, d.Name)
-			}
+		switch err := p.o.Metadata.Get(ctx, types.NamespacedName{Namespace: d.Namespace, Name: d.Name}, m); {
+		case kerrors.IsNotFound(err):
 			m = partial(d.Kind)
+		case secretaccess.IsDenied(err):
+			// readClientConfig reports the error. The version must differ from that of a missing object.
+			m.UID = "denied"
+		case err != nil:
+			return "", errors.Wrapf(err, "%s: cannot read the metadata of %s \"%s/%s\"", s.ref, d.Kind, d.Namespace, d.Name)
 		}
 		fmt.Fprintf(&b, ",%s/%s/%s@%s/%s", d.Kind, d.Namespace, d.Name, m.UID, m.ResourceVersion)
 	}
@@ -79,6 +83,10 @@ func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
 	if err != nil && ProblemOf(err) == "" {
 		// Do not cache an API server failure: it says nothing about this version.
 		return nil, err
+	}
+	if ProblemOf(err) == ProblemReferenceDenied {
+		// A Role can return while every version stays the same, so the next call has to read again.
+		version = ""
 	}
 	before := p.cachesOf(e)
 	g, err := p.storeResult(e, s, version, m, config, err)

@@ -30,6 +30,8 @@ const (
 	// ProblemReferenceMissing means that a Secret or ConfigMap, or its key, does
 	// not exist.
 	ProblemReferenceMissing Problem = "ReferenceMissing"
+	// ProblemReferenceDenied means that the provider may not read a Secret or ConfigMap: see --secret-namespaces.
+	ProblemReferenceDenied Problem = "ReferenceDenied"
 	// ProblemInvalid means that a value is there but cannot be used.
 	ProblemInvalid Problem = "Invalid"
 )
@@ -55,11 +57,11 @@ func ProblemOf(err error) Problem {
 }
 
 // IsUnusable reports whether the provider config, or a Secret or ConfigMap that it needs, is
-// missing or invalid. A managed resource that is being deleted may then fall back to Pool.LastGood.
+// missing, denied or invalid. A managed resource that is being deleted may then fall back to Pool.LastGood.
 // It is false if the namespace is not allowed to use the provider config.
 func IsUnusable(err error) bool {
 	switch ProblemOf(err) {
-	case ProblemConfigMissing, ProblemReferenceMissing, ProblemInvalid:
+	case ProblemConfigMissing, ProblemReferenceMissing, ProblemReferenceDenied, ProblemInvalid:
 		return true
 	case ProblemNotAllowed:
 	}

@@ -52,6 +52,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // secretValue is what must never show.
@@ -685,6 +686,26 @@ func TestAPIServerErrorIsNotCached(t *testing.T) {
 	if diff := cmp.Diff(`ProviderConfig "team/pc": cannot read Secret "team/creds": boom`, fmt.Sprint(err)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
+	w.live.err.Store(nil)
+	w.must(t)
+}
+
+// Deleting a namespace takes the provider's Role along with the Secret.
+//
+// contract: C4
+func TestDeniedCredentials(t *testing.T) {
+	w := newFixture(t, config("http://gw"), creds("x"))
+	g := w.must(t)
+	secret := get(t, w, "team", "creds", &corev1.Secret{})
+	secret.Labels = map[string]string{"edited": "true"}
+	w.update(t, secret)
+	var denied error = &secretaccess.DeniedError{Kind: KindSecret, Namespace: "team", Listed: true}
+	w.live.err.Store(&denied)
+	_, err := w.For(t.Context(), teamRef(), "team")
+	if last, ok := w.LastGood(t.Context(), teamRef(), "team"); ProblemOf(err) != ProblemReferenceDenied || !IsUnusable(err) || !ok || last != g {
+		t.Errorf("a deletion cannot fall back on the last client: %v, %v", err, ok)
+	}
+	// The Role returns, and the Secret's version stays.
 	w.live.err.Store(nil)
 	w.must(t)
 }

@@ -60,6 +60,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // workers limits the concurrent reconciles of a kind; one provider config gets an eighth of
@@ -90,6 +91,10 @@ type Options struct {
 	// WatchNamespaces limits reconciling to these namespaces. Empty means all. Ownership is still
 	// checked across all namespaces.
 	WatchNamespaces []string
+
+	// SecretNamespaces are the only namespaces whose Secrets and ConfigMaps the provider reads and writes. Empty
+	// means all.
+	SecretNamespaces []string
 
 	// ClusterID identifies this cluster in owner annotations at a gateway. It defaults to the UID
 	// of the namespace kube-system or, if Packaged is true, of the ConfigMap
@@ -172,11 +177,16 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 		return nil, err
 	}
 
+	secrets, err := newSecretScope(cfg, o)
+	if err != nil {
+		return nil, err
+	}
 	writes, absent := &scheduling.Writes{}, &scheduling.InactiveKinds{}
 	mgr, err := ctrl.NewManager(cfg, ctrl.Options{
 		Scheme:    scheme,
 		Logger:    o.Logger,
-		NewClient: scheduling.NewClient(writes, absent, hasOwnStatus),
+		NewClient: newScopedClient(secrets, scheduling.NewClient(writes, absent, hasOwnStatus)),
+		NewCache:  newScopedCache(secrets),
 		Cache: cache.Options{
 			DefaultTransform: trimForCache,
 			ByObject: map[client.Object]cache.ByObject{
@@ -212,7 +222,7 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 		return nil, errors.Wrap(err, "cannot add probes")
 	}
 
-	ko, changes, err := kindOptions(ctx, mgr, o, writes, absent)
+	ko, changes, err := kindOptions(ctx, mgr, o, writes, absent, secrets)
 	if err != nil {
 		return nil, err
 	}
@@ -292,7 +302,7 @@ func hasOwnStatus(o client.Object) bool {
 	return false
 }
 
-func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *scheduling.Writes, absent *scheduling.InactiveKinds) (scheduling.Options, *providerconfig.Changes, error) {
+func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *scheduling.Writes, absent *scheduling.InactiveKinds, secrets *secretaccess.Scope) (scheduling.Options, *providerconfig.Changes, error) {
 	log := logging.NewLogrLogger(o.Logger)
 	if o.ClusterID == "" {
 		id, err := clusterID(ctx, mgr.GetAPIReader(), o.Packaged)
@@ -372,7 +382,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 			}
 		},
 		Gateways: connection.NewPool(connection.Options{
-			Live:          mgr.GetAPIReader(),
+			Live:          secrets.Reader(mgr.GetAPIReader()),
 			Cache:         mgr.GetClient(),
 			Metadata:      mgr.GetCache(),
 			NoNamespaces:  !namespaces,

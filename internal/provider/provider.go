@@ -18,6 +18,7 @@ limitations under the License.
 package provider
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -55,6 +56,7 @@ type options struct {
 	MinPoll                  time.Duration `help:"Lower limit of the annotation crossplane.io/poll-interval." default:"10s" env:"MIN_POLL"`
 	MaxReconcileRate         int           `help:"Limit on background reconciles per second. Requests to the API server are limited to five times this rate." default:"100" env:"MAX_RECONCILE_RATE"`
 	WatchNamespaces          []string      `help:"Reconcile only the managed resources in these namespaces, separated by commas. Ownership is still checked across all namespaces. Default: all." env:"WATCH_NAMESPACES" placeholder:"NAMESPACE"`
+	SecretNamespaces         []string      `help:"Read and write Secrets and ConfigMaps only in these namespaces, separated by commas. Include the namespace of the gateways' credentials. Default: all." env:"SECRET_NAMESPACES" placeholder:"NAMESPACE"`
 	ClusterID                string        `help:"Name of this cluster in the owner annotation of APIs on a gateway: letters, digits, dots, hyphens and underscores. Keep it when you move objects to another cluster. Default: the UID of the namespace kube-system or, when Crossplane installed the provider, of the ConfigMap kube-system/extension-apiserver-authentication." env:"CLUSTER_ID" placeholder:"ID"`
 	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time." env:"LEADER_ELECTION"`
 	LeaderElectionNamespace  string        `help:"Namespace of the Lease for leader election. Default: the provider's namespace." env:"LEADER_ELECTION_NAMESPACE" placeholder:"NAMESPACE"`
@@ -98,20 +100,26 @@ func (o *options) Validate() error {
 		return errors.Errorf("--leader-election-lease-duration (%s) must be at least 1s longer than --leader-election-renew-deadline (%s)", o.LeaseDuration, o.RenewDeadline)
 	case o.ClusterID != "" && !clusterID.MatchString(o.ClusterID):
 		return errors.New("--cluster-id must be letters, digits, dots, hyphens and underscores, 253 at most")
-	case len(o.WatchNamespaces) > 0 && len(o.namespaces()) == 0:
-		// An unset template value must not make this installation reconcile the namespaces of another.
-		return errors.New("--watch-namespaces has only separators; name at least one namespace, or leave it unset to watch all")
 	}
-	for _, name := range o.namespaces() {
+	return cmp.Or(checkNamespaces("--watch-namespaces", o.WatchNamespaces), checkNamespaces("--secret-namespaces", o.SecretNamespaces))
+}
+
+func checkNamespaces(flag string, given []string) error {
+	names := namespaces(given)
+	if len(given) > 0 && len(names) == 0 {
+		// An unset template value must not give this installation the namespaces of another.
+		return errors.Errorf("%s has only separators; name at least one namespace, or leave it unset for all namespaces", flag)
+	}
+	for _, name := range names {
 		if len(validation.IsDNS1123Label(name)) > 0 {
-			return errors.Errorf("--watch-namespaces has %q, which cannot be the name of a namespace; use lower-case letters, digits and hyphens, with commas between the names", name)
+			return errors.Errorf("%s has %q, which cannot be the name of a namespace; use lower-case letters, digits and hyphens, with commas between the names", flag, name)
 		}
 	}
 	return nil
 }
 
-// namespaces returns the names in --watch-namespaces, which kong splits only at commas, and does not trim.
-func (o *options) namespaces() []string { return savedtext.List(strings.Join(o.WatchNamespaces, ",")) }
+// namespaces returns the names in a flag, which kong splits only at commas, and does not trim.
+func namespaces(given []string) []string { return savedtext.List(strings.Join(given, ",")) }
 
 // Main runs the provider with the given arguments, and exits the process if that fails.
 func Main(version string, args []string) {
@@ -197,7 +205,8 @@ func (o *options) run(ctx context.Context, version string) error {
 		Resync:                  o.Resync,
 		MinPoll:                 o.MinPoll,
 		MaxReconcileRate:        o.MaxReconcileRate,
-		WatchNamespaces:         o.namespaces(),
+		WatchNamespaces:         namespaces(o.WatchNamespaces),
+		SecretNamespaces:        namespaces(o.SecretNamespaces),
 		ClusterID:               o.ClusterID,
 		Packaged:                o.ProviderName != "",
 		LeaderElection:          o.LeaderElection,

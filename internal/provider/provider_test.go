@@ -46,22 +46,24 @@ func TestValidate(t *testing.T) {
 		args   []string
 		want   string
 	}{
-		"Defaults":         {reason: "What is not given is fine."},
-		"Poll":             {reason: "A gateway is not to be hammered.", args: []string{"--poll=1ms"}, want: "--poll"},
-		"MinPoll":          {reason: "Nor by an annotation.", args: []string{"--min-poll=1ms"}, want: "--min-poll"},
-		"Resync":           {reason: "It would shorten what --poll says.", args: []string{"--resync=1s"}, want: "--resync"},
-		"Rate":             {reason: "Nothing would ever be done.", args: []string{"--max-reconcile-rate=0"}, want: "--max-reconcile-rate"},
-		"LongerLease":      {reason: "A slow API server needs more time.", args: []string{"--leader-election-lease-duration=1m", "--leader-election-renew-deadline=50s"}},
-		"LeaseTooShort":    {reason: "The next leader would start before the last one stops.", args: []string{"--leader-election-lease-duration=10s"}, want: "--leader-election-renew-deadline (10s)"},
-		"LeaseFraction":    {reason: "A Lease stores seconds.", args: []string{"--leader-election-lease-duration=15500ms"}, want: "whole number"},
-		"LeaseTooLong":     {reason: "A Lease stores 32 bits.", args: []string{"--leader-election-lease-duration=1000000h"}, want: "1h at most"},
-		"RenewTooShort":    {reason: "The leader renews once a second.", args: []string{"--leader-election-renew-deadline=1s"}, want: "--leader-election-renew-deadline"},
-		"NoNamespace":      {reason: "It must not come to mean all.", args: []string{"--watch-namespaces= , "}, want: "only separators"},
-		"BadNamespace":     {reason: "It would match nothing, without a word.", args: []string{"--watch-namespaces=team,Team_B"}, want: `"Team_B"`},
-		"ClusterID":        {reason: "A name is one.", args: []string{"--cluster-id=prod_eu-1.example"}},
-		"ClusterIDSlash":   {reason: "A slash ends a part of a mark.", args: []string{"--cluster-id=prod/eu"}, want: "--cluster-id"},
-		"ClusterIDBlank":   {reason: "Nobody can tell it from another.", args: []string{"--cluster-id= "}, want: "--cluster-id"},
-		"ClusterIDTooLong": {reason: "A mark is an annotation.", args: []string{"--cluster-id=" + strings.Repeat("a", 254)}, want: "--cluster-id"},
+		"Defaults":           {reason: "What is not given is fine."},
+		"Poll":               {reason: "A gateway is not to be hammered.", args: []string{"--poll=1ms"}, want: "--poll"},
+		"MinPoll":            {reason: "Nor by an annotation.", args: []string{"--min-poll=1ms"}, want: "--min-poll"},
+		"Resync":             {reason: "It would shorten what --poll says.", args: []string{"--resync=1s"}, want: "--resync"},
+		"Rate":               {reason: "Nothing would ever be done.", args: []string{"--max-reconcile-rate=0"}, want: "--max-reconcile-rate"},
+		"LongerLease":        {reason: "A slow API server needs more time.", args: []string{"--leader-election-lease-duration=1m", "--leader-election-renew-deadline=50s"}},
+		"LeaseTooShort":      {reason: "The next leader would start before the last one stops.", args: []string{"--leader-election-lease-duration=10s"}, want: "--leader-election-renew-deadline (10s)"},
+		"LeaseFraction":      {reason: "A Lease stores seconds.", args: []string{"--leader-election-lease-duration=15500ms"}, want: "whole number"},
+		"LeaseTooLong":       {reason: "A Lease stores 32 bits.", args: []string{"--leader-election-lease-duration=1000000h"}, want: "1h at most"},
+		"RenewTooShort":      {reason: "The leader renews once a second.", args: []string{"--leader-election-renew-deadline=1s"}, want: "--leader-election-renew-deadline"},
+		"NoNamespace":        {reason: "It must not come to mean all.", args: []string{"--watch-namespaces= , "}, want: "only separators"},
+		"BadNamespace":       {reason: "It would match nothing, without a word.", args: []string{"--watch-namespaces=team,Team_B"}, want: `"Team_B"`},
+		"NoSecretNamespace":  {reason: "It must not come to mean every Secret.", args: []string{"--secret-namespaces= , "}, want: "--secret-namespaces has only separators"},
+		"BadSecretNamespace": {reason: "No Role can be in it.", args: []string{"--secret-namespaces=team,*"}, want: `--secret-namespaces has "*"`},
+		"ClusterID":          {reason: "A name is one.", args: []string{"--cluster-id=prod_eu-1.example"}},
+		"ClusterIDSlash":     {reason: "A slash ends a part of a mark.", args: []string{"--cluster-id=prod/eu"}, want: "--cluster-id"},
+		"ClusterIDBlank":     {reason: "Nobody can tell it from another.", args: []string{"--cluster-id= "}, want: "--cluster-id"},
+		"ClusterIDTooLong":   {reason: "A mark is an annotation.", args: []string{"--cluster-id=" + strings.Repeat("a", 254)}, want: "--cluster-id"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -80,19 +82,22 @@ func TestValidate(t *testing.T) {
 	}
 }
 
-func TestWatchNamespaces(t *testing.T) {
+func TestNamespaces(t *testing.T) {
 	both := []string{"team", "default"}
 	for value, want := range map[string][]string{
 		"": nil, "team,default": both, "team, default": both, " team default\n": both, "team;default,": both, `["team", "default"]`: both,
 	} {
 		t.Run(value, func(t *testing.T) {
 			t.Setenv("WATCH_NAMESPACES", value)
+			t.Setenv("SECRET_NAMESPACES", value)
 			o := &options{}
 			if _, err := kong.Must(o, kong.Vars{"version": "test"}).Parse(nil); err != nil {
 				t.Fatal(err)
 			}
-			if got := o.namespaces(); !slices.Equal(got, want) {
-				t.Errorf("got %q, want %q", got, want)
+			for _, given := range [][]string{o.WatchNamespaces, o.SecretNamespaces} {
+				if got := namespaces(given); !slices.Equal(got, want) {
+					t.Errorf("got %q, want %q", got, want)
+				}
 			}
 		})
 	}

@@ -418,6 +418,7 @@ func TestValuesRefused(t *testing.T) {
 		"Duration":          {reason: "A duration has a unit.", values: `provider: {poll: "30"}`, want: []string{"/provider/poll", "'30'"}},
 		"Rate":              {reason: "Nothing would ever be done.", values: "provider: {maxReconcileRate: 0}", want: []string{"/provider/maxReconcileRate", "1"}},
 		"ClusterID":         {reason: "A slash ends a part of a mark.", values: "provider: {clusterId: prod/eu}", want: []string{"/provider/clusterId"}},
+		"SecretNamespace":   {reason: "An empty name would come to mean all.", values: `provider: {secretNamespaces: [""]}`, want: []string{"/provider/secretNamespaces/0"}},
 		"Namespace":         {reason: "A namespace has a name of a certain form.", values: "provider: {watchNamespaces: [Team_A]}", want: []string{"/provider/watchNamespaces/0", "Team_A"}},
 		"Address":           {reason: "An address has a port.", values: "provider: {metricsBindAddress: localhost}", want: []string{"/provider/metricsBindAddress"}},
 		"Digest":            {reason: "A tag is no digest.", values: "image: {digest: v1}", want: []string{"/image/digest"}},
@@ -543,7 +544,7 @@ func TestFlags(t *testing.T) {
 		t.Fatal(err)
 	}
 	others := map[string]any{
-		"poll": "61s", "resync": "2h", "min-poll": "11s", "max-reconcile-rate": 1234567, "watch-namespaces": []string{"a", "b"}, "cluster-id": "one",
+		"poll": "61s", "resync": "2h", "min-poll": "11s", "max-reconcile-rate": 1234567, "watch-namespaces": []string{"a", "b"}, "secret-namespaces": []string{"c", "d"}, "cluster-id": "one",
 		"leader-election": false, "leader-election-namespace": "leases", "leader-election-id": "lease", "metrics-bind-address": ":1", "health-probe-bind-address": ":2", "debug": true,
 		"enable-management-policies": false, "enable-usages": false, "enable-changelogs": true, "changelogs-socket-path": "/a/b.sock", "pprof-bind-address": ":3",
 		"leader-election-lease-duration": "60s", "leader-election-renew-deadline": "5s",

@@ -36,8 +36,10 @@ provider:
   minPoll: 10s
   # Limit on background reconciles per second, across all kinds. Requests to the Kubernetes API server are limited to five times this rate.
   maxReconcileRate: 100
-  # Namespaces whose managed resources are reconciled; empty means all. The namespaces must exist. The provider can write only in these namespaces, but still reads all namespaces.
+  # Namespaces whose managed resources are reconciled; empty means all. The namespaces must exist. The provider can write only in these namespaces, but still reads all namespaces. To limit its access to Secrets, set `secretNamespaces`.
   watchNamespaces: []
+  # Namespaces whose Secrets and ConfigMaps the provider may use; empty means all. The chart then grants a Role in each, and no ClusterRole for them. Include the namespace of the gateways' credentials. See docs/security.md#limit-access-to-secrets.
+  secretNamespaces: []
   # ID of this cluster in the owner annotation of APIs at a gateway. Default: the UID of the namespace kube-system. Keep the same ID when you restore resources to another cluster.
   clusterId: ""
   # Use leader election, so that only one pod reconciles at a time, even during a rollout.

@@ -42,6 +42,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // A step is the input of Create, Update and Delete.
@@ -87,6 +88,9 @@ func (e *external) planNext(ctx context.Context) error {
 		e.next, err = e.planWithLeaks(ctx, l, err)
 	} else if err == nil {
 		e.next, err = e.planAction(ctx, l)
+	}
+	if secretaccess.IsDenied(err) {
+		e.next, err = e.planWithoutSecrets(ctx, l, err)
 	}
 	return err
 }

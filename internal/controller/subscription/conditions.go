@@ -198,7 +198,7 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 
 // problemOf returns the reason and message of an error for Applied, or nil if the error has none.
 func problemOf(err error) (p *rules.Problem) {
-	if !errors.As(err, &p) && gateway.ReasonOf(err) != "" {
+	if p = rules.Denied(err); !errors.As(err, &p) && gateway.ReasonOf(err) != "" {
 		return remote.ProblemOf(err)
 	}
 	return p

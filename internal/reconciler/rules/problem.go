@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // A Problem is an error that retrying does not cure: the spec, a Secret, a referenced resource
@@ -99,6 +100,15 @@ func Contested(c xpv2.Condition) *Problem {
 	return &Problem{Reason: v1alpha1.ReasonRefused, Message: c.Message, RetryWithin: flapping.Pause, Conditions: []xpv2.Condition{c}}
 }
 
+// Denied returns the problem of a Secret or ConfigMap that the provider may not use, or nil for any other error. Its
+// reason does not end in Missing, which would tell users and tools to create an object that may exist.
+func Denied(err error) *Problem {
+	if !secretaccess.IsDenied(err) {
+		return nil
+	}
+	return &Problem{Reason: v1alpha1.ReasonRefused, Message: err.Error(), RetryWithin: secretaccess.RetryInterval}
+}
+
 type unavailableError struct{ error }
 
 func (u unavailableError) Unwrap() error { return u.error }
@@ -114,7 +124,7 @@ func Unavailable(err error) error {
 // Report sets the conditions that follow from an error, and returns the error to give to
 // Crossplane's reconciler. A Problem puts the resource into blocked back-off.
 func Report(mg resource.Managed, err error) error {
-	if p := (*Problem)(nil); errors.As(err, &p) {
+	if p := Denied(err); p != nil || errors.As(err, &p) {
 		p.SetConditions(mg)
 		if p.RetryWithin > 0 {
 			return scheduling.BlockedAtMost(err, p.RetryWithin)

@@ -38,6 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // A reconcileState carries the outcome of one reconcile from the external client, through the
@@ -132,7 +133,9 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		recordError(ctx, err)
 		return nil, err
 	}
-	if connection.ProblemOf(err) != "" {
+	if problem := connection.ProblemOf(err); problem == connection.ProblemReferenceDenied {
+		err = BlockedAtMost(err, secretaccess.RetryInterval)
+	} else if problem != "" {
 		err = Blocked(err)
 	}
 	recordError(ctx, err)

@@ -82,10 +82,25 @@ change here. */ -}}
 {{- with .Values.provider.metricsBindAddress }}{{ if and (ne . "0") (not (include "provider-apiplatform.isLoopback" .)) }}true{{ end }}{{ end }}
 {{- end }}
 
+{{- /* The namespaces in provider.secretNamespaces that the cluster lacks, as a JSON list. A Role
+in one of them would fail the whole install or upgrade. The list is empty under helm template,
+where lookup finds nothing, not even kube-system. Helm can create the release's namespace later. */ -}}
+{{- define "provider-apiplatform.missingSecretNamespaces" -}}
+{{- $missing := list }}
+{{- if .Values.provider.secretNamespaces }}
+{{- if lookup "v1" "Namespace" "" "kube-system" }}
+{{- range without .Values.provider.secretNamespaces .Release.Namespace }}
+{{- if not (lookup "v1" "Namespace" "" .) }}{{ $missing = append $missing . }}{{ end }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- toJson $missing }}
+{{- end }}
+
 {{- /* Checks across several values, which the schema cannot express. */ -}}
 {{- define "provider-apiplatform.check" -}}
 {{- if and (not .Values.serviceAccount.create) (not .Values.serviceAccount.name) }}
-{{- fail "serviceAccount.create is false, so serviceAccount.name must name a service account for the provider: it can read every Secret, so do not share it with other pods" }}
+{{- fail "serviceAccount.create is false, so serviceAccount.name must name a service account for the provider: it can read Secrets, so do not share it with other pods" }}
 {{- end }}
 {{- if and (ne .Values.provider.metricsBindAddress "0") (eq (include "provider-apiplatform.port" .Values.provider.metricsBindAddress) (include "provider-apiplatform.port" .Values.provider.healthProbeBindAddress)) }}
 {{- fail "provider.metricsBindAddress and provider.healthProbeBindAddress have the same port" }}

@@ -2,7 +2,8 @@
 the API server received. The provider reads in all namespaces, because ownership of
 gateway objects spans namespaces and a ClusterProviderConfig may refer to a Secret
 in any. Namespaced writes have a separate role, which provider.watchNamespaces can
-restrict. */ -}}
+restrict. With provider.secretNamespaces, rbac-secrets.yaml has the rules for Secrets and
+ConfigMaps instead. */ -}}
 {{- if .Values.rbac.create }}
 {{- $name := include "provider-apiplatform.fullname" . }}
 {{- $lease := include "provider-apiplatform.lease" . }}
@@ -26,11 +27,13 @@ rules:
 - apiGroups: [apiplatform.crossplane.io]
   resources: [clusterproviderconfigs/status]
   verbs: [update]
+{{- if not .Values.provider.secretNamespaces }}
 # Tokens, credentials and CA certificates. The provider watches only metadata, and reads
 # the content only if a managed resource or a provider config refers to it.
 - apiGroups: [""]
   resources: [secrets, configmaps]
   verbs: [get, list, watch]
+{{- end }}
 # Namespace labels for spec.allowedNamespaces, and the UID of kube-system, which
 # identifies the cluster unless provider.clusterId is set.
 - apiGroups: [""]
@@ -74,10 +77,12 @@ rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "subresource" "finalizers") }}
   verbs: [update]
+{{- if not .Values.provider.secretNamespaces }}
 # Connection Secrets.
 - apiGroups: [""]
   resources: [secrets]
   verbs: [create, patch]
+{{- end }}
 - apiGroups: [""]
   resources: [events]
   verbs: [create, patch]

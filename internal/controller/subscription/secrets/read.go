@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // Observe compares the spec's token with the last applied token, and reads the Secret only if
@@ -58,7 +59,8 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 	unsure := ignored && !k.Gateway.UpdatesOnlyStatus()
 
 	cached, err := k.records.CachedVersion(ctx, name, key)
-	if err != nil {
+	// ReadToken turns a denied read into a problem, which blocks no revocation.
+	if err != nil && !secretaccess.IsDenied(err) {
 		return token.Token{}, err
 	}
 	if live != nil && !requested && !unsure && !in.TokenLeaked && token.SameVersion(last, cached) {
@@ -153,6 +155,8 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 	switch {
 	case kerrors.IsNotFound(err):
 		return missing(rules.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create the Secret", name, key, cr.GetNamespace()))
+	case secretaccess.IsDenied(err):
+		return token.Token{State: token.Missing, Unreadable: true, Problem: rules.Denied(errors.Wrapf(err, "cannot read Secret %q", name))}, nil
 	case err != nil && ctx.Err() != nil:
 		return token.Token{}, errors.Wrapf(err, "cannot read Secret %q", name)
 	case err != nil:
