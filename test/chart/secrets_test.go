@@ -221,7 +221,13 @@ func mayUse(t *testing.T, in string, want bool) {
 // An installation is narrowed to some namespaces, under exactly the rights that the chart then grants.
 func TestSecretNamespaces(t *testing.T) {
 	const listed, dropped, late = "secrets-listed", "secrets-dropped", "secrets-late"
-	gw := gateway(t, false)
+	// Only this version has every kind.
+	gw, err := emulator.Start(shared.life, emulator.Options{
+		Version: emulator.Version2026100, Users: []emulator.User{{Name: user, Password: password, Roles: []emulator.Role{emulator.RoleAdmin}}},
+	})
+	if err != nil {
+		t.Fatal(err)
+	}
 	for _, ns := range []string{namespace, listed, dropped} {
 		namespaceOf(t, ns, nil)
 	}
