@@ -119,6 +119,29 @@ func TestManage(t *testing.T) {
 	}
 }
 
+// With status: ACTIVE in Git, each sync would undo a revocation by kubectl, and the import one at the gateway.
+//
+// contract: F2
+func TestActiveSubscriptionHasNoStatus(t *testing.T) {
+	for _, mode := range [][]string{nil, {"--manage"}, {"--new"}} {
+		for status, want := range map[string]string{"ACTIVE": "", "active": "", "INACTIVE": "INACTIVE", "revoked": "REVOKED"} {
+			r := run(t, source("SubscriptionPlan", "p", "{planName: P, status: ACTIVE}")+"status: {id: p-1}\n"+
+				source("Subscription", "s", "{apiId: a, subscriptionToken: hunter2, status: "+status+"}")+"status: {id: s-1}\n", mode...)
+			all := resources(t, r.Stdout)
+			if r.Code != 0 || len(all) != 2 {
+				t.Fatalf("%s %v: %+v", status, mode, r)
+			}
+			got, warned := all["Subscription/s"].Text("spec", "forProvider", "status"), strings.Contains(r.Stderr, "would undo a revocation")
+			if got != want || warned != (want == "") {
+				t.Errorf("%s %v: got the status %q, want %q, and a warning only if it is dropped:\n%s", status, mode, got, want, r.Stderr)
+			}
+			if got := all["SubscriptionPlan/p"].Text("spec", "forProvider", "status"); got != "ACTIVE" {
+				t.Errorf("%v: the plan has the status %q", mode, got)
+			}
+		}
+	}
+}
+
 // contract: F3
 func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 	const mcp = "{displayName: M, version: v1, context: /m, upstream: {url: 'http://m', auth: {type: api-key, header: K%s}}, policies: [{name: p, params: {a: %s}}]}"

@@ -71,7 +71,13 @@ func (o *object) refer(parent fields, field string, kind gateway.Kind) {
 }
 
 func (o *object) subscription() draft {
-	d := draft{forProvider: o.copySpec("apiId", "subscriptionPlanId", "subscriptionToken"), externalName: o.id}
+	except := []string{"apiId", "subscriptionPlanId", "subscriptionToken"}
+	if stem(o.text("status")) == stem(gateway.SubscriptionActive) {
+		// Without the field, an import keeps the gateway's status, and a new subscription is active.
+		except = append(except, "status")
+		o.warn(o.path("status"), "is dropped, because applying ACTIVE would undo a revocation at the gateway or by kubectl")
+	}
+	d := draft{forProvider: o.copySpec(except...), externalName: o.id}
 	d.forProvider["apiId"] = o.api
 	o.refer(d.forProvider, "apiId", gateway.KindRestAPI)
 	if !o.batch.create {
