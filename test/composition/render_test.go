@@ -51,6 +51,8 @@ type bench struct {
 	cli, core string
 	// functions is a file that tells the tool where the functions listen.
 	functions string
+	// addresses has the same by the function's name.
+	addresses map[string]string
 	// schemas are files and folders with the schemas of all that is composed.
 	schemas []string
 }
@@ -103,12 +105,14 @@ func prepare(m *testing.M) (code int, err error) {
 	shared.schemas = append(shared.schemas, filepath.Join(filepath.Dir(patches), "package", "input"))
 
 	var functions []byte
+	shared.addresses = map[string]string{}
 	for binary, args := range map[string][]string{own: {"--metrics-bind-address", "0"}, patches: nil} {
 		address, stop, err := startFunction(ctx, dir, binary, args)
 		if err != nil {
 			return 1, err
 		}
 		defer stop() //nolint:revive // Both functions serve until the tests end.
+		shared.addresses[filepath.Base(binary)] = address
 		functions = fmt.Appendf(functions, functionManifest, filepath.Base(binary), address)
 	}
 	shared.functions = filepath.Join(dir, "functions.yaml")

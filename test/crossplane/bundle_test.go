@@ -17,29 +17,19 @@ limitations under the License.
 package crossplane
 
 import (
-	"archive/tar"
-	"debug/buildinfo"
 	"errors"
 	"fmt"
-	"os"
-	"path/filepath"
-	"runtime"
 	"strings"
-	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
 
 // bundle runs examples/composition/bundle with the real function-patch-and-transform. It is a
 // step of TestProvider, which has installed the provider.
 func bundle(w *world) {
 	function := w.example("composition/bundle/function.yaml")[0]
-	w.pushPatchAndTransform(function)
 	w.play("docs/compositions.md#an-api-with-its-plans-and-subscriptions")
+	w.play("docs/compositions.md#hand-the-token-to-an-application")
 
 	// The second bundle's plans have the same labels, and its names sort after the first
 	// bundle's, so only matchControllerRef leads its subscriptions to the right resources.
@@ -109,43 +99,4 @@ func (w *world) bundleRemoved(name string) {
 		}
 		return nil
 	})
-}
-
-// pushPatchAndTransform packages the function that hack/tools builds from source, and pushes it
-// to the local registry, where Crossplane looks for the Function's package.
-func (w *world) pushPatchAndTransform(function *unstructured.Unstructured) {
-	w.t.Helper()
-	const name = "function-patch-and-transform"
-	binary, err := controlplane.FindBinary(w.t.Context(), name)
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	info, err := buildinfo.ReadFile(binary)
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	reference := "/" + crossplane.Organisation + "/" + name + ":" + info.Main.Version
-	if pkg, _, _ := unstructured.NestedString(function.Object, "spec", "package"); !strings.HasSuffix(pkg, reference) {
-		w.t.Fatalf("the example installs %s, but hack/tools builds version %s", pkg, info.Main.Version)
-	}
-
-	files := fstest.MapFS{}
-	for inImage, path := range map[string]string{"function": binary, "package.yaml": filepath.Join(filepath.Dir(binary), "package", "crossplane.yaml")} {
-		content, err := os.ReadFile(path)
-		if err != nil {
-			w.t.Fatal(err)
-		}
-		files[inImage] = &fstest.MapFile{Data: content, Mode: 0o755}
-	}
-	layer, err := os.Create(filepath.Join(w.t.TempDir(), "layer.tar"))
-	if err != nil {
-		w.t.Fatal(err)
-	}
-	archive := tar.NewWriter(layer)
-	if err := errors.Join(archive.AddFS(files), archive.Close(), layer.Close()); err != nil {
-		w.t.Fatal(err)
-	}
-	image := w.core.Registry() + reference
-	w.runTool("crane", "append", "--oci-empty-base", "--new_layer", layer.Name(), "--new_tag", image)
-	w.runTool("crane", "mutate", "--entrypoint", "/function", "--set-platform", "linux/"+runtime.GOARCH, image)
 }
