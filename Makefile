@@ -17,7 +17,7 @@ CHART   := cluster/charts/provider-apiplatform
 
 # What make generate writes, for git.
 GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md $(CHART)/files \
-  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml gitops/argocd.yaml)
+  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml environments/base/references.yaml gitops/argocd.yaml)
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
 FUZZTIME ?= 30s
@@ -106,6 +106,7 @@ generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the
 	@mkdir -p package && rm -rf package/crds && mv .cache/crds package/crds
 	go run ./hack/configuration
 	go run ./hack/kindlists
+	go run ./hack/kustomize
 	go run ./hack/reference package/crds package/configuration docs/reference.md
 	@# What the chart has of others; Helm reads nothing outside of a chart.
 	@rm -rf $(CHART)/files && mkdir -p $(CHART)/files/crds $(CHART)/files/monitoring

@@ -35,6 +35,7 @@ nav:
     - compositions.md
   - Operate:
     - gitops.md
+    - environments.md
     - rotation.md
     - leaks.md
     - refused.md

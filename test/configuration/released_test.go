@@ -56,6 +56,10 @@ func TestReleasedExamples(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, o := range objects {
+			// A kustomization sets the namespace of its manifests.
+			if namespaced, _ := kube.IsObjectNamespaced(o); namespaced && o.GetNamespace() == "" {
+				o.SetNamespace(metav1.NamespaceDefault)
+			}
 			if name := o.GetNamespace(); name != "" {
 				if err := kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}); client.IgnoreAlreadyExists(err) != nil {
 					t.Fatal(err)

@@ -36,7 +36,7 @@ var (
 	editRow = regexp.MustCompile("(?m)^\\| `([\\w/]+\\.(?:go|yaml))` \\|")
 
 	source    = regexp.MustCompile(`\.(go|yaml|tpl|json|sh)$`)
-	uncounted = regexp.MustCompile(`_test\.go$|/testdata/|/zz_generated\.|/crds/|^package/configuration/|^hack/tools/`)
+	uncounted = regexp.MustCompile(`_test\.go$|/testdata/|/zz_generated\.|/crds/|^package/configuration/|^hack/tools/|^examples/environments/base/references\.yaml$`)
 	// prose matches comments other than markers, the help of flags, and HTTP's agents.
 	prose = regexp.MustCompile(`(?m)(^|\s)(//|#) [^+].*|help:".*|(?i:user-?agent)|code( int)?, agent`)
 )
