@@ -34,21 +34,18 @@ const (
 
 	// ReplicaSkew is how far apart the clocks of a gateway's replicas may be, with the delay of a response.
 	ReplicaSkew = time.Minute + burstGap
-	// recentFor is how long a subscription's creation time is too close to the present to show that it exists already.
+	// A subscription younger than recentFor cannot be told from a new create's result by its time alone.
 	recentFor = 2 * ReplicaSkew
 )
 
 // TimeInBurst returns a time that the gateway's clock has reached, during a burst of creates. The result is behind
 // that clock by as long as the last response took to arrive, which is less than burstGap.
 //
-// ok is false outside a burst. It is also false if a list has shown a recent subscription of the application to the
-// API, because a time cannot tell that subscription from the result of a new create.
-func (g *Gateway) TimeInBurst(api, application string) (t time.Time, ok bool) {
-	return g.gate.endpoint.clock.read(g.gate.pool.o.Now(), caller{g.gate.apiIDs.get(api), application})
+// ok is false outside a burst. It is also false if a list has shown a recent subscription of the application that this
+// process did not create, because a time cannot tell that subscription from the result of a new create.
+func (g *Gateway) TimeInBurst(application string) (t time.Time, ok bool) {
+	return g.gate.endpoint.clock.read(g.gate.pool.o.Now(), application)
 }
-
-// A caller is an application at one API.
-type caller struct{ apiInternalID, application string }
 
 // A gatewayClock follows a gateway's clock by the creation times in its responses.
 type gatewayClock struct {
@@ -57,31 +54,41 @@ type gatewayClock struct {
 	createdAt, answeredAt time.Time
 	// creates counts the creates since the last gap.
 	creates int
-	// recent has the creation times of the newest subscriptions that lists have shown.
-	recent map[caller]time.Time
+	// recent has the newest subscriptions that lists and creates have shown, by ID.
+	recent map[string]recentSubscription
 }
 
-func (c *gatewayClock) noteListed(listed []gateway.Subscription) {
-	if len(listed) == 0 {
+type recentSubscription struct {
+	application string
+	createdAt   time.Time
+	createdHere bool
+}
+
+// noteListed remembers the recent subscriptions of a list.
+func (c *gatewayClock) noteListed(listed []gateway.Subscription) { c.remember(listed, false) }
+
+func (c *gatewayClock) remember(seen []gateway.Subscription, createdHere bool) {
+	if len(seen) == 0 {
 		return
 	}
-	newest := slices.MaxFunc(listed, func(a, b gateway.Subscription) int { return a.CreatedAt.Compare(b.CreatedAt) })
+	newest := slices.MaxFunc(seen, func(a, b gateway.Subscription) int { return a.CreatedAt.Compare(b.CreatedAt) })
 	horizon := newest.CreatedAt.Add(-recentFor)
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	if c.recent == nil {
-		c.recent = map[caller]time.Time{}
+		c.recent = map[string]recentSubscription{}
 	}
-	maps.DeleteFunc(c.recent, func(_ caller, createdAt time.Time) bool { return createdAt.Before(horizon) })
-	for _, s := range listed {
-		key := caller{s.APIID, strings.TrimSpace(s.ApplicationID)}
-		if s.CreatedAt.After(horizon) && s.CreatedAt.After(c.recent[key]) {
-			c.recent[key] = s.CreatedAt
+	maps.DeleteFunc(c.recent, func(_ string, s recentSubscription) bool { return s.createdAt.Before(horizon) })
+	for _, s := range seen {
+		if s.CreatedAt.After(horizon) && !c.recent[s.ID].createdHere {
+			c.recent[s.ID] = recentSubscription{strings.TrimSpace(s.ApplicationID), s.CreatedAt, createdHere}
 		}
 	}
 }
 
-func (c *gatewayClock) record(createdAt, sent, now time.Time) {
+// record takes a reading from the response to a create.
+func (c *gatewayClock) record(created gateway.Subscription, sent, now time.Time) {
+	c.remember([]gateway.Subscription{created}, true)
 	if now.Sub(sent) >= burstGap {
 		return
 	}
@@ -90,15 +97,19 @@ func (c *gatewayClock) record(createdAt, sent, now time.Time) {
 	if now.Sub(c.answeredAt) >= burstGap {
 		c.creates = 0
 	}
-	c.createdAt, c.answeredAt = createdAt, now
+	c.createdAt, c.answeredAt = created.CreatedAt, now
 	c.creates++
 }
 
-func (c *gatewayClock) read(now time.Time, s caller) (time.Time, bool) {
+func (c *gatewayClock) read(now time.Time, application string) (time.Time, bool) {
 	c.mu.Lock()
 	defer c.mu.Unlock()
 	since := now.Sub(c.answeredAt)
 	atGateway := c.createdAt.Add(since)
-	inBurst := c.creates >= burstCreates && since < burstGap && !c.createdAt.IsZero()
-	return atGateway, inBurst && c.recent[s].Before(atGateway.Add(-recentFor))
+	for _, s := range c.recent {
+		if !s.createdHere && s.application == application && atGateway.Sub(s.createdAt) < recentFor {
+			return atGateway, false
+		}
+	}
+	return atGateway, c.creates >= burstCreates && since < burstGap && !c.createdAt.IsZero()
 }

@@ -40,7 +40,7 @@ func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.Subscription
 	created, err := g.Client.CreateSubscription(ctx, s)
 	if err == nil {
 		g.gate.apiIDs.set(s.APIID, created.APIID)
-		g.gate.endpoint.clock.record(created.CreatedAt, sent, g.gate.pool.o.Now())
+		g.gate.endpoint.clock.record(*created, sent, g.gate.pool.o.Now())
 	}
 	return created, err
 }

@@ -139,7 +139,7 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 		a.AbsentBefore = !exists
 	}
 	var err error
-	switch now, inBurst := e.Gateway.TimeInBurst(d.APIID, d.ApplicationID); {
+	switch now, inBurst := e.Gateway.TimeInBurst(d.ApplicationID); {
 	case e.Gateway.AcceptsIDs():
 	case inBurst && !afterUnanswered:
 		// Record the gateway's time in place of a list, which would grow with every create. A subscription that
