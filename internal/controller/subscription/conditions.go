@@ -198,10 +198,13 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 
 // problemOf returns the reason and message of an error for Applied, or nil if the error has none.
 func problemOf(err error) (p *rules.Problem) {
-	if p = rules.Denied(err); !errors.As(err, &p) && gateway.ReasonOf(err) != "" {
+	switch {
+	case errors.As(err, &p):
+		return p
+	case gateway.ReasonOf(err) != "":
 		return remote.ProblemOf(err)
 	}
-	return p
+	return rules.Denied(err)
 }
 
 // setError sets Applied and Ready from an error, and returns the error with its back-off.

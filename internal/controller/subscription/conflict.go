@@ -48,6 +48,9 @@ func (e *external) prove(ctx context.Context, c creation, t token.Token, candida
 		e.owners.Release(candidate)
 		return false, nil
 	}
+	if err == nil {
+		e.updater.WarnOfReactivation(candidate.Status, c.Desired.Status)
+	}
 	return err == nil, err
 }
 

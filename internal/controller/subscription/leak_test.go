@@ -100,6 +100,7 @@ func wantClosedByLeak(t tester, cr *v1alpha1.Subscription) {
 // wantRecovered checks that the published token works, after a user has replaced their own.
 func (w *world) wantRecovered(leaked ...string) {
 	w.t.Helper()
+	defer w.wantEvents("Reactivated", 0)
 	if !generatesToken(w.stored("s")) {
 		wantClosedByLeak(w.t, w.stored("s"))
 		w.setToken("tok", thirdToken)

@@ -76,3 +76,19 @@ func TestReactivation(t *testing.T) {
 		}
 	}
 }
+
+// A rebuilt cluster adopts the subscription that has its token.
+//
+// contract: S30
+func TestAdoptionWarnsOfReactivation(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			w.byHand(map[string]any{"apiId": "books", "applicationId": "app", "subscriptionToken": secretToken, "status": "REVOKED"})
+			w.edit("s", status(v1alpha1.SubscriptionActive))
+			wantApplied(t, w.settle("s"))
+			w.wantWorking(true, secretToken)
+			w.wantEvents("Reactivated", 1)
+		})
+	}
+}

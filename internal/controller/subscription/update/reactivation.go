@@ -23,6 +23,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // A withdrawalMemory tells a withdrawal that the spec asked for from a withdrawal that only the gateway knows of.
@@ -30,7 +31,7 @@ import (
 type withdrawalMemory struct {
 	// id and status are from the last read of the owned subscription.
 	id, status string
-	// explained is true if the spec asked for the withdrawal, or if a Warning has reported the reactivation.
+	// explained is true if the spec or a leak asked for the withdrawal, or if a Warning has reported the reactivation.
 	explained bool
 }
 
@@ -41,7 +42,7 @@ func (u *Updater) NoteStatus(d spec.Desired, live *gateway.Subscription) {
 	// The edit may have come while the provider was down.
 	editedSinceWithdrawal := !u.Previous.ReadSinceEdit && u.CR.Status.AtProvider.Status == live.Status
 	switch {
-	case d.Revokes():
+	case d.Revokes(), len(leak.Record(u.CR.Status.Leaks).Unconfirmed()) > 0:
 		m.explained = true
 	case live.Status == gateway.SubscriptionActive:
 		m.explained = false
@@ -50,15 +51,24 @@ func (u *Updater) NoteStatus(d spec.Desired, live *gateway.Subscription) {
 	}
 }
 
-// warnOfReactivation comes before an update to ACTIVE, because the response to that update may get lost.
-func (u *Updater) warnOfReactivation(id string) {
+// beforeStatus precedes an update of a subscription's status. It warns before the update, because the response
+// may get lost.
+func (u *Updater) beforeStatus(id, status string) {
 	m := &u.memory.withdrawal
-	withdrawn := m.status == gateway.SubscriptionRevoked || m.status == gateway.SubscriptionInactive
-	if m.id != id || !withdrawn || m.explained {
+	if m.id != id || status == "" || m.explained {
 		return
 	}
-	m.explained = true
+	m.explained = status != gateway.SubscriptionActive || u.WarnOfReactivation(m.status, status)
+}
+
+// WarnOfReactivation sends a Warning if a change of status lets a withdrawn token pass, and reports whether it did.
+func (u *Updater) WarnOfReactivation(from, to string) bool {
+	withdrawn := from == gateway.SubscriptionRevoked || from == gateway.SubscriptionInactive
+	if !withdrawn || to != gateway.SubscriptionActive {
+		return false
+	}
 	u.Recorder.Event(u.CR, event.Warning("Reactivated", fmt.Errorf(
-		"the gateway has the subscription as %s, and the provider is setting it to ACTIVE although it saw no change of the spec, as after a restore; "+
-			"if the token must stay withdrawn, set spec.forProvider.status to %[1]s, or deny the APIAccess that composes this Subscription", m.status)))
+		"the gateway had the subscription as %s, and the provider sets it to ACTIVE although it saw no change of the spec, as after a restore; "+
+			"if the token must stay withdrawn, set spec.forProvider.status to %[1]s, or deny the APIAccess that composes this Subscription", from)))
+	return true
 }

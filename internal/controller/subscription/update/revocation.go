@@ -86,9 +86,7 @@ func (u *Updater) Put(ctx context.Context, id string, body gateway.SubscriptionU
 		ctx = connection.ForRevocation(ctx)
 	}
 	activates := body.Status == gateway.SubscriptionActive
-	if activates {
-		u.warnOfReactivation(id)
-	}
+	u.beforeStatus(id, body.Status)
 	u.memory.statuses.noteSent(body.Status)
 	after, err := u.Gateway.UpdateSubscription(ctx, id, body)
 	if err == nil && activates && id == u.memory.withdrawal.id {
