@@ -1,6 +1,6 @@
 # An API that shows the optional fields. The spec defines the whole API: the provider
 # removes settings that the spec omits. Gateway 1.1.0 does not support resilience, match,
-# or several hosts in vhosts.main. See docs/reference.md#restapi.
+# or several hosts in vhosts.main. See docs/reference/restapi.md.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

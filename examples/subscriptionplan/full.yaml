@@ -1,4 +1,4 @@
-# A plan with every field set. docs/reference.md#subscriptionplan explains how the gateway
+# A plan with every field set. docs/reference/subscriptionplan.md explains how the gateway
 # counts requests.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: SubscriptionPlan
