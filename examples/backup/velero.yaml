@@ -1,5 +1,5 @@
-# A nightly Velero backup of the managed resources, and a Restore that includes
-# their status, which Velero omits by default. See docs/backup.md#restore-a-backup.
+# A nightly Velero backup of the provider's resources and their Secrets. A restore undoes later
+# revocations unless you follow docs/backup.md#restore-a-backup.
 apiVersion: velero.io/v1
 kind: Schedule
 metadata:
@@ -13,7 +13,7 @@ spec:
     # storage, and list the namespaces that it does not need under excludedNamespaces.
     includedNamespaces: ["*"]
     excludedNamespaces: [kube-system, kube-public, kube-node-lease, velero]
-    # Needed for the cluster-scoped kinds in the list below.
+    # Without its ClusterProviderConfig, a restored resource cannot send a revocation.
     includeClusterResources: true
     includedResources:
     - namespaces
@@ -38,29 +38,3 @@ spec:
     - apiaccesses.access.apiplatform.crossplane.io
     - xapiaccesses.legacy.apiplatform.crossplane.io
     - apiaccesses.legacy.apiplatform.crossplane.io
----
-# Install the CRDs before the restore, and start the provider after it. In a new cluster,
-# start the provider with the old cluster's --cluster-id. Velero restores custom resources in
-# alphabetical order, so stop Crossplane while you restore APIProducts, or it composes their APIs and
-# plans again. A team's APIAccesses need no such care.
-apiVersion: velero.io/v1
-kind: Restore
-metadata:
-  namespace: velero
-  name: apis
-spec:
-  backupName: apis-20261201030000
-  restoreStatus:
-    includedResources:
-    - agents.gateway.apiplatform.crossplane.io
-    - apikeys.gateway.apiplatform.crossplane.io
-    - certificates.gateway.apiplatform.crossplane.io
-    - graphqlapis.gateway.apiplatform.crossplane.io
-    - llmproviders.gateway.apiplatform.crossplane.io
-    - llmprovidertemplates.gateway.apiplatform.crossplane.io
-    - llmproxies.gateway.apiplatform.crossplane.io
-    - managedsecrets.gateway.apiplatform.crossplane.io
-    - mcps.gateway.apiplatform.crossplane.io
-    - restapis.gateway.apiplatform.crossplane.io
-    - subscriptionplans.gateway.apiplatform.crossplane.io
-    - subscriptions.gateway.apiplatform.crossplane.io

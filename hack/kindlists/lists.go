@@ -53,7 +53,6 @@ func examples(n names) []example {
 		}},
 		{"examples/backup/velero.yaml", []list{
 			{"- providerconfigs.apiplatform.crossplane.io\n", "    " + resource, n.plurals},
-			{"restoreStatus:\n    includedResources:\n", "    " + resource, n.plurals},
 		}},
 		{"examples/gitops/argocd.yaml", []list{
 			// Argo CD gives a script no functions for strings, so it cannot test the suffix.

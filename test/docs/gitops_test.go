@@ -293,7 +293,7 @@ func TestOtherTools(t *testing.T) {
 			"cert-manager.io/v1 Issuer cert-manager/ledger-bootstrap", "cert-manager.io/v1 Certificate cert-manager/ledger-1",
 			"trust.cert-manager.io/v1alpha1 Bundle /ledger-ca", "cert-manager.io/v1 ClusterIssuer /ledger", "cert-manager.io/v1 Certificate default/ledger-client",
 		},
-		"backup/velero.yaml": {"velero.io/v1 Schedule velero/apis", "velero.io/v1 Restore velero/apis"},
+		"backup/velero.yaml": {"velero.io/v1 Schedule velero/apis"},
 	} {
 		content, err := os.ReadFile(filepath.Join(root(t), "examples", filepath.FromSlash(file)))
 		if err != nil {
@@ -313,7 +313,7 @@ func TestOtherTools(t *testing.T) {
 	}
 }
 
-// The backup takes along, and restores the status of, every kind that there is.
+// The backup takes along every kind that there is.
 func TestBackedUp(t *testing.T) {
 	crds, err := filepath.Glob(filepath.Join(root(t), "package", "crds", "*.yaml"))
 	if err != nil {
@@ -324,14 +324,10 @@ func TestBackedUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	objects, err := manifest.Parse(content)
-	if err != nil || len(objects) != 2 {
+	if err != nil || len(objects) != 1 {
 		t.Fatalf("%d objects, %v", len(objects), err)
 	}
 	saved, _, err := unstructured.NestedStringSlice(objects[0].Object, "spec", "template", "includedResources")
-	if err != nil {
-		t.Fatal(err)
-	}
-	status, _, err := unstructured.NestedStringSlice(objects[1].Object, "spec", "restoreStatus", "includedResources")
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -343,8 +339,6 @@ func TestBackedUp(t *testing.T) {
 		// Records of use are made anew.
 		if name := plural + "." + of; plural != "providerconfigusages" && !strings.Contains(strings.Join(saved, " "), name) {
 			t.Errorf("%s is not in the backup", name)
-		} else if of == group && !strings.Contains(strings.Join(status, " "), name) {
-			t.Errorf("the status of %s is not restored", name)
 		}
 	}
 }

@@ -1,0 +1,9 @@
+# Lists what the provider would change at the gateway after a restore, one resource on each line.
+# Leaves out what diff cannot compare: after a restore, that is the token of nearly every Subscription.
+# See docs/backup.md#repeat-later-withdrawals.
+#
+#   kubectl apiplatform diff -f - -o json | jq -rf examples/backup/undone.jq
+.resources[]
+| select(.action != "unchanged" and .action != "unknown")
+| ["\(.kind) \(.namespace)/\(.name): \(.action)", (.changes[]? | "\(.path) \(.from) -> \(.to)")]
+| join(", ")
