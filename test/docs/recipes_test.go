@@ -264,6 +264,22 @@ func TestBackupHasAllNamespaces(t *testing.T) {
 	}
 }
 
+// Flux removes each field that Git lacks if the name of the field's manager starts with kubectl.
+// See apply in https://github.com/fluxcd/kustomize-controller/blob/v1.9.4/internal/controller/kustomization_controller.go.
+func TestFluxKeepsWhatRecipesWrite(t *testing.T) {
+	for file, command := range map[string]string{
+		"docs/gitops.md":   `kubectl .*patch (?:gwsub|kustomization) `,
+		"docs/api-keys.md": `kubectl .*patch gwkey `,
+		"docs/backup.md":   `kubectl .*create .*-f `,
+	} {
+		for _, line := range matches(t, file, "("+command+".*)") {
+			if !strings.Contains(line, "--field-manager ") {
+				t.Errorf("%s has a command without --field-manager: %s", file, line)
+			}
+		}
+	}
+}
+
 func TestActionsRunOnNode24(t *testing.T) {
 	// These are the first major versions whose action.yml has "using: node24", or uses only such actions.
 	since := map[string]int{"actions/checkout": 5, "actions/setup-go": 6, "actions/cache": 5, "actions/deploy-pages": 5, "actions/upload-pages-artifact": 5}
