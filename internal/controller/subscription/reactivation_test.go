@@ -19,6 +19,7 @@ package subscription
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -91,4 +92,21 @@ func TestAdoptionWarnsOfReactivation(t *testing.T) {
 			w.wantEvents("Reactivated", 1)
 		})
 	}
+}
+
+// A restored token is checked first, so that the reconcile reads the subscription more than once.
+//
+// contract: S30
+func TestReactivationAfterATokenCheck(t *testing.T) {
+	inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
+		w := leakWorld(t, g, k)
+		w.exclusive()
+		w.edit("s", status(v1alpha1.SubscriptionRevoked))
+		w.settle("s")
+		w.wait(time.Minute)
+		w.edit("s", status(v1alpha1.SubscriptionActive))
+		w.restore()
+		wantApplied(t, w.settle("s"))
+		w.wantEvents("Reactivated", 1)
+	})
 }

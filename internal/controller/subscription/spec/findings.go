@@ -85,6 +85,8 @@ type Previous struct {
 	// Reason is that of Applied, which last changed at Since.
 	Reason xpv2.ConditionReason
 	Since  time.Time
+	// Status is the subscription's status as that reconcile read it.
+	Status string
 
 	Applied, Ready, Synced, Conflict, TokenInForce bool
 
@@ -98,7 +100,7 @@ func PreviousOf(cr *v1alpha1.Subscription) Previous {
 	isTrue := func(t xpv2.ConditionType) bool { return cr.GetCondition(t).Status == corev1.ConditionTrue }
 	applied := cr.GetCondition(v1alpha1.TypeApplied)
 	return Previous{
-		Reason: applied.Reason, Since: applied.LastTransitionTime.Time,
+		Reason: applied.Reason, Since: applied.LastTransitionTime.Time, Status: cr.Status.AtProvider.Status,
 		Applied: isTrue(v1alpha1.TypeApplied), Ready: isTrue(xpv2.TypeReady), Synced: isTrue(xpv2.TypeSynced),
 		Conflict: conditions.HasConflict(cr), TokenInForce: isTrue(v1alpha1.TypeTokenInForce),
 		SawSpec: conditions.GenerationObserved(cr), ReadSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),

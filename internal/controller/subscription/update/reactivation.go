@@ -35,12 +35,12 @@ type withdrawalMemory struct {
 	explained bool
 }
 
-// NoteStatus remembers the owned subscription's status. Call it before the resource's status gets the new value.
+// NoteStatus remembers the owned subscription's status.
 func (u *Updater) NoteStatus(d spec.Desired, live *gateway.Subscription) {
 	m := &u.memory.withdrawal
 	m.id, m.status = live.ID, live.Status
 	// The edit may have come while the provider was down.
-	editedSinceWithdrawal := !u.Previous.ReadSinceEdit && u.CR.Status.AtProvider.Status == live.Status
+	editedSinceWithdrawal := !u.Previous.ReadSinceEdit && u.Previous.Status == live.Status
 	switch {
 	case d.Revokes(), len(leak.Record(u.CR.Status.Leaks).Unconfirmed()) > 0:
 		m.explained = true
