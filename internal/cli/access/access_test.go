@@ -212,6 +212,27 @@ func TestOldRosterIsNoProof(t *testing.T) {
 }
 
 // contract: G10
+func TestGuessFromAnOldRoster(t *testing.T) {
+	w := newWorld(t, "", "", "shop/jukebox gold ACTIVE")
+	w.intercept.Patch = func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+		// The team has changed its plan before the denial.
+		w.setRoster(grant.Roster{Generation: 2, Accesses: []grant.Listing{{Request: grant.Request{Namespace: "shop", Name: "jukebox", Plan: "bronze"}, State: grant.Active}}})
+		return c.Patch(ctx, o, p, opts...)
+	}
+	if got := w.run("deny", "shop/jukebox"); got.Code != 1 || !strings.Contains(got.Stderr, "again with --plan bronze, and undo this denial with access approve --plan gold") {
+		t.Errorf("want exit code 1 and a warning of the working token, got %+v", got)
+	}
+}
+
+func TestListWarnsOfAnUnmatchedDenial(t *testing.T) {
+	w := newWorld(t, "", "denials: [{namespace: shop, name: jukebx, plan: bronze}, {namespace: shop, name: radio, plan: bronze}]",
+		"shop/jukebox bronze ACTIVE", "shop/radio bronze INACTIVE Denied")
+	if got := w.run("list"); !strings.Contains(got.Stderr, "shop/jukebx") || strings.Contains(got.Stderr, "shop/radio") {
+		t.Errorf("want a warning of the mistyped denial alone, got %+v", got)
+	}
+}
+
+// contract: G10
 func TestAnotherOwnerIsFirst(t *testing.T) {
 	w := newWorld(t, "", "denials: [{namespace: a, name: b, plan: gold}, {namespace: shop, name: jukebox, plan: gold}, {namespace: c, name: d, plan: gold}]", "a/b gold ACTIVE", "shop/jukebox gold ACTIVE")
 	w.intercept.Patch = func(ctx context.Context, c client.WithWatch, o client.Object, patch client.Patch, opts ...client.PatchOption) error {

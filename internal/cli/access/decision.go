@@ -68,6 +68,8 @@ type decision struct {
 	edit   edit
 	// gitOps names the tool that deploys the product from Git, or is empty.
 	gitOps string
+	// planIsGuessed is true if the plan comes from the roster, and not from --plan.
+	planIsGuessed bool
 	// hasWarned is true after a warning that sets the exit code.
 	hasWarned bool
 }
@@ -106,7 +108,7 @@ func (f DecisionFlags) prepare(ctx context.Context, env *command.Env, in list, r
 		env.Log.Warnf("the entry does not say who decided, because the API server does not tell your name: %v", err)
 	}
 	wanted := entry{Request: request, ExpiresAt: expiry, Reason: reason, Note: f.Note, By: fmt.Sprintf("%.*s", maxName, by), At: string(grant.InstantOf(now))}
-	return &decision{env: env, cluster: cluster, product: p, wanted: wanted, edit: decideEdit(p, in, wanted, now), gitOps: fieldmanager.GitOpsTool(&p)}, nil
+	return &decision{env: env, cluster: cluster, product: p, wanted: wanted, edit: decideEdit(p, in, wanted, now), gitOps: fieldmanager.GitOpsTool(&p), planIsGuessed: f.Plan == ""}, nil
 }
 
 // record writes the decision into the product, and returns the generation that has it.
@@ -198,6 +200,10 @@ func (d *decision) await(ctx context.Context, generation int64, timeout time.Dur
 			last = outcome{missing: err.Error()}
 		} else {
 			last = decideOutcome(p, d.edit.in, d.wanted.Request, generation, time.Now())
+			if d.planIsGuessed {
+				// The first roster may have been old, because Crossplane throttles a busy product.
+				last.doubts = append(last.doubts, doubtsOfGuess(p, d.edit.in, d.wanted.Request)...)
+			}
 		}
 		return last.missing == "", nil
 	})

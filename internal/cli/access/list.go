@@ -107,9 +107,20 @@ func (c *List) Run(ctx context.Context, env *command.Env) error {
 			err = command.ErrFindings
 		} else if p.roster.Generation < p.Generation {
 			env.Log.Warnf("the states do not show the last edit of %s yet; if this lasts, check that Crossplane runs", p)
+		} else {
+			for _, e := range p.unmatchedDenials(time.Now()) {
+				env.Log.Warnf("the denial of plan %q for %s in %s matches no access, and ends nothing; correct or remove it", e.Plan, nameOf(e.Request), p)
+			}
 		}
 	}
 	return err
+}
+
+// unmatchedDenials returns the denials in force for which the roster has no listing.
+func (p product) unmatchedDenials(now time.Time) []entry {
+	return slices.DeleteFunc(slices.Clone(p.entries[denials]), func(e entry) bool {
+		return !p.isInForce(denials, e.Request, now) || slices.Contains(p.listedPlans(e.Request), e.Plan)
+	})
 }
 
 // rowsOf returns the rows for an API or, without one, all rows.

@@ -74,6 +74,19 @@ func decideOutcome(p product, in list, r grant.Request, generation int64, now ti
 	return outcomeOfDenial(listings, credential)
 }
 
+// doubtsOfGuess names the other plans of an access, for a decision whose plan the user did not name.
+func doubtsOfGuess(p product, in list, r grant.Request) (doubts []string) {
+	undo := map[list]string{approvals: "deny", denials: "approve"}[in]
+	for _, l := range p.listings(r) {
+		if l.Plan != r.Plan {
+			doubts = append(doubts, fmt.Sprintf("%s also has or asks for plan %q (%s), which this %s does not cover; "+
+				"if you meant that plan, run this command again with --plan %[2]s, and undo this %[4]s with access %[5]s --plan %[6]s",
+				nameOf(r), l.Plan, l.State, in.noun(), undo, r.Plan))
+		}
+	}
+	return doubts
+}
+
 func outcomeOfApproval(listings []grant.Listing, credential string) outcome {
 	const advice = "the team's APIAccess says why"
 	if len(listings) == 0 {
