@@ -149,7 +149,7 @@ func (c accessFacts) chooseAPI(t *target, sub *resource) *condition {
 	case !atGateway || t.APIObject == current.APIObject || t.APIObject == deployedAPIHandle(sub):
 		return nil
 	}
-	return refusal(reasonImmutable, "the API cannot be changed from %q of product %s once the subscription exists; revert spec.api and spec.productRef, or delete and recreate this access, which replaces a generated token", current.API, current.Product)
+	return refusal(reasonImmutable, "the API cannot be changed from %q of product %s once the subscription exists; revert spec.api and spec.productRef, and request the other API with a second access of another name", current.API, current.Product)
 }
 
 // choosePlan sets the target's plan. An access keeps a plan that its product has withdrawn.
