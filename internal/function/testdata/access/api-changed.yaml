@@ -20,8 +20,8 @@ args:
 want:
   conditions:
   - message: the API cannot be changed from "v1" of product "books" once the subscription
-      exists; revert spec.api and spec.productRef, or delete and recreate this access,
-      which replaces a generated token; until then, this access keeps API "v1" and
+      exists; revert spec.api and spec.productRef, and request the other API
+      with a second access of another name; until then, this access keeps API "v1" and
       plan "bronze"
     reason: ImmutableField
     status: STATUS_CONDITION_FALSE
@@ -47,8 +47,8 @@ want:
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
   - message: the API cannot be changed from "v1" of product "books" once the subscription exists;
-      revert spec.api and spec.productRef, or delete and recreate this access, which replaces a
-      generated token; until then, this access keeps API "v1" and plan "bronze"
+      revert spec.api and spec.productRef, and request the other API
+      with a second access of another name; until then, this access keeps API "v1" and plan "bronze"
     reason: ImmutableField
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -61,8 +61,8 @@ want:
         status:
           api: v1
           message: the API cannot be changed from "v1" of product "books" once the
-            subscription exists; revert spec.api and spec.productRef, or delete and
-            recreate this access, which replaces a generated token; until then, this
+            subscription exists; revert spec.api and spec.productRef, and request the other API
+            with a second access of another name; until then, this
             access keeps API "v1" and plan "bronze"
           observedGeneration: 0
           plan: bronze
@@ -84,8 +84,8 @@ want:
           apiVersion: v1
           data:
             message: the API cannot be changed from "v1" of product "books" once the
-              subscription exists; revert spec.api and spec.productRef, or delete
-              and recreate this access, which replaces a generated token; until then,
+              subscription exists; revert spec.api and spec.productRef, and request the other API
+              with a second access of another name; until then,
               this access keeps API "v1" and plan "bronze"
           kind: ConfigMap
           metadata:
