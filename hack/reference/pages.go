@@ -46,7 +46,7 @@ const indexLegend = "\n## Read the tables\n\n" +
 	"To change a description, edit its source in [apis](../apis) or [hack/configuration](../hack/configuration).\n"
 
 // guides links to the page of the manual that shows how to use a kind.
-var guides = map[string]string{
+var guides = map[string]string{ //nolint:gosec // These are links, not credentials.
 	"RestApi":               "[APIs](../resources.md#apis)",
 	"SubscriptionPlan":      "[Plans](../resources.md#plans)",
 	"Subscription":          "[Subscriptions](../resources.md#subscriptions)",
