@@ -193,6 +193,13 @@ func ownerRunsProduct(w *world) {
 		owner.lists("music", "mobile/player gold ACTIVE", "mobile/radio gold ACTIVE", "shop/jukebox bronze ACTIVE", "shop/kiosk gold REQUESTED Denied")
 		w.as("mobile").delete(radio)
 		w.as("shop").delete(kiosk)
+		w.eventually("access list warns of the mistyped denial", func() error {
+			if got := owner.runAccess("list", "--product", "music"); !strings.Contains(got.Stderr, "shop/jukbox") {
+				return fmt.Errorf("got %+v", got)
+			}
+			return nil
+		})
+		patch(owner, `{"op":"remove","path":"/spec/denials"}`)
 
 		sunset := time.Now().Add(72 * time.Hour).UTC().Format(time.RFC3339)
 		patch(owner, sunsetAt(sunset))
