@@ -51,6 +51,7 @@ type kind struct {
 	claimAPIVersion string
 	schema          *apiextensionsv1.JSONSchemaProps
 	example         example
+	guide           string
 }
 
 // read the kinds that the CRDs and the configuration's XRDs define, in the order of the index.

@@ -53,6 +53,9 @@ func generate(repository fs.FS) (map[string]string, error) {
 		if k.example, err = exampleOf(repository, k.name); err != nil {
 			return nil, err
 		}
+		if k.guide, err = guideOf(repository, k.name); err != nil {
+			return nil, err
+		}
 	}
 	return render(kinds)
 }

@@ -45,26 +45,6 @@ const indexLegend = "\n## Read the tables\n\n" +
 	"`make generate` writes these pages from the [CRDs](../package/crds), the [XRDs](../package/configuration) and the [examples](../examples). " +
 	"To change a description, edit its source in [apis](../apis) or [hack/configuration](../hack/configuration).\n"
 
-// guides links to the page of the manual that shows how to use a kind.
-var guides = map[string]string{ //nolint:gosec // These are links, not credentials.
-	"RestApi":               "[APIs](../resources.md#apis)",
-	"SubscriptionPlan":      "[Plans](../resources.md#plans)",
-	"Subscription":          "[Subscriptions](../resources.md#subscriptions)",
-	"ManagedSecret":         "[Credentials](../credentials.md#managedsecret)",
-	"Mcp":                   "[MCP servers](../ai-gateway.md#mcp-servers)",
-	"LlmProviderTemplate":   "[Templates](../ai-gateway.md#templates)",
-	"LlmProvider":           "[AI gateway](../ai-gateway.md)",
-	"LlmProxy":              "[AI gateway](../ai-gateway.md)",
-	"Agent":                 "[Agents](../agents.md)",
-	"GraphQLApi":            "[GraphQL](../graphql.md)",
-	"ApiKey":                "[API keys](../api-keys.md)",
-	"Certificate":           "[Certificates](../certificates.md)",
-	"ProviderConfig":        "[Connect a gateway](../connect.md)",
-	"ClusterProviderConfig": "[Connect a gateway](../connect.md)",
-	"APIProduct":            "[Set up self-service](../self-service.md)",
-	"APIAccess":             "[Use a product](../teams.md)",
-}
-
 func fileOf(kind string) string { return strings.ToLower(kind) + ".md" }
 
 // link from one page in the folder to the page of a kind.
@@ -162,8 +142,8 @@ func renderKind(k *kind, sections []section) string {
 
 func writeFacts(b *strings.Builder, k *kind, sections []section) {
 	var facts, links []string
-	if guide, ok := guides[k.name]; ok {
-		facts = append(facts, "Guide: "+guide+".")
+	if k.guide != "" {
+		facts = append(facts, "Guide: "+k.guide+".")
 	}
 	for _, s := range sections {
 		links = append(links, fmt.Sprintf("[%s](#%s)", s.head.path, s.anchor()))
