@@ -43,6 +43,8 @@ type measurement struct {
 	*world
 	plane   *controlplane.ControlPlane
 	watcher client.WithWatch
+	// beforeStep, if set, waits until another measurement is about to begin the same step.
+	beforeStep func()
 }
 
 // counts are amounts by name.
@@ -80,6 +82,9 @@ type costs struct {
 // measure logs how long a step takes, and what it costs until the cluster has calmed down.
 func (m *measurement) measure(step string, do func()) costs {
 	m.t.Helper()
+	if m.beforeStep != nil {
+		m.beforeStep()
+	}
 	before, stopProfile := m.costs(), m.profile(step)
 	defer stopProfile()
 	started := time.Now()

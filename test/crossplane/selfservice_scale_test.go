@@ -83,26 +83,45 @@ func TestManyAccesses(t *testing.T) {
 }
 
 // compareAccesses fails if accesses get Ready, or an approval arrives, over 10 % slower than with other packages.
+//
+// A shared machine's speed changes by more than that within minutes. So both clusters run side by side, and begin
+// each step together. The logged CPU seconds are those of both.
 func compareAccesses(t *testing.T, baseline string, n, clients int) {
 	// One approval takes a few seconds, which vary by more than the margin.
 	const approvals = 3
+	running, stop := context.WithCancel(t.Context())
+	defer stop()
+	meeting := make(chan struct{})
+	meet := func() {
+		select {
+		case meeting <- struct{}{}:
+		case <-meeting:
+		case <-running.Done():
+		}
+	}
+	var both sync.WaitGroup
 	measure := func(name, packages string) counts {
 		seconds := counts{}
-		if !t.Run(name, func(t *testing.T) {
-			m := startAsInProduction(t, packages)
-			e := m.offerToMany(n)
-			seconds["ready"] = m.measure("ready", func() { m.applyUntilReady(e.asks, clients) }).took.Seconds()
-			m.counted(e.product, n)
-			tokens := m.approvedTokens(e)
-			for round := range approvals {
-				seconds["approval"] += m.withdrawAndApprove(e, tokens, round).took.Seconds() / approvals
-			}
-		}) {
-			t.FailNow()
-		}
+		both.Go(func() {
+			t.Run(name, func(t *testing.T) {
+				defer stop()
+				m := startAsInProduction(t, packages)
+				m.beforeStep = meet
+				e := m.offerToMany(n)
+				seconds["ready"] = m.measure("ready", func() { m.applyUntilReady(e.asks, clients) }).took.Seconds()
+				m.counted(e.product, n)
+				tokens := m.approvedTokens(e)
+				for round := range approvals {
+					seconds["approval"] += m.withdrawAndApprove(e, tokens, round).took.Seconds() / approvals
+				}
+			})
+		})
 		return seconds
 	}
 	before, now := measure("baseline", baseline), measure("current", shared.packages)
+	if both.Wait(); t.Failed() {
+		return
+	}
 	for _, step := range []string{"ready", "approval"} {
 		ratio := now[step] / before[step]
 		if t.Logf("%s: %.1f s, against %.1f s with the baseline: ratio %.2f", step, now[step], before[step], ratio); ratio > 1.1 {
