@@ -17,10 +17,9 @@ limitations under the License.
 package main
 
 import (
-	"fmt"
 	"io/fs"
 
-	"sigs.k8s.io/yaml"
+	"github.com/crossplane-contrib/provider-apiplatform/hack/definitions"
 )
 
 type groupKind struct{ Group, Kind string }
@@ -67,27 +66,17 @@ type definition struct {
 
 // readKinds returns the kinds whose manifests users write.
 func readKinds(root fs.FS) (kinds []kind, _ error) {
-	for _, pattern := range []string{"package/crds/*.yaml", "package/configuration/*/definition.yaml"} {
-		files, _ := fs.Glob(root, pattern) // The patterns are valid.
-		if len(files) == 0 {
-			return nil, fmt.Errorf("no file matches %s; run make generate in the repository's root", pattern)
+	all, err := definitions.Read[definition](root)
+	if err != nil {
+		return nil, err
+	}
+	for _, d := range all {
+		name := d.Spec.Names.Kind
+		if claim := d.Spec.ClaimNames.Kind; claim != "" {
+			name = claim // Crossplane writes the composite resource of a claim.
 		}
-		for _, file := range files {
-			text, err := fs.ReadFile(root, file)
-			if err != nil {
-				return nil, err
-			}
-			var d definition
-			if err := yaml.Unmarshal(text, &d); err != nil {
-				return nil, fmt.Errorf("cannot parse %s: %w", file, err)
-			}
-			name := d.Spec.Names.Kind
-			if claim := d.Spec.ClaimNames.Kind; claim != "" {
-				name = claim // Crossplane writes the composite resource of a claim.
-			}
-			for _, v := range d.Spec.Versions {
-				kinds = append(kinds, kind{groupKind{d.Spec.Group, name}, v.Schema.OpenAPIV3Schema.Properties["spec"]})
-			}
+		for _, v := range d.Spec.Versions {
+			kinds = append(kinds, kind{groupKind{d.Spec.Group, name}, v.Schema.OpenAPIV3Schema.Properties["spec"]})
 		}
 	}
 	return kinds, nil

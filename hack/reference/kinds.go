@@ -23,7 +23,8 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
-	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/hack/definitions"
 )
 
 // others is the place of the kinds that order does not name.
@@ -56,35 +57,18 @@ type kind struct {
 
 // read the kinds that the CRDs and the configuration's XRDs define, in the order of the index.
 func read(repository fs.FS) ([]*kind, error) {
-	var definitions []definition
-	for _, pattern := range []string{"package/crds/*.yaml", "package/configuration/*/definition.yaml"} {
-		files, err := fs.Glob(repository, pattern)
-		if err != nil {
-			return nil, errors.Wrapf(err, "cannot list %s", pattern)
-		}
-		if len(files) == 0 {
-			return nil, errors.Errorf("no file matches %s; run make generate", pattern)
-		}
-		for _, f := range files {
-			content, err := fs.ReadFile(repository, f)
-			if err != nil {
-				return nil, errors.Wrap(err, "cannot read a definition")
-			}
-			d := definition{}
-			if err := yaml.Unmarshal(content, &d); err != nil {
-				return nil, errors.Wrapf(err, "cannot parse %s", f)
-			}
-			definitions = append(definitions, d)
-		}
+	all, err := definitions.Read[definition](repository)
+	if err != nil {
+		return nil, err
 	}
-	return kindsOf(definitions)
+	return kindsOf(all)
 }
 
 // kindsOf returns the kinds of the definitions. A claim gets no page of its own, so it
 // must have the same fields as the composite kind of its name.
-func kindsOf(definitions []definition) ([]*kind, error) {
+func kindsOf(all []definition) ([]*kind, error) {
 	var kinds, claims []*kind
-	for _, d := range definitions {
+	for _, d := range all {
 		names := d.Spec.Names
 		for _, v := range d.Spec.Versions {
 			if v.Schema == nil || v.Schema.OpenAPIV3Schema == nil {
