@@ -58,7 +58,12 @@ func (u *Updater) beforeStatus(id, status string) {
 	if m.id != id || status == "" || m.explained {
 		return
 	}
-	m.explained = status != gateway.SubscriptionActive || u.WarnOfReactivation(m.status, status)
+	if status != gateway.SubscriptionActive {
+		// The provider itself withdraws the token, so a later reactivation is no surprise.
+		m.explained = true
+		return
+	}
+	m.explained = u.WarnOfReactivation(m.status, status)
 }
 
 // WarnOfReactivation sends a Warning if a change of status lets a withdrawn token pass, and reports whether it did.
