@@ -203,7 +203,7 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	}
 	settings["adoptionPolicy"] = string(adoptionPolicy(sub))
 	desired := c.subscription(*t, p, settings, spec, secret)
-	ready, applied := managedState(desired, sub)
+	ready, applied := c.subscriptionState(desired, sub)
 	published := published(secret, token != nil, sub)
 
 	v := decision{
@@ -213,7 +213,9 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	}
 	// An access is not ready while any part of its spec is refused or still to be applied.
 	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || isVetoed(sub) || !c.asksFor(*t)
-	v.Waiting = accepted.Status != isTrue && p.Withheld == "" || !ready || cleared
+	// Crossplane watches the Subscription. Polling for the provider's report would only slow a burst of new accesses.
+	awaitsReport := sub != nil && isUnanswered(sub)
+	v.Waiting = accepted.Status != isTrue && p.Withheld == "" || !ready && !awaitsReport || cleared
 	v.Soon = ready && published.Status != isTrue
 	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
 	if at := c.expiry(p); at != "" {
@@ -222,6 +224,16 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	c.showDeprecation(&v, *t, p)
 	c.warnOfExpiry(&v, *t, p)
 	return v
+}
+
+// subscriptionState is managedState for the Subscription of the access.
+func (c accessFacts) subscriptionState(desired map[string]any, sub *resource) (ready bool, applied condition) {
+	if sub == nil && len(c.Status.Conditions) == 0 {
+		// A new access describes the Subscription that this reconcile creates. Its conditions then stay the same
+		// until the provider reports, which saves a write and a reconcile.
+		sub = &resource{Object: &unstructured.Unstructured{Object: desired}}
+	}
+	return managedState(desired, sub)
 }
 
 // isVetoed reports whether the provider keeps a Subscription or ApiKey suspended, whatever its spec says.

@@ -113,9 +113,9 @@ func TestTeamLearnsOfItsEnd(t *testing.T) {
 		"Announced": {"The announcement is an event.", teamCase{product: sunset(future), subscription: applied(future)}, reasonAPIDeprecated, events{reasonAPIDeprecated: retirement(future)}},
 		"Known":     {"It is not repeated.", teamCase{access: told(future), product: sunset(future), subscription: applied(future)}, reasonAPIDeprecated, events{}},
 		"LastWeek":  {"The last week's warning is.", teamCase{access: told(soon), product: sunset(soon), subscription: applied(soon)}, reasonAPIDeprecated, events{eventExpiresSoon: retirement(soon)}},
-		"Approval": {"Only the owner can extend an approval.", teamCase{access: []string{wantsGold}, product: []string{approvedUntil(soon)}}, reasonCreating,
+		"Approval": {"Only the owner can extend an approval.", teamCase{access: []string{wantsGold}, product: []string{approvedUntil(soon)}}, reasonPending,
 			events{eventExpiresSoon: `the approval for plan "gold" expires at ` + soon + `; to keep this access, ask the product's owner to extend the approval`}},
-		"OwnExpiry": {"The team can extend its own expiry.", teamCase{access: []string{`spec: {expiresAt: "` + soon + `"}`}}, reasonCreating,
+		"OwnExpiry": {"The team can extend its own expiry.", teamCase{access: []string{`spec: {expiresAt: "` + soon + `"}`}}, reasonPending,
 			events{eventExpiresSoon: "this access expires at " + soon + "; to keep it, set a later spec.expiresAt, or remove the field"}},
 	}
 	for name, tc := range cases {

@@ -19,8 +19,8 @@ want:
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Accepted
-  - message: the managed resource is being created
-    reason: Creating
+  - message: the provider has not reported on the managed resource yet
+    reason: Pending
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Applied
@@ -37,8 +37,8 @@ want:
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
     type: TokenInForce
-  - message: the managed resource is being created
-    reason: Creating
+  - message: the provider has not reported on the managed resource yet
+    reason: Pending
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Reconciling
@@ -49,13 +49,13 @@ want:
         kind: APIAccess
         status:
           api: v1
-          message: the managed resource is being created
+          message: the provider has not reported on the managed resource yet
           observedGeneration: 0
-          reason: Creating
+          reason: Pending
           secret:
             name: web-shop
             token: Generated
-          summary: 'books/v1: Creating (asked for bronze)'
+          summary: 'books/v1: Pending (asked for bronze)'
     resources:
       subscription:
         ready: READY_FALSE

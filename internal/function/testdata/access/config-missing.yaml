@@ -116,7 +116,7 @@ want:
               name: web-shop
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 3600s
   requirements:
     resources:
       product:

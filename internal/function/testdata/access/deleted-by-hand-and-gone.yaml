@@ -3,6 +3,8 @@ reason: Which Secret had the token is remembered while there is no Subscription,
 args:
   change:
     status:
+      conditions:
+      - {type: Accepted, status: "True", reason: Accepted}
       secret:
         uid: secret-1
   required:
