@@ -17,13 +17,18 @@ limitations under the License.
 package subscription
 
 import (
+	"context"
 	"maps"
 	"net/http"
 	"strings"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -109,5 +114,25 @@ func TestSecretMetadataIsPublished(t *testing.T) {
 				t.Errorf("%d writes were sent, or the first token is refused", w.Writes()-writes)
 			}
 		})
+	}
+}
+
+// A first create reads the connection Secret once. A former leader's write can still arrive after that read.
+func TestSecretThatAppearsAfterTheReadKeepsItsToken(t *testing.T) {
+	w := newWorld(t, emulator.InPlace, subscription("s", application("app"), generated))
+	w.declareReal(emulator.InPlace)
+	late := resource.LocalConnectionSecretFor(w.stored("s"), v1alpha1.SubscriptionGroupVersionKind)
+	late.Data[keyToken] = []byte(secretToken)
+	w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+		err := c.Get(ctx, key, o, opts...)
+		if _, whole := o.(*corev1.Secret); whole && key.Name == late.Name && kerrors.IsNotFound(err) {
+			w.add(late)
+		}
+		return err
+	}})
+	_, _ = w.reconcile("s")
+	wantApplied(t, w.settle("s"))
+	if string(w.secret("conn").Data[keyToken]) != secretToken || !w.passes(secretToken) {
+		t.Error("the token in the Secret was replaced, or is refused")
 	}
 }

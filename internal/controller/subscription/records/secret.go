@@ -49,10 +49,23 @@ const (
 // StoreSecret merges details into the connection Secret. issuedAt is zero unless details has a newly generated
 // token, or a token that replaces another. It returns the Secret's version before and after.
 func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
+	if err != nil {
+		return nil, nil, err
+	}
+	return w.storeSecret(ctx, was, details, issuedAt)
+}
+
+// CreateSecret is StoreSecret for a Secret that was just found missing.
+func (w Writer) CreateSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	return w.storeSecret(ctx, nil, details, issuedAt)
+}
+
+func (w Writer) storeSecret(ctx context.Context, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	if i := w.CR.Spec.Invocation; i != nil {
 		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
 	}
-	if before, after, err = writeSecret(ctx, w.Kube, w.CR, details, issuedAt); err != nil {
+	if before, after, err = writeSecret(ctx, w.Kube, w.CR, was, details, issuedAt); err != nil {
 		return nil, nil, err
 	}
 	ReportSecretWritten(w.CR)
@@ -61,17 +74,17 @@ func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issu
 
 // CheckSecretWritable is a dry run of StoreSecret.
 func (w Writer) CheckSecretWritable(ctx context.Context, details map[string][]byte) error {
-	_, _, err := writeSecret(ctx, client.NewDryRunClient(w.Kube), w.CR, details, time.Time{})
+	was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
+	if err == nil {
+		_, _, err = writeSecret(ctx, client.NewDryRunClient(w.Kube), w.CR, was, details, time.Time{})
+	}
 	return err
 }
 
-// writeSecret merges details into the connection Secret, unless that is not this resource's. It
-// returns the Secret's version before (nil if there was no Secret) and after.
-func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	was, err := connectionsecret.Read(ctx, kube, cr)
+// writeSecret merges details into the connection Secret, unless that is not this resource's. was is the Secret as
+// just read, or nil. writeSecret returns the Secret's version before (nil if there was no Secret) and after.
+func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	switch name := connectionsecret.Name(cr); {
-	case err != nil:
-		return nil, nil, err
 	case was == nil:
 		if err := LeaveToItsWriter(ctx, kube, cr, name); err != nil {
 			return nil, nil, err

@@ -73,10 +73,17 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepTo
 		t.Value = k.Gateway.NewCredential()
 		details[records.KeyToken] = []byte(t.Value.Reveal())
 	}
-	_, after, err := k.publish(ctx, details, t.Issued(k.Now()))
+	write := k.records.StoreSecret
+	if t.Rotate && t.NoSecret {
+		// A second read would slow every create. The create fails if the Secret has appeared, which keeps its token.
+		write = k.records.CreateSecret
+	}
+	issuedAt := t.Issued(k.Now())
+	_, after, err := write(ctx, details, issuedAt)
 	if err != nil {
 		return token.Token{}, err
 	}
+	k.noteIssued(issuedAt)
 	if spec.GeneratesToken(k.CR) {
 		t.Version = after
 	}
@@ -217,15 +224,21 @@ func (k *Keeper) unpublishStale(ctx context.Context) error {
 	return err
 }
 
-// publish writes the connection Secret. A newly generated token starts the next period of the schedule.
+// publish writes the connection Secret.
 func (k *Keeper) publish(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	before, after, err = k.records.StoreSecret(ctx, details, issuedAt)
-	if err == nil && !issuedAt.IsZero() && spec.GeneratesToken(k.CR) {
+	if before, after, err = k.records.StoreSecret(ctx, details, issuedAt); err == nil {
+		k.noteIssued(issuedAt)
+	}
+	return before, after, err
+}
+
+// noteIssued starts the next period of the schedule, if a newly generated token was published.
+func (k *Keeper) noteIssued(issuedAt time.Time) {
+	if !issuedAt.IsZero() && spec.GeneratesToken(k.CR) {
 		k.CR.Status.AtProvider.TokenIssuedAt = conditions.Seconds(issuedAt)
 		k.memory.issuedAt = issuedAt
 		k.pacer.Forget(k.CR.GetUID())
 	}
-	return before, after, err
 }
 
 // tokenToPublish returns the bytes of an applied token for the connection Secret. Earlier releases sent a token with

@@ -81,7 +81,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Ignored:    ignored,
 	})
 	if rotate || state == token.Unmanaged {
-		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested}, nil
+		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested, NoSecret: t.NoSecret}, nil
 	}
 	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
 		state = token.Changed
@@ -154,7 +154,8 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 	raw, ok := s.Data[key]
 	switch {
 	case kerrors.IsNotFound(err):
-		return missing(rules.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create the Secret", name, key, cr.GetNamespace()))
+		p := rules.Problemf(reason, "Secret %q, which should hold the token under key %q, does not exist in namespace %q; create the Secret", name, key, cr.GetNamespace())
+		return token.Token{State: token.Missing, NoSecret: true, Problem: p}, nil
 	case secretaccess.IsDenied(err):
 		return token.Token{State: token.Missing, Unreadable: true, Problem: rules.Denied(errors.Wrapf(err, "cannot read Secret %q", name))}, nil
 	case err != nil && ctx.Err() != nil:

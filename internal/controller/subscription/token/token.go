@@ -49,6 +49,8 @@ type Token struct {
 	Rotate, Lost bool
 	// Unreadable is true if reading the Secret failed, so that the token may well exist.
 	Unreadable bool
+	// NoSecret is true if the API server has just answered that the Secret does not exist.
+	NoSecret bool
 	// SentBefore is true if this is the token that a legacy gateway last ignored.
 	SentBefore bool
 	// MayBeWithdrawn is true if the token is generated, and the gateway may have got a later token.
