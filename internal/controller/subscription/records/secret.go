@@ -53,15 +53,16 @@ func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issu
 	if err != nil {
 		return nil, nil, err
 	}
-	return w.storeSecret(ctx, was, details, issuedAt)
+	return w.storeOver(ctx, was, details, issuedAt)
 }
 
 // CreateSecret is StoreSecret for a Secret that was just found missing.
 func (w Writer) CreateSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	return w.storeSecret(ctx, nil, details, issuedAt)
+	return w.storeOver(ctx, nil, details, issuedAt)
 }
 
-func (w Writer) storeSecret(ctx context.Context, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+// storeOver is StoreSecret for the Secret as just read, which is nil if it was missing.
+func (w Writer) storeOver(ctx context.Context, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	if i := w.CR.Spec.Invocation; i != nil {
 		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
 	}

@@ -75,7 +75,8 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepTo
 	}
 	write := k.records.StoreSecret
 	if t.Rotate && t.NoSecret {
-		// A second read would slow every create. The create fails if the Secret has appeared, which keeps its token.
+		// Do not read the Secret again. If it has appeared meanwhile, the API server refuses this write, and the
+		// next reconcile uses that Secret's token.
 		write = k.records.CreateSecret
 	}
 	issuedAt := t.Issued(k.Now())
