@@ -268,6 +268,7 @@ func (g *Gateway) deleteKey(c keyCall) {
 			c.fail("API key revocation failed")
 			return
 		}
+		g.store.raceWithDeletion(k)
 		g.store.keys = slices.DeleteFunc(g.store.keys, func(o *keyRow) bool { return o == k })
 		g.store.publish(originOf(c.r), event{topic: topicKey, deleted: true, artifact: k.parentID, key: k.id})
 		committed(c.w)

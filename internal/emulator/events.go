@@ -19,6 +19,7 @@ package emulator
 import (
 	"context"
 	"net/http"
+	"slices"
 	"sync/atomic"
 	"time"
 )
@@ -82,6 +83,8 @@ type eventQueue struct {
 	lastTick      time.Time
 	waiting       []event
 	lost          int
+	// paused keeps all events waiting.
+	paused bool
 
 	// correlationIDs are the primary keys of events: a second event under one is lost.
 	correlationIDs map[string]bool
@@ -119,9 +122,41 @@ func (q *eventQueue) due(now func() time.Time) []event {
 		q.lastTick = q.lastTick.Add(ticks * q.poll)
 		n = min(n, min(n, int(ticks))*eventsPerPoll)
 	}
-	due := q.waiting[:n]
+	if q.paused {
+		return nil
+	}
+	return q.take(n)
+}
+
+func (q *eventQueue) take(n int) []event {
+	first := q.waiting[:n]
 	q.waiting = q.waiting[n:]
-	return due
+	return first
+}
+
+// raceWithDeletion picks the worst moment for the deletion of a key whose creation still waits in the queue: just
+// after an earlier event of its REST API has brought the key to the router. The key's own events then find neither
+// its row nor its name, so the router keeps the key. A real controller meets that moment only now and then.
+func (s *store) raceWithDeletion(k *keyRow) {
+	created := slices.Index(s.events.waiting, event{topic: topicKey, key: k.id})
+	ofAPI := slices.Index(s.events.waiting, event{topic: topicArtifact, kind: RestAPIs, artifact: k.parentID})
+	if ofAPI < 0 || ofAPI > created {
+		return
+	}
+	for _, e := range s.events.take(ofAPI + 1) {
+		s.apply(e)
+	}
+}
+
+// PauseEvents keeps writes from the router until resume is called, as a busy controller does.
+func (g *Gateway) PauseEvents() (resume func()) {
+	set := func(paused bool) {
+		g.store.lock()
+		defer g.store.mu.Unlock()
+		g.store.events.paused = paused
+	}
+	set(true)
+	return func() { set(false) }
 }
 
 // lock locks the store, and delivers the events that are due.

@@ -17,6 +17,7 @@ limitations under the License.
 package emulator
 
 import (
+	"encoding/hex"
 	"slices"
 	"time"
 )
@@ -225,6 +226,33 @@ func inner[V any](m map[string]map[string]V, key string) map[string]V {
 		m[key] = map[string]V{}
 	}
 	return m[key]
+}
+
+// A RouterCredential is a key or an active token that the router has.
+type RouterCredential struct {
+	// KeyName is empty for a token. Hash is the SHA-256 of the value, in hexadecimal.
+	KeyName, Hash string
+}
+
+// RouterCredentials returns the keys and tokens of the artifacts with a handle, even those that no list shows.
+func (g *Gateway) RouterCredentials(handle string) (all []RouterCredential) {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	r := g.store.router
+	for id, a := range r.artifacts {
+		if a.handle != handle {
+			continue
+		}
+		for name, k := range r.keys[id] {
+			all = append(all, RouterCredential{KeyName: name, Hash: hex.EncodeToString(k.hash[:])})
+		}
+		for token := range r.tokens {
+			if token.api == id {
+				all = append(all, RouterCredential{Hash: hex.EncodeToString(token.hash[:])})
+			}
+		}
+	}
+	return all
 }
 
 // Restart gives the router the database's content at once, as a start of the gateway's controller

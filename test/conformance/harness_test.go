@@ -36,6 +36,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
 )
 
 // The base paths of gateway 1.2.0 and later, and of 1.1.0.
@@ -79,7 +80,7 @@ type gatewayUnderTest struct {
 	prefix string
 	client *http.Client
 	// snapshots is nil if there was a write since they were read.
-	snapshots atomic.Pointer[snapshots]
+	snapshots atomic.Pointer[xds.Snapshots]
 
 	mu      sync.Mutex
 	n       int

@@ -20,6 +20,8 @@ import (
 	"net/http"
 	"slices"
 	"testing"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
 )
 
 // sendWithID sends a write whose event is lost if the correlation ID was used before.
@@ -131,11 +133,17 @@ func routedKeyChecks() []check {
 			k.wantCall(t, "deleted", http.StatusUnauthorized, second)
 			k.wantCall(t, "created again", http.StatusOK, k.write(t, http.StatusCreated, http.MethodPost, k.keys))
 		})},
+		{fact: "a PUT of a taken value is a conflict, and the key keeps its value", run: forEachKeyParent(func(t *testing.T, g *gatewayUnderTest, k routedKey) {
+			taken := k.write(t, http.StatusCreated, http.MethodPost, k.path+"/"+k.create(t)+"/api-keys")
+			g.want(t, http.StatusConflict, http.MethodPut, k.url, obj{"name": "one", "apiKey": taken})
+			k.wantCall(t, "the key's value", http.StatusOK, k.value)
+			k.wantCall(t, "the taken value", http.StatusUnauthorized, taken)
+		})},
 		{fact: "a PUT of the same value brings a new expiry to the router", run: forEachKeyParent(func(t *testing.T, g *gatewayUnderTest, k routedKey) {
 			const expiry = "2099-01-02T03:04:05Z"
 			g.want(t, http.StatusOK, http.MethodPut, k.url, obj{"name": "one", "apiKey": k.value, "expiresAt": expiry})
 			k.wantCall(t, "after the PUT", http.StatusOK, k.value)
-			if g.emulator == nil && !slices.ContainsFunc(g.settledSnapshots(t).Keys, func(s snapshotKey) bool { return s.APIKey == hashOf(k.value) && s.ExpiresAt == expiry }) {
+			if g.emulator == nil && !slices.ContainsFunc(g.settledSnapshots(t).Keys, func(s xds.Key) bool { return s.APIKey == xds.HashOf(k.value) && s.ExpiresAt == expiry }) {
 				t.Error("the router's key lacks the expiry")
 			}
 		})},

@@ -104,10 +104,10 @@ func (g *gatewayUnderTest) withSlowPolls(t *testing.T) (slow *gatewayUnderTest, 
 // awaitPoll reads a real gateway's snapshots until more calls pass, and then until their number rests.
 func (g *gatewayUnderTest) awaitPoll(t *testing.T, poll time.Duration, calls []emulator.Call) int {
 	t.Helper()
-	first, since := passing(t, g.readSnapshots(t).call, calls), time.Now()
+	first, since := passing(t, g.readSnapshots(t).Call, calls), time.Now()
 	last := first
 	for tick := time.Tick(100 * time.Millisecond); last < len(calls) && (last == first || time.Since(since) < poll/3); <-tick {
-		if n := passing(t, g.readSnapshots(t).call, calls); n != last {
+		if n := passing(t, g.readSnapshots(t).Call, calls); n != last {
 			last, since = n, time.Now()
 		}
 		if time.Since(since) > poll+time.Minute {

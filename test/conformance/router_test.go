@@ -43,7 +43,7 @@ func (g *gatewayUnderTest) call(t *testing.T, c emulator.Call) emulator.Answer {
 	if g.emulator != nil {
 		return g.emulator.Call(c)
 	}
-	return g.settledSnapshots(t).call(c)
+	return g.settledSnapshots(t).Call(c)
 }
 
 func (g *gatewayUnderTest) wantCall(t *testing.T, what string, status int, c emulator.Call) {
@@ -149,7 +149,7 @@ func forEachKind(check routedCheck) func(*testing.T, *gatewayUnderTest) {
 }
 
 func routerChecks() []check {
-	checks := slices.Concat(routeChecks(), twinChecks(), guardChecks(), tokenChecks(), routedKeyChecks(), credentialChecks(), sizeChecks(), queueChecks())
+	checks := slices.Concat(routeChecks(), twinChecks(), guardChecks(), tokenChecks(), routedKeyChecks(), shortLivedKeyChecks(), credentialChecks(), sizeChecks(), queueChecks())
 	for i := range checks {
 		checks[i].router, checks[i].since120 = true, true
 	}

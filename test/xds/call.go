@@ -1,0 +1,160 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package xds
+
+import (
+	"cmp"
+	"crypto/sha256"
+	"encoding/hex"
+	"net/http"
+	"net/url"
+	"regexp"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+const tokenHeader = "Subscription-Key" //nolint:gosec // The name of a header.
+
+var slashes = regexp.MustCompile(`//+`)
+
+// Call stands in for Envoy and the policies. It sets the Status, ChainHandle, UpstreamURL and UpstreamHeader of the answer.
+func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
+	header := http.Header{}
+	for name := range c.Header {
+		header.Set(name, c.Header.Get(name))
+	}
+	// The router's listener merges slashes.
+	c.Path = slashes.ReplaceAllString(c.Path, "/")
+	route, ok := s.route(c)
+	if !ok {
+		return emulator.Answer{Status: http.StatusNotFound}
+	}
+	chain, ok := s.Chains[route.Name]
+	if !ok {
+		return emulator.Answer{Status: http.StatusInternalServerError}
+	}
+	a, host := emulator.Answer{ChainHandle: chain.Handle}, ""
+	for _, p := range chain.Policies {
+		if !p.appliesTo(c.Provider) {
+			continue
+		}
+		if a.Status = s.run(p, chain.UUID, header); a.Status != 0 {
+			return a
+		}
+		host = cmp.Or(p.Parameters.Host, host)
+	}
+	upstream, _ := url.Parse(cmp.Or(route.Upstream, chain.Upstream))
+	rewrite := regexp.MustCompile(route.Rewrite)
+	path := rewrite.ReplaceAllString(c.Path, strings.ReplaceAll(route.RewriteTo, `\1`, "${1}"))
+	if base, ok := chain.BasePaths[c.Provider]; ok {
+		path = rewrite.ReplaceAllString(c.Path, base+"${1}")
+	}
+	// An LLM proxy reaches its provider through the router's own listener.
+	if upstream.Hostname() == "127.0.0.1" {
+		next := s.Call(emulator.Call{Method: c.Method, Host: cmp.Or(host, upstream.Host), Path: path, Header: header})
+		next.ChainHandle = a.ChainHandle
+		return next
+	}
+	a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, upstream.Scheme+"://"+strings.TrimSuffix(upstream.Host, ":80")+path, header
+	return a
+}
+
+// route chooses the virtual host with the longest domain that matches, and then its first route
+// that matches. Envoy ignores the case of a host, and tries no second one.
+func (s *Snapshots) route(c emulator.Call) (envoyRoute, bool) {
+	var routes []envoyRoute
+	longest := 0
+	for _, h := range s.Hosts {
+		for _, domain := range h.Domains {
+			pattern := matcher{Regex: "(?i)" + strings.ReplaceAll(regexp.QuoteMeta(domain), `\*`, ".+")}
+			if len(domain) > longest && pattern.matches(cmp.Or(c.Host, "localhost")) {
+				routes, longest = h.Routes, len(domain)
+			}
+		}
+	}
+	for _, r := range routes {
+		ok := r.Path.matches(c.Path)
+		for name, m := range r.Headers {
+			value := c.Header.Get(name)
+			if name == ":method" {
+				value = cmp.Or(c.Method, http.MethodGet)
+			}
+			ok = ok && m.matches(value)
+		}
+		if ok {
+			return r, true
+		}
+	}
+	return envoyRoute{}, false
+}
+
+// patterns keeps the compiled expressions, because each call tries hundreds of routes.
+var patterns sync.Map
+
+func (m matcher) matches(text string) bool {
+	if m.Regex == "" {
+		return text == m.Exact
+	}
+	known, _ := patterns.Load(m.Regex)
+	pattern, ok := known.(*regexp.Regexp)
+	if !ok {
+		pattern = regexp.MustCompile("^(?:" + m.Regex + ")$")
+		patterns.Store(m.Regex, pattern)
+	}
+	return pattern.MatchString(text)
+}
+
+// appliesTo knows only the conditions by which an LLM proxy selects a provider's credential. That
+// of the default provider begins with the case that none is selected.
+func (p chainedPolicy) appliesTo(provider string) bool {
+	if provider == "" {
+		return p.ExecutionCondition == "" || strings.HasPrefix(p.ExecutionCondition, "!")
+	}
+	return p.ExecutionCondition == "" || strings.Contains(p.ExecutionCondition, "'"+provider+"'")
+}
+
+// run returns the status with which a policy ends a call, or 0.
+func (s *Snapshots) run(p chainedPolicy, api string, header http.Header) int {
+	switch p.Name {
+	case "subscription-validation":
+		if !slices.Contains(s.Subscriptions, struct{ APIID, SubscriptionToken, Status string }{api, HashOf(header.Get(tokenHeader)), "ACTIVE"}) {
+			return http.StatusForbidden
+		}
+	case "api-key-auth":
+		if !slices.ContainsFunc(s.Keys, func(k Key) bool {
+			return k.APIID == api && k.APIKey == HashOf(header.Get(p.Parameters.Key)) && k.Status == "active"
+		}) {
+			return http.StatusUnauthorized
+		}
+	case "set-headers":
+		for _, h := range p.Parameters.Request.Headers {
+			header.Set(h.Name, h.Value)
+		}
+	case "respond":
+		return p.Parameters.StatusCode
+	}
+	return 0
+}
+
+// HashOf returns the form in which the snapshots have a token or key.
+func HashOf(credential string) string {
+	sum := sha256.Sum256([]byte(credential))
+	return hex.EncodeToString(sum[:])
+}

@@ -1,0 +1,113 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package xds reads the snapshots that a real gateway's controller sends to its router, and decides from them
+// whether a call would pass. It runs no Envoy and no policy.
+package xds
+
+import (
+	"bytes"
+	"context"
+	"encoding/json"
+	"fmt"
+	"os/exec"
+	"strings"
+	"sync"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// Snapshots is the output of hack/tools/xds.
+type Snapshots struct {
+	Hosts []struct {
+		Domains []string
+		Routes  []envoyRoute
+	}
+	Chains        map[string]policyChain
+	Subscriptions []struct{ APIID, SubscriptionToken, Status string }
+	Keys          []Key
+	Bytes         map[string]int
+}
+
+// A Key is an API key in the snapshots. APIKey is the hash of its value.
+type Key struct{ APIID, Name, APIKey, Status, ExpiresAt string }
+
+type envoyRoute struct {
+	Name, Upstream, Rewrite, RewriteTo string
+	Path                               matcher
+	Headers                            map[string]matcher
+}
+
+type matcher struct{ Exact, Regex string }
+
+type policyChain struct {
+	Handle, UUID, Upstream string
+	BasePaths              map[string]string
+	Policies               []chainedPolicy
+}
+
+type chainedPolicy struct {
+	Name, ExecutionCondition string
+	Parameters               struct {
+		Key, Host  string
+		StatusCode int
+		Request    struct {
+			Headers []struct{ Name, Value string }
+		}
+	}
+}
+
+var buildReader = sync.OnceValues(func() ([]byte, error) {
+	return exec.CommandContext(context.Background(), "../../hack/tools/build.sh", "xds").Output()
+})
+
+// Read returns the snapshots at the addresses of GATEWAY_XDS. The working directory must be a folder in test.
+func Read(ctx context.Context, addresses string) (*Snapshots, error) {
+	reader, err := buildReader()
+	if err != nil {
+		return nil, fmt.Errorf("hack/tools/build.sh xds: %w", err)
+	}
+	var problem bytes.Buffer
+	read := exec.CommandContext(ctx, strings.TrimSpace(string(reader)), addresses) //nolint:gosec // The project's own tool.
+	read.Stderr = &problem
+	out, err := read.Output()
+	if err != nil {
+		return nil, fmt.Errorf("%w: %s", err, &problem)
+	}
+	s := &Snapshots{}
+	return s, json.Unmarshal(out, s)
+}
+
+// RouterCredentials returns the keys and active tokens of the artifact with a handle.
+func (s *Snapshots) RouterCredentials(handle string) (all []emulator.RouterCredential) {
+	var id string
+	for _, c := range s.Chains {
+		if c.Handle == handle {
+			id = c.UUID
+		}
+	}
+	for _, k := range s.Keys {
+		if k.APIID == id {
+			all = append(all, emulator.RouterCredential{KeyName: k.Name, Hash: k.APIKey})
+		}
+	}
+	for _, sub := range s.Subscriptions {
+		if sub.APIID == id && sub.Status == "ACTIVE" {
+			all = append(all, emulator.RouterCredential{Hash: sub.SubscriptionToken})
+		}
+	}
+	return all
+}
