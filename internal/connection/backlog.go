@@ -44,6 +44,15 @@ func (g *Gateway) RouterBacklog(poll time.Duration) time.Duration {
 	return g.gate.endpoint.events.backlog(g.gate.pool.o.Now(), poll)
 }
 
+// RouterBacklogAt is RouterBacklog for a write at an earlier time.
+func (g *Gateway) RouterBacklogAt(written time.Time, poll time.Duration) time.Duration {
+	l := &g.gate.endpoint.events
+	l.mu.Lock()
+	defer l.mu.Unlock()
+	before, _ := slices.BinarySearchFunc(l.times, written.Add(1), time.Time.Compare)
+	return decideBacklog(l.times[:before], written, poll)
+}
+
 // An eventLog has the times of the latest events at an endpoint, oldest first. It keeps times rather than
 // a queue's length, because each provider config declares its own poll interval.
 type eventLog struct {

@@ -48,6 +48,9 @@ type APIKeyRecord struct {
 	// Stale is true if the router may ignore changes under the key's name. It is stored as a zero
 	// before the time, which earlier versions read past.
 	Stale bool
+	// KeepUntil is when a placeholder may be deleted, or zero. It is stored in place of the digest, which
+	// nobody needs of a placeholder, as Unix time after eight zeros.
+	KeepUntil time.Time
 
 	digest string
 }
@@ -74,7 +77,11 @@ func ReadAPIKeyRecord(key *gateway.APIKey) APIKeyRecord {
 		return APIKeyRecord{}
 	}
 	seconds, _ := strconv.ParseInt(parts[1], 10, 64) // Eleven digits always fit.
-	return APIKeyRecord{IssuedAt: time.Unix(seconds, 0).UTC(), Stale: seconds != 0 && parts[1][0] == '0', digest: parts[2], Owner: parts[3]}
+	r := APIKeyRecord{IssuedAt: time.Unix(seconds, 0).UTC(), Stale: seconds != 0 && parts[1][0] == '0', digest: parts[2], Owner: parts[3]}
+	if until, err := strconv.ParseUint(r.digest, 16, 32); err == nil && r.IsPlaceholder() {
+		r.KeepUntil = time.Unix(int64(until), 0).UTC()
+	}
+	return r
 }
 
 // IsOf reports whether the record was written together with a value.
@@ -90,9 +97,9 @@ func (r APIKeyRecord) digestOf(value gateway.Secret) string {
 // IsPlaceholder reports whether the record is that of an APIKeyPlaceholder.
 func (r APIKeyRecord) IsPlaceholder() bool { return r.Owner != "" && r.IssuedAt.Unix() == 0 }
 
-// APIKeyPlaceholder returns the request for a key whose value nobody knows.
-func APIKeyPlaceholder(name, owner string) gateway.APIKeyWrite {
-	return APIKey(name, v1alpha1.ApiKeyParameters{}, NewAPIKeyValue(), APIKeyRecord{Owner: owner, IssuedAt: time.Unix(0, 0)})
+// APIKeyPlaceholder returns the request for a key whose value nobody knows. keepUntil may be zero.
+func APIKeyPlaceholder(name, owner string, keepUntil time.Time) gateway.APIKeyWrite {
+	return APIKey(name, v1alpha1.ApiKeyParameters{}, NewAPIKeyValue(), APIKeyRecord{Owner: owner, IssuedAt: time.Unix(0, 0), KeepUntil: keepUntil})
 }
 
 // NewAPIKeyValue returns a random value.
@@ -109,9 +116,13 @@ func APIKey(name string, p v1alpha1.ApiKeyParameters, value gateway.Secret, r AP
 	if r.Stale {
 		issued = "0" + issued
 	}
+	digest := r.digestOf(value)
+	if !r.KeepUntil.IsZero() {
+		digest = fmt.Sprintf("%016x", r.KeepUntil.Unix())
+	}
 	return gateway.APIKeyWrite{
 		Name: name, Value: value, Issuer: p.Issuer, ExpiresAt: APIKeyExpiry(p, r.IssuedAt),
-		ExternalRefID: fmt.Sprintf("crossplane:%s:%s:%s", issued, r.digestOf(value), r.Owner),
+		ExternalRefID: fmt.Sprintf("crossplane:%s:%s:%s", issued, digest, r.Owner),
 	}
 }
 

@@ -221,7 +221,8 @@ func (c *Client) PostAPIKey(ctx context.Context, p APIKeyParent, w APIKeyWrite) 
 }
 
 // PutAPIKey changes the value and expiry of a key, which the router follows without a gap. Only the user
-// who created the key may do so. The gateway erases externalRefId, so the key needs a holder first.
+// who created the key may do so. The gateway erases externalRefId, so a key that stays needs a holder first.
+// A conflict means that another key has the value, and changes nothing.
 func (c *Client) PutAPIKey(ctx context.Context, p APIKeyParent, w APIKeyWrite) error {
 	r, err := apiKeysOf(c, p, VerbUpdate, (*apiKeyAnswer).name)
 	if err != nil {
@@ -288,16 +289,33 @@ func (c *Client) GetAPIKeyParent(ctx context.Context, p APIKeyParent) (Params, e
 // ParentPredates reports whether the gateway has a parent, and has had it since before a time on the
 // cluster's clock. It errs towards yes by the ten minutes that the two clocks may differ.
 func (c *Client) ParentPredates(ctx context.Context, p APIKeyParent, t time.Time) (bool, error) {
+	status, err := c.parentStatus(ctx, p)
+	if IsNotFound(err) {
+		return false, nil
+	}
+	return err == nil && status.CreatedAt.Before(t.Add(10*time.Minute)), err
+}
+
+// ParentWrittenAt returns when a parent was created or last updated, on the gateway's clock.
+func (c *Client) ParentWrittenAt(ctx context.Context, p APIKeyParent) (time.Time, error) {
+	status, err := c.parentStatus(ctx, p)
+	if err == nil && status.UpdatedAt.IsZero() {
+		err = fmt.Errorf("the %s has no updatedAt", p)
+	}
+	return status.UpdatedAt, err
+}
+
+func (c *Client) parentStatus(ctx context.Context, p APIKeyParent) (ResourceStatus, error) {
 	type dated struct {
 		Metadata Metadata       `json:"metadata"`
 		Status   ResourceStatus `json:"status"`
 	}
 	r := resource[dated]{kind: p.Kind, path: p.Kind.ArtifactPath(), gatewayInfo: func(*dated) Outcome { return Outcome{} }, id: func(d *dated) string { return d.Metadata.Name }}
 	d, err := getOne(ctx, c, r, p.Handle)
-	if IsNotFound(err) {
-		return false, nil
+	if err != nil {
+		return ResourceStatus{}, err
 	}
-	return err == nil && d.Status.CreatedAt.Before(t.Add(10*time.Minute)), err
+	return d.Status, nil
 }
 
 // ResendAPIKeys makes the gateway send the stored keys of a REST API to its router, which it does

@@ -180,3 +180,7 @@ func (k Kind) IsSingleEndpoint() bool { return k.traits().singleEndpoint }
 // StoresWhole reports whether every gateway with the kind stores one of the kind's own fields of the
 // spec, with all below it.
 func (k Kind) StoresWhole(field string) bool { return slices.Contains(k.traits().storedWhole, field) }
+
+// SendsKeysAlong reports whether a write of a parent of this kind may bring its keys to the router. That is known
+// of REST APIs, and assumed of the kinds whose gateways could not be tried.
+func (k Kind) SendsKeysAlong() bool { return k != KindLLMProvider && k != KindLLMProxy }

@@ -62,4 +62,9 @@ type Write struct {
 }
 
 // A Key locates an API key, whose name is unique only within its parent.
-type Key struct{ Parent gateway.APIKeyParent }
+type Key struct {
+	Parent gateway.APIKeyParent
+	// DeletesFirst is true if the old value ends even if the new value is taken. MaySwap is true if it does so
+	// only among keys that wait for each other's values.
+	DeletesFirst, MaySwap bool
+}

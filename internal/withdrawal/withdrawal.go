@@ -161,8 +161,8 @@ func keyEnd(k *v1alpha1.ApiKey, veto bool, now time.Time) string {
 func keyMayWork(k *v1alpha1.ApiKey, now time.Time) bool {
 	at := k.Status.AtProvider
 	switch {
-	case k.GetCondition(v1alpha1.TypeStaleAtRouter).Status == corev1.ConditionTrue:
-		// The router keeps an overwritten value after the gateway has deleted the key.
+	case k.GetCondition(v1alpha1.TypeStaleAtRouter).Status == corev1.ConditionTrue, len(at.DeletedEarly) > 0:
+		// The router can keep an overwritten or very new value after the gateway has deleted the key.
 		return true
 	case at.ID == "":
 		return mayOwn(k) && !compared(k)

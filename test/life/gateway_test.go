@@ -54,6 +54,40 @@ func (w *world) failNth(n int64, f emulator.Fault) {
 	w.Gateway.Inject(emulator.While(func() bool { return writes.Add(1) == n }, emulator.Match{Writes: true}, f))
 }
 
+// hurry edits an API, and then changes its keys several times before the router has that edit.
+func (w *world) hurry() bool {
+	if !w.Keys || w.down {
+		return false
+	}
+	defer w.Gateway.PauseEvents()()
+	for range rapid.IntRange(1, 3).Draw(w.t, "changes") {
+		for _, c := range w.consumers {
+			_, api := w.Gateway.Do(http.MethodGet, "/rest-apis/"+c.api, nil)
+			w.Gateway.Do(http.MethodPut, "/rest-apis/"+c.api, api)
+		}
+		switch rapid.SampledFrom([]string{"rotate", "suspend or resume", "expire or extend", "report"}).Draw(w.t, "change") {
+		case "rotate":
+			w.rotate()
+		case "suspend or resume":
+			w.suspend()
+		case "expire or extend":
+			w.expire()
+		default:
+			w.giveCause()
+			for _, c := range w.consumers {
+				latest := w.values[len(w.values)-1]
+				w.commit(c, Report(latest))
+				c.reported[latest] = true
+			}
+		}
+		for _, c := range slices.Concat(w.consumers, w.consumers) {
+			w.reconcileOne(c)
+		}
+		w.Advance(time.Second)
+	}
+	return true
+}
+
 // deleteAtGateway is another client's deletion of a consumer's subscriptions or keys.
 func (w *world) deleteAtGateway() bool {
 	w.deleteOf(w.drawConsumer())

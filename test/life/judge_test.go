@@ -55,6 +55,7 @@ func (w *world) judge() {
 		w.wantValidToRest(c)
 		w.wantGoodValuesKept(c)
 		w.wantNoTokenCheck(c)
+		w.wantRouterKeysListed(c)
 	}
 }
 
@@ -144,6 +145,16 @@ func (w *world) mayEnd(c *consumer) bool {
 	o := w.get(c)
 	replaceable := !w.hasForeignSecret(c) && !c.reported[w.own()]
 	return may(o, xpv2.ManagementActionUpdate) && (!w.Keys || mayDelete(o) || replaceable)
+}
+
+// wantRouterKeysListed checks that the router has no key that the gateway has deleted, since no step could end it.
+func (w *world) wantRouterKeysListed(c *consumer) {
+	for _, served := range w.Gateway.RouterCredentials(c.api) {
+		listed := slices.ContainsFunc(w.Gateway.APIKeys(), func(k emulator.APIKey) bool { return k.Parent == "/rest-apis/"+c.api && k.Name == served.KeyName })
+		if served.KeyName != "" && !listed {
+			w.fail(c, "the router has the deleted key "+served.KeyName)
+		}
+	}
 }
 
 // wantReadyToWork checks that a call with the published value of a Ready resource passes.

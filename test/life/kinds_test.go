@@ -20,7 +20,6 @@ import (
 	"net/http"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -32,22 +31,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
-type object = resource.ModernManaged
-
 // A kind has all that differs between Subscription and ApiKey.
 type kind interface {
+	Kind
+
 	// start returns an environment with the kind's controller.
 	start(w *world, o scenario.Options) (*scenario.Env, provider)
-	empty() object
-	manifest(s setup, api string) object
-	// secretKey is the key of the current value in both Secrets.
-	secretKey() string
-	// policy makes an API ask for the credential.
-	policy() policy
 	// byHand gives the gateway a value without the provider, and returns its external-name.
 	byHand(g *emulator.Server, api, value string) string
 
-	suspend(o object, suspended bool)
 	expire(o object, at *metav1.Time)
 	// view returns what a user sees of a resource.
 	view(o object) view
@@ -64,12 +56,6 @@ func providerOf[T object](h *scenario.Harness[T]) (*scenario.Env, provider) {
 	return h.Env, provider{restart: h.Restart, reconcile: func(key client.ObjectKey) error { return h.Run(key).ExternalErr }}
 }
 
-type policy struct {
-	Name    string            `json:"name"`
-	Version string            `json:"version"`
-	Params  map[string]string `json:"params,omitempty"`
-}
-
 type view struct {
 	leaks []v1alpha1.Leak
 	// closed is true if the spec ends access, and active if status shows that the gateway grants it.
@@ -80,27 +66,8 @@ type view struct {
 	ids, formerIDs []string
 }
 
-type subscriptions struct{}
-
 func (subscriptions) start(w *world, o scenario.Options) (*scenario.Env, provider) {
 	return providerOf(scenario.New(w.t, subscription.Kind, o))
-}
-
-func (subscriptions) empty() object     { return &v1alpha1.Subscription{} }
-func (subscriptions) secretKey() string { return v1alpha1.DefaultTokenKey }
-func (subscriptions) policy() policy    { return policy{Name: "subscription-validation", Version: "v1"} }
-
-func (subscriptions) manifest(s setup, api string) object {
-	cr := &v1alpha1.Subscription{}
-	cr.Spec.AdoptionPolicy, cr.Spec.ReplacementPolicy = v1alpha1.SubscriptionAdoptIfUnique, s.Replacement
-	cr.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: &api, ApplicationID: new(application), SubscriptionPlanName: new(plans[0])}
-	if s.Own {
-		cr.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: ownSecret}
-	}
-	if s.Overlap {
-		cr.Spec.Rotation = &v1alpha1.Rotation{Overlap: &metav1.Duration{Duration: overlap}}
-	}
-	return cr
 }
 
 func (subscriptions) byHand(g *emulator.Server, api, value string) string {
@@ -114,23 +81,10 @@ func (subscriptions) byHand(g *emulator.Server, api, value string) string {
 	return s.ID
 }
 
-func asSubscription(o object) *v1alpha1.Subscription {
-	cr, _ := o.(*v1alpha1.Subscription)
-	return cr
-}
-
-func (subscriptions) suspend(o object, suspended bool) {
-	status := v1alpha1.SubscriptionActive
-	if suspended {
-		status = v1alpha1.SubscriptionInactive
-	}
-	asSubscription(o).Spec.ForProvider.Status = &status
-}
-
 func (k subscriptions) expire(o object, at *metav1.Time) {
 	cr := asSubscription(o)
 	if cr.Spec.ExpiresAt = at; at == nil && cr.Spec.ForProvider.Status == nil {
-		k.suspend(o, false) // The message of an expired import asks for this.
+		k.Suspend(o, false) // The message of an expired import asks for this.
 	}
 }
 
@@ -151,29 +105,8 @@ func (subscriptions) view(o object) view {
 
 func (subscriptions) clearStatus(o object) { asSubscription(o).Status = v1alpha1.SubscriptionStatus{} }
 
-type keys struct{}
-
 func (keys) start(w *world, o scenario.Options) (*scenario.Env, provider) {
 	return providerOf(scenario.New(w.t, apikey.Kind, o))
-}
-
-func (keys) empty() object     { return &v1alpha1.ApiKey{} }
-func (keys) secretKey() string { return v1alpha1.DefaultAPIKeyKey }
-
-func (keys) policy() policy {
-	return policy{Name: "api-key-auth", Version: "v1", Params: map[string]string{"key": "X-API-Key", "in": "header"}}
-}
-
-func (keys) manifest(s setup, api string) object {
-	cr := &v1alpha1.ApiKey{}
-	cr.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, ID: &api}
-	if s.Own {
-		cr.Spec.ForProvider.APIKeySecretRef = &v1alpha1.APIKeySecretReference{Name: ownSecret}
-	}
-	if s.Overlap {
-		cr.Spec.Rotation = &v1alpha1.APIKeyRotation{Overlap: &metav1.Duration{Duration: overlap}}
-	}
-	return cr
 }
 
 func (keys) byHand(g *emulator.Server, api, value string) string {
@@ -182,12 +115,6 @@ func (keys) byHand(g *emulator.Server, api, value string) string {
 	return name
 }
 
-func asKey(o object) *v1alpha1.ApiKey {
-	cr, _ := o.(*v1alpha1.ApiKey)
-	return cr
-}
-
-func (keys) suspend(o object, suspended bool) { asKey(o).Spec.Suspended = suspended }
 func (keys) expire(o object, at *metav1.Time) { asKey(o).Spec.ForProvider.ExpiresAt = at }
 func (keys) clearStatus(o object)             { asKey(o).Status = v1alpha1.ApiKeyStatus{} }
 
@@ -212,13 +139,13 @@ func (w *world) addAPI(handle string) {
 			Context     string                       `json:"context"`
 			Upstream    map[string]map[string]string `json:"upstream"`
 			Operations  []operation                  `json:"operations"`
-			Policies    []policy                     `json:"policies"`
+			Policies    []v1alpha1.Policy            `json:"policies"`
 		} `json:"spec"`
 	}
 	api.APIVersion, api.Kind, api.Metadata = "gateway.api-platform.wso2.com/v1", "RestApi", map[string]string{"name": handle}
 	api.Spec.DisplayName, api.Spec.Version, api.Spec.Context = handle, "v1.0", "/"+handle
 	api.Spec.Upstream = map[string]map[string]string{"main": {"url": "http://backend.example.com"}}
-	api.Spec.Operations, api.Spec.Policies = []operation{{http.MethodGet, "/"}}, []policy{w.kind.policy()}
+	api.Spec.Operations, api.Spec.Policies = []operation{{http.MethodGet, "/"}}, []v1alpha1.Policy{w.kind.Policy()}
 	if status, answer := w.Gateway.Do(http.MethodPost, "/rest-apis", api); status != http.StatusCreated {
 		w.t.Fatalf("cannot add API %s: %d %v", handle, status, answer)
 	}

@@ -87,6 +87,8 @@ func TestShortLives(t *testing.T) {
 		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},
 		"OldTokenBehindATakenValue":           {setup{Legacy: true, Own: true, Unpublished: true}, []string{"choose a taken value", "restart", "report the first value"}},
 		"TakenKeyValue":                       {setup{Keys: true, Own: true}, []string{"choose a taken value"}},
+		"HurriedOwnKey":                       {setup{Keys: true, Own: true}, []string{"hurry", "hurry", "hurry"}},
+		"HurriedOverlap":                      {setup{Keys: true, Overlap: true}, []string{"hurry", "hurry", "fail a write", "hurry"}},
 		"StrangerInBurst":                     {setup{Legacy: true}, []string{"lose a create in a burst", "delete at the gateway"}},
 		"StrangerIsNoSuccessor":               {setup{Legacy: true, Exclusive: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"lose a create in a burst"}},
 		"SecretAfterTakingOverAStranger":      {setup{Legacy: true, Exclusive: true}, []string{"add an unowned subscription", "rename", "rebuild from Git"}},

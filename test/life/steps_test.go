@@ -70,6 +70,7 @@ var steps = map[string]func(*world) bool{
 	"lose a create in a burst":    (*world).loseCreateInBurst,
 	"add a rival":                 (*world).addRival,
 	"add an unowned subscription": (*world).addUnowned,
+	"hurry":                       (*world).hurry,
 	"choose a taken value":        (*world).chooseTakenValue,
 }
 
@@ -84,16 +85,12 @@ func (w *world) drawValue() string {
 	return w.values[max(len(w.values)-1-rapid.IntRange(0, 4).Draw(w.t, "age of the value"), 0)]
 }
 
-func annotate(key, value string) func(object) {
-	return func(o object) { meta.AddAnnotations(o, map[string]string{key: value}) }
-}
-
 func (w *world) rotate() bool {
 	w.giveCause()
 	if w.Own {
 		w.setOwn(w.newValue())
 	} else {
-		w.commit(w.consumers[0], annotate(v1alpha1.AnnotationRotateToken, w.newName("request")))
+		w.commit(w.consumers[0], RequestRotation(w.newName("request")))
 	}
 	return true
 }
@@ -108,7 +105,7 @@ func (w *world) revertSecret() bool {
 
 func (w *world) setOwn(value string) {
 	s := w.secret(ownSecret)
-	s.Data[w.kind.secretKey()] = []byte(value)
+	s.Data[w.kind.SecretKey()] = []byte(value)
 	w.must(w.Kube.Update(w.t.Context(), s))
 }
 
@@ -134,7 +131,7 @@ func (w *world) suspend() bool {
 	c := w.drawConsumer()
 	c.good = nil
 	suspended := !w.kind.view(w.get(c)).closed
-	w.commit(c, func(o object) { w.kind.suspend(o, suspended) })
+	w.commit(c, func(o object) { w.kind.Suspend(o, suspended) })
 	return true
 }
 
@@ -153,9 +150,7 @@ func (w *world) expire() bool {
 // removes it once the provider has seen it.
 func (w *world) report(value string) bool {
 	committed := w.down || w.flip("committed")
-	add := func(o object) {
-		annotate(v1alpha1.AnnotationLeaked, leak.Join(o.GetAnnotations()[v1alpha1.AnnotationLeaked], leak.Fingerprint(value)))(o)
-	}
+	add := Report(value)
 	for _, c := range w.consumers {
 		if c.good = nil; !w.down {
 			w.expectOthersSpared(c, value)
@@ -210,7 +205,7 @@ func (w *world) rename() bool {
 	w.Add(clone(c.git))
 	w.must(w.Kube.Delete(w.t.Context(), old))
 	key := client.ObjectKeyFromObject(old)
-	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.empty()) == nil; i++ {
+	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.Empty()) == nil; i++ {
 		if err := w.provider.reconcile(key); i == 12 {
 			w.t.Fatalf("%s is not deleted: %v", key, err)
 		}

@@ -53,6 +53,17 @@ type setup struct {
 	Imported bool
 }
 
+func (s setup) spec(api string) Spec {
+	spec := Spec{ParentKind: v1alpha1.RestApiKind, Parent: api, Application: application, Plan: new(plans[0]), Replacement: s.Replacement}
+	if s.Own {
+		spec.OwnSecret = ownSecret
+	}
+	if s.Overlap {
+		spec.Overlap = &metav1.Duration{Duration: overlap}
+	}
+	return spec
+}
+
 func drawSetup(t *rapid.T) (s setup) {
 	flip := func(name string) bool { return rapid.Bool().Draw(t, name) }
 	s.Keys = rapid.IntRange(0, 2).Draw(t, "kind") == 2
@@ -144,7 +155,7 @@ func newWorld(t *rapid.T, s setup) *world {
 	}
 	for i, api := range apis {
 		w.addAPI(api)
-		c := &consumer{api: api, git: w.kind.manifest(s, api), reported: map[string]bool{}, removed: map[string]bool{}, predatesWipe: map[string]bool{}}
+		c := &consumer{api: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, predatesWipe: map[string]bool{}}
 		c.git.SetNamespace(team)
 		c.git.SetName(api)
 		c.git.SetManagementPolicies(manageAll)
@@ -193,7 +204,7 @@ func (w *world) newValue() string {
 }
 
 func (w *world) newOwnSecret(value string) *corev1.Secret {
-	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: ownSecret}, Data: map[string][]byte{w.kind.secretKey(): []byte(value)}}
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: ownSecret}, Data: map[string][]byte{w.kind.SecretKey(): []byte(value)}}
 }
 
 func (w *world) must(err error) {
@@ -216,7 +227,7 @@ func (w *world) applyGit() {
 
 // get returns a consumer's resource in the cluster.
 func (w *world) get(c *consumer) object {
-	o := w.kind.empty()
+	o := w.kind.Empty()
 	w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(c.git), o))
 	return o
 }
@@ -250,17 +261,17 @@ func (w *world) secret(name string) *corev1.Secret {
 
 // published returns the value in a consumer's connection Secret, or "".
 func (w *world) published(c *consumer) string {
-	return string(w.secret(c.api).Data[w.kind.secretKey()])
+	return string(w.secret(c.api).Data[w.kind.SecretKey()])
 }
 
 // own returns the value in the user's Secret, or "".
-func (w *world) own() string { return string(w.secret(ownSecret).Data[w.kind.secretKey()]) }
+func (w *world) own() string { return string(w.secret(ownSecret).Data[w.kind.SecretKey()]) }
 
 // inSecrets returns the values that a consumer's Secrets hold.
 func (w *world) inSecrets(c *consumer) (values []string) {
 	for _, name := range []string{c.api, ownSecret} {
 		data := w.secret(name).Data
-		for _, key := range []string{w.kind.secretKey(), "previousToken", "previousApiKey", "nextApiKey"} {
+		for _, key := range []string{w.kind.SecretKey(), "previousToken", "previousApiKey", "nextApiKey"} {
 			if len(data[key]) > 0 {
 				values = append(values, string(data[key]))
 			}

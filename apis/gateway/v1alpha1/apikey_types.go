@@ -208,6 +208,15 @@ type StaleAPIKey struct {
 	RestartNeeded bool `json:"restartNeeded,omitempty"`
 }
 
+// A DeletedAPIKey is a key that the gateway no longer lists.
+type DeletedAPIKey struct {
+	// Name of the key on the gateway.
+	ID string `json:"id"`
+
+	// Time when the key was created.
+	CreatedAt metav1.Time `json:"createdAt"`
+}
+
 // ApiKeyObservation is the state of an API key as observed on the gateway.
 type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it.
 	// Name of the key, which is unique within its parent.
@@ -269,6 +278,12 @@ type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it
 	// +optional
 	// +listType=atomic
 	Stale []StaleAPIKey `json:"stale,omitempty"`
+
+	// Keys that were deleted so soon after their creation that the gateway's router may
+	// keep them. A key is listed until a new key or a placeholder has its name.
+	// +optional
+	// +listType=atomic
+	DeletedEarly []DeletedAPIKey `json:"deletedEarly,omitempty"`
 
 	// A 16-bit checksum of your own value, too short to help in guessing it. Under expiresIn,
 	// it tells a new value from an expired one while the gateway has no key.

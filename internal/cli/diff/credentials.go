@@ -113,6 +113,39 @@ func (p *preview) checkKey(ctx context.Context, it *item) {
 	} else if it.Action == Delete {
 		p.freeCredential(ctx, it, "")
 	}
+	if key := it.plan.Key; key != nil && key.DeletesFirst {
+		for _, u := range it.frees {
+			if c := (claim{it.site, u}); p.taken[c] == it.String() {
+				delete(p.taken, c)
+			}
+		}
+	}
+}
+
+// swappingKeys returns the ApiKeys that wait for each other's values.
+func swappingKeys(stage []*item) (swapping []*item) {
+	keys := slices.DeleteFunc(slices.Clone(stage), func(it *item) bool { return it.plan.Key == nil || !it.plan.Key.MaySwap })
+	freedBy, waitsFor := map[claim]*item{}, map[*item]*item{}
+	for _, it := range keys {
+		for _, u := range it.frees {
+			freedBy[claim{it.site, u}] = it
+		}
+	}
+	for _, it := range keys {
+		for _, u := range it.unique {
+			waitsFor[it] = cmp.Or(waitsFor[it], freedBy[claim{it.site, u}])
+		}
+	}
+	for _, it := range keys {
+		next := waitsFor[it]
+		for i := 0; i < len(keys) && next != nil && next != it; i++ {
+			next = waitsFor[next]
+		}
+		if next == it {
+			swapping = append(swapping, it)
+		}
+	}
+	return swapping
 }
 
 // claimCredential is for a write that sends a token or a key. The gateway shows neither, so a value is

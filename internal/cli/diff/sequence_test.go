@@ -175,7 +175,7 @@ func TestOneWriteAfterAnother(t *testing.T) {
 		"KeysSwapValues": {
 			history: []files{{books, keyLine("partner", "key"), keyLine("guest", "spare")}},
 			change:  files{books, keyLine("partner", "spare"), keyLine("guest", "key")},
-			want:    want{"ApiKey/partner": "conflict Conflict", "ApiKey/guest": "conflict Conflict"},
+			want:    want{"ApiKey/partner": "update", "ApiKey/guest": "update"},
 		},
 		"ValueOfARefusedKey": {
 			history: []files{{books, keyLine("partner", "key")}, {books, keyLine("partner", "none")}},

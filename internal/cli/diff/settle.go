@@ -73,10 +73,15 @@ func (p *preview) settle(ctx context.Context, stage []*item) {
 	p.showPlans()
 }
 
-// refuseTaken refuses the writes whose unique values never become free. Two objects cannot swap a
-// value, since either write waits for the other. It returns the holders that change.
+// refuseTaken refuses the writes whose unique values never become free. Only ApiKeys can swap values,
+// since other writes would wait for each other. It returns the holders that change.
 func (p *preview) refuseTaken(stage []*item) (after map[claim]string, refused bool) {
 	after = map[claim]string{}
+	for _, it := range swappingKeys(stage) {
+		for _, u := range it.frees {
+			after[claim{it.site, u}] = ""
+		}
+	}
 	obstacle := func(it *item) (u uniqueValue, holder string) {
 		for _, u := range it.unique {
 			holder, changed := after[claim{it.site, u}]
@@ -97,7 +102,10 @@ func (p *preview) refuseTaken(stage []*item) (after map[claim]string, refused bo
 				return false
 			}
 			for _, u := range it.frees {
-				after[claim{it.site, u}] = ""
+				// In a swap, the other key may have the value already.
+				if _, changed := after[claim{it.site, u}]; !changed {
+					after[claim{it.site, u}] = ""
+				}
 			}
 			for _, u := range it.unique {
 				after[claim{it.site, u}] = it.String()

@@ -125,6 +125,9 @@ func (e *external) setStaleAtRouter(n *staleNames) {
 	case len(n.repairing) > 0:
 		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
 			"the keys %q were imported or overwritten, so the router may accept their earlier values until it has the provider's update of %s", n.repairing, n.parent)))
+	case len(n.deletedEarly) > 0:
+		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
+			"the keys %q were deleted just after their creation, so the router may accept them until the provider has created placeholders with their names; if this lasts, see the events", n.deletedEarly)))
 	default:
 		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeStaleAtRouter)
 	}

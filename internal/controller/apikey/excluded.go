@@ -22,7 +22,6 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -79,13 +78,20 @@ func (e *external) closeAll(ctx context.Context) error {
 		if !e.mayEndAccess() {
 			return scheduling.Blocked(errors.New("deleting the key at the gateway needs Delete in spec.managementPolicies"))
 		}
-		for _, k := range keys {
-			if err := resource.Ignore(gateway.IsNotFound, e.Gateway.DeleteAPIKey(ctx, s.id.Parent, k.Name)); err != nil {
-				return err
-			}
-		}
-		s.family, s.keys = nil, keySet{}
+		s.remove, s.keys = names(keys), keySet{}
 	}
+	for _, k := range s.location.keys {
+		if until := recordOf(k).KeepUntil; !until.IsZero() && !e.waitUntil(ctx, until) && e.mayEndAccess() {
+			s.remove = append(s.remove, k.Name)
+		}
+	}
+	if err := e.deleteKeys(ctx, s); err != nil {
+		return err
+	}
+	if err := e.postPlaceholders(ctx, s); err != nil {
+		return err
+	}
+	s.family = slices.DeleteFunc(slices.Clone(s.family), func(k gateway.APIKey) bool { return slices.Contains(s.remove, k.Name) })
 	if s.keys.current() == nil {
 		e.showNoKey()
 	}
@@ -107,6 +113,7 @@ func (e *external) readKeysInStatus(ctx context.Context) (step, error) {
 	}
 	l.keys = slices.DeleteFunc(listed, func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
 	l.family = l.keys
+	e.forgetDeleted(names(l.keys)...)
 	v, _ := e.readValue(ctx, l) // An unreadable value must not block the deletion either.
 	return step{location: l, value: v, keys: decideKeys(l, v, "")}, nil
 }

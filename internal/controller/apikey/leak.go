@@ -168,7 +168,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 	if err := e.storeStale(ctx, s); err != nil {
 		return step{}, err
 	}
-	s.remove = names(f.keys)
+	s.remove, s.createFollows = names(f.keys), len(f.keys) == len(s.keys.all()) && !closes && !e.suspended()
 	for _, k := range f.keys {
 		if k.Holder != "" {
 			s.remove = append(s.remove, k.Holder)

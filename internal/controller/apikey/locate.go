@@ -129,6 +129,7 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		return l, lagging
 	}
 	e.lag.End(e.cr.UID)
+	e.forgetDeleted(names(family)...)
 	f := facts{own: own, present: own || key != nil, foreign: !own && key != nil && hasRecord(*key), deleting: meta.WasDeleted(e.cr), observeOnly: e.ObserveOnly()}
 	if f.own && l.baseline.Endpoint == e.Target.Endpoint {
 		e.Target.GatewayID = cmp.Or(e.Target.GatewayID, l.baseline.GatewayID) // A restart must not erase the ID.

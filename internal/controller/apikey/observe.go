@@ -61,8 +61,11 @@ type step struct {
 	// The keys in remove are deleted. Then the value is posted under name, or a stale name is repaired.
 	remove       []string
 	name, repair string
-	// probe is a temporary second name, under which the value is tried before the keys in remove are deleted.
-	probe string
+	// placeholders is true if the step only posts the placeholders for early deletions. createFollows is true if
+	// the next step's key makes a placeholder needless.
+	placeholders, createFollows bool
+	// tries is true if a user's value is sent before the keys in remove are deleted.
+	tries bool
 	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
@@ -91,6 +94,9 @@ func (e *external) planNext(ctx context.Context) error {
 	}
 	if secretaccess.IsDenied(err) {
 		e.next, err = e.planWithoutSecrets(ctx, l, err)
+	}
+	if !e.next.tries {
+		e.waiters.forget(e.cr.UID)
 	}
 	return err
 }

@@ -26,11 +26,14 @@ limitations under the License.
 //	leak.go        ends leaked values; writes the states in leaks
 //	stale.go       repairs the names that the router ignores; writes stale
 //	write.go       sends a step; has persist set expiryChanging, which the next observation clears
+//	taken.go       keeps the old value if the new value is taken, unless keys swap their values
+//	delete.go      deletes keys, and ends a new key at the router with a placeholder; writes deletedEarly
 //	conditions.go  sets the conditions
 package apikey
 
 import (
 	"context"
+	"fmt"
 	"sync"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
@@ -65,8 +68,7 @@ type memory struct {
 	creating sync.Map
 	// lostPosts maps a UID to the time until which an unanswered POST of Update may still create a key.
 	lostPosts sync.Map
-	// refusedTrials has the UIDs whose last trial of a value was refused: see tryValue.
-	refusedTrials sync.Map
+	waiters   waiters
 	// announced maps a UID to the due time of its last expiry warning, so that each is sent once.
 	announced sync.Map
 	pacer     *timing.Pacer
@@ -99,7 +101,7 @@ func Setup(mgr ctrl.Manager, o scheduling.Options) error {
 
 // Kind returns what the manager needs to run the ApiKey controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
-	m := &memory{pacer: timing.NewPacer()}
+	m := &memory{pacer: timing.NewPacer(), waiters: waiters{byUID: map[types.UID]waiter{}}}
 	k := &scheduling.Kind[apiKey]{
 		GroupVersionKind: v1alpha1.ApiKeyGroupVersionKind,
 		New:              func() apiKey { return &v1alpha1.ApiKey{} },
@@ -115,7 +117,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			m.pacer.Forget(uid)
 			m.lostPosts.Delete(uid)
 			m.announced.Delete(uid)
-			m.refusedTrials.Delete(uid)
+			m.waiters.forget(uid)
 		},
 		Due:   dueTimes,
 		Leaks: func(cr apiKey) *[]v1alpha1.Leak { return &cr.Status.Leaks },
@@ -130,13 +132,13 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			}
 			return []string{connectionsecret.Name(cr)}
 		},
-		// Deleting any key may free a name, a value or quota, so it wakes all ApiKeys that report these reasons.
+		// Deleting or replacing any key may free a name, a value or quota, so it wakes all ApiKeys that report these reasons.
 		Occupies: func(cr apiKey) scheduling.UniqueValues {
-			id := cr.Status.AtProvider.ID
-			if id == "" {
+			at := cr.Status.AtProvider
+			if at.ID == "" {
 				return nil
 			}
-			return scheduling.UniqueValues{string(v1alpha1.ReasonConflict): id, string(v1alpha1.ReasonQuotaExceeded): id}
+			return scheduling.UniqueValues{string(v1alpha1.ReasonConflict): fmt.Sprint(at.ID, at.CreationStamp), string(v1alpha1.ReasonQuotaExceeded): at.ID}
 		},
 		Awaits: func(cr apiKey) []string { return []string{string(lastReason(cr))} },
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {

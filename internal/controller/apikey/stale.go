@@ -42,9 +42,13 @@ import (
 type staleNames struct {
 	parent                gateway.APIKeyParent
 	unrepaired, repairing []string
+	// deletedEarly still lack their placeholders.
+	deletedEarly []string
 }
 
-func (n *staleNames) mayPass() bool { return len(n.unrepaired)+len(n.repairing) > 0 }
+func (n *staleNames) mayPass() bool {
+	return len(n.unrepaired)+len(n.repairing)+len(n.deletedEarly) > 0
+}
 
 // trackStale brings the stale names in status up to date.
 func (e *external) trackStale(s step) {
@@ -59,7 +63,7 @@ func (e *external) trackStale(s step) {
 		add(name, parseTime(recorded.Get(name)))
 	}
 	for _, k := range s.location.keys {
-		if r := recordOf(k); r.Stale || r.IsPlaceholder() {
+		if r := recordOf(k); r.Stale || r.IsPlaceholder() && r.KeepUntil.IsZero() {
 			add(k.Name, k.CreatedAt)
 		}
 	}
@@ -93,6 +97,9 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 	at := cr.Status.AtProvider
 	inSpec := statusTime(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt))
 	ownPut := k.Holder != "" && (at.ExpiryChanging || statusTime(k.ExpiresAt).Equal(inSpec))
+	if k.Holder != "" && !recordOf(k).IsOf(v.secret) && convert.EndsLikeAPIKey(v.secret, &k) {
+		return false // This is the PUT of tryValue, and the holder still has the old value's record.
+	}
 	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(statusTime(k.ExpiresAt))
 }
 
@@ -117,8 +124,17 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 			n.Ended = recordOf(*key).IsPlaceholder()
 		}
 	}
+	for _, deleted := range e.cr.Status.AtProvider.DeletedEarly {
+		if found.deletedEarly = append(found.deletedEarly, deleted.ID); s.reason == "" {
+			s.placeholders, s.reason = true, plan.InProgress
+		}
+	}
 	for _, k := range s.location.keys {
-		if recordOf(k).IsPlaceholder() && !slices.Contains(found.repairing, k.Name) && s.reason == "" {
+		switch r := recordOf(k); {
+		case !r.IsPlaceholder(), slices.Contains(found.repairing, k.Name):
+		case e.waitUntil(ctx, r.KeepUntil):
+			until = r.KeepUntil
+		case s.reason == "":
 			s.remove, s.reason = []string{k.Name}, plan.InProgress
 		}
 	}
@@ -137,7 +153,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 func (e *external) repair(ctx context.Context, s step) (err error) {
 	n, key := staleEntry(e.cr, s.repair), named(s.family, s.repair)
 	if key == nil {
-		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner()))
+		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner(), time.Time{}))
 	} else if err = e.Gateway.ResendAPIKeys(ctx, s.id.Parent.Handle); err == nil {
 		n.RepairedStamp, n.RepairedAt = conditions.Microseconds(key.CreatedAt), conditions.Seconds(e.atRouter())
 	}
@@ -153,8 +169,11 @@ func (e *external) repair(ctx context.Context, s step) (err error) {
 	return explained
 }
 
-// routerMayBeStale reports whether the router may still accept an earlier value under one of the stale names.
+// routerMayBeStale reports whether the router may still accept an earlier value under a stale or deleted name.
 func (e *external) routerMayBeStale(l location) bool {
+	if len(e.cr.Status.AtProvider.DeletedEarly) > 0 {
+		return true
+	}
 	return !l.parentMissing && slices.ContainsFunc(e.cr.Status.AtProvider.Stale, func(n v1alpha1.StaleAPIKey) bool {
 		key := named(l.family, n.ID)
 		return !n.Ended && (n.RestartNeeded || key == nil || !hasStamp(*key, n.RepairedStamp) || n.RepairedAt != nil && e.Now().Before(n.RepairedAt.Time))

@@ -50,9 +50,9 @@ const (
 	first, second = "the-first-value-of-a-key-for-production", "the-second-value-of-a-key-for-production"
 	theirs        = "the-value-of-a-key-of-somebody-else-1234"
 
-	// ownValueWrites are those for a user's new value without spec.rotation: the POST and the DELETE of the key that
-	// tries the value, and the update.
-	ownValueWrites = 3
+	// ownValueWrites are those for a user's new value without spec.rotation: the PUT that tries the value, and
+	// the update.
+	ownValueWrites = 2
 )
 
 // A world has the API books, and a Secret "own" with the first value.
@@ -69,7 +69,13 @@ func start(t *testing.T, keys ...client.Object) world {
 
 func startWith(t *testing.T, o scenario.Options, keys ...client.Object) world {
 	t.Helper()
-	o.Populate = func(g *emulator.Gateway) { addAPI(t, g, "books") }
+	o.Clock = cmp.Or(o.Clock, scenario.NewClock())
+	o.Populate = func(g *emulator.Gateway) {
+		// The API is older than its keys. delete_test.go has the keys that come and go beside an edit.
+		o.Clock.Advance(-time.Hour)
+		addAPI(t, g, "books")
+		o.Clock.Advance(time.Hour)
+	}
 	w := world{t: t}
 	w.Harness = scenario.New(t, func(kube client.Client) *scheduling.Kind[key] {
 		kind := apikey.Kind(kube)

@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -86,7 +85,7 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 	if key := named(keys, s.name); key != nil && recordOf(*key).Owner != s.record.Owner {
 		return false, e.nameTaken(gateway.APIKeyID{Parent: s.id.Parent, Name: s.name})
 	} else if key != nil {
-		s.remove = []string{s.name}
+		s.remove, s.family = []string{s.name}, keys
 	}
 	return e.send(ctx, s)
 }
@@ -98,6 +97,9 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 	if s.repair != "" {
 		return false, e.repair(ctx, s)
+	}
+	if s.placeholders {
+		return false, e.postPlaceholders(ctx, s)
 	}
 	if s.name != "" && hasLeaked(e.cr, s.value.secret) {
 		return false, errors.New("a leaked value has come back to the connection Secret; retrying")
@@ -111,72 +113,38 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 			return false, err
 		}
 	}
-	if s.remove, unknown, err = e.tryValue(ctx, s, secret); err != nil {
-		return unknown, err
-	}
-	for _, name := range s.remove {
-		e.refused = e.refused || s.keys.published != nil && s.keys.published.Name == name
-		if err := resource.Ignore(gateway.IsNotFound, e.Gateway.DeleteAPIKey(ctx, s.id.Parent, name)); err != nil {
-			return false, e.explain(ctx, s, err)
+	if s.tries {
+		if s, unknown, err = e.tryValue(ctx, s, secret); err != nil {
+			return unknown, err
 		}
 	}
-	if s.name == "" {
-		return false, nil
+	if err = e.explain(ctx, s, e.deleteKeys(ctx, s)); err == nil && s.name != "" {
+		unknown, err = e.post(ctx, s, secret)
 	}
+	if !s.createFollows {
+		_ = e.postPlaceholders(ctx, s) // If this fails, planRepair plans it again.
+	}
+	return unknown, err
+}
+
+func (e *external) post(ctx context.Context, s step, secret gateway.Secret) (unknown bool, err error) {
 	if key := s.keys.current(); key != nil && slices.Contains(s.remove, key.Name) {
 		ctx = connection.ForRestore(ctx)
 	}
 	s.record.Stale = staleEntry(e.cr, s.name) != nil
 	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.name, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
 		e.refused = e.refused && secret != s.value.stored(keyValue)
+		e.forgetDeleted(s.name)
 		return false, nil
 	}
-	unknown, explained := e.postFailed(ctx, s, err)
+	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
+	unknown = gateway.MayHaveBeenApplied(err) && (!errors.As(explained, &p) || p.Reason == v1alpha1.ReasonRefused)
 	deletedAll, goneBefore := s.exists && len(s.remove) >= len(s.keys.all()), !s.exists && e.cr.Status.Deployed
 	lockedOut := deletedAll || goneBefore
-	if p := (*rules.Problem)(nil); gateway.IsConflict(err) && lockedOut && errors.As(explained, &p) {
+	if gateway.IsConflict(err) && lockedOut && errors.As(explained, &p) {
 		p.Message = "callers are locked out, because the gateway has no key for this ApiKey: " + p.Message
 	}
 	return unknown, explained
-}
-
-// postFailed explains a failed POST. Unknown is true if it may still have had an effect.
-func (e *external) postFailed(ctx context.Context, s step, err error) (unknown bool, explained error) {
-	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
-	return gateway.MayHaveBeenApplied(err) && (!errors.As(explained, &p) || p.Reason == v1alpha1.ReasonRefused), explained
-}
-
-const keepsOldValue = "the key keeps its old value, which still works: "
-
-// tryValue posts a user's new value under a temporary second name, so that the key that works is not deleted for a
-// value that the gateway refuses. It returns the keys to delete, of which the new key is the first. After a crash,
-// that key simply is the key with the desired value.
-func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) (remove []string, unknown bool, err error) {
-	if s.probe == "" {
-		return s.remove, false, nil
-	}
-	_, refusedBefore := e.refusedTrials.LoadAndDelete(e.cr.UID)
-	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.probe, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
-		return slices.Concat([]string{s.probe}, s.remove), false, nil
-	}
-	unknown, err = e.postFailed(ctx, s, err)
-	p := (*rules.Problem)(nil)
-	if !errors.As(err, &p) {
-		return nil, unknown, err
-	}
-	if p.Reason == v1alpha1.ReasonRefused {
-		e.refusedTrials.Store(e.cr.UID, nil)
-	}
-	switch {
-	case p.Reason == v1alpha1.ReasonQuotaExceeded, p.Reason == v1alpha1.ReasonRefused && refusedBefore:
-		// Only the deletion of the old key makes room for the value. A full quota can be a 500 without a reason,
-		// which only its repetition tells from a passing fault.
-		e.refusedTrials.Delete(e.cr.UID)
-		return s.remove, false, nil
-	case !e.refused:
-		p.Message = keepsOldValue + p.Message
-	}
-	return nil, unknown, err
 }
 
 // putExpiry changes an expiry with a PUT, because the router refuses calls if it polls between a DELETE and a
@@ -286,7 +254,7 @@ func (e *external) stepFailed(ctx context.Context, s step, unknown bool, err err
 		e.lostPosts.Store(e.cr.UID, e.Target.WriteDeadline(e.Now()))
 	}
 	switch p := (*rules.Problem)(nil); {
-	case s.repair != "" && errors.As(err, &p):
+	case (s.repair != "" || s.placeholders) && errors.As(err, &p):
 		// An error would hide the state of the key, and delay the steps of a rotation.
 		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Wrap(err, "cannot repair the router yet")))
 		scheduling.ReconcileAt(ctx, e.Now().Add(p.RetryWithin))

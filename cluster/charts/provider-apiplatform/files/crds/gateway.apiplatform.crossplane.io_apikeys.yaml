@@ -394,6 +394,27 @@ spec:
                       if that is not id. A new value gets a new name under spec.rotation,
                       or if the former name is stale.
                     type: string
+                  deletedEarly:
+                    description: Keys that were deleted so soon after their creation
+                      that the gateway's router may keep them. A key is listed until
+                      a new key or a placeholder has its name.
+                    items:
+                      description: A DeletedAPIKey is a key that the gateway no longer
+                        lists.
+                      properties:
+                        createdAt:
+                          description: Time when the key was created.
+                          format: date-time
+                          type: string
+                        id:
+                          description: Name of the key on the gateway.
+                          type: string
+                      required:
+                      - createdAt
+                      - id
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
                   endpoint:
                     description: Management API endpoint of the gateway that has the
                       key.

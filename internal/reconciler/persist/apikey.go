@@ -28,8 +28,20 @@ import (
 // RecordExpiryChanging sets and patches status.atProvider.expiryChanging, even if k is out of date.
 func RecordExpiryChanging(ctx context.Context, c client.Client, k *gatewayv1alpha1.ApiKey) error {
 	k.Status.AtProvider.ExpiryChanging = true
-	merge := map[string]any{"metadata": map[string]any{"uid": k.GetUID()}, "status": map[string]any{"atProvider": map[string]any{"expiryChanging": true}}}
-	return errors.Wrap(patch(k, merge, func(written client.Object, p client.Patch) error {
+	status := gatewayv1alpha1.ApiKeyStatus{AtProvider: gatewayv1alpha1.ApiKeyObservation{ExpiryChanging: true}}
+	return errors.Wrap(patchKeyStatus(ctx, c, k, status), "cannot record the change of the expiry in status")
+}
+
+// RecordKey patches the fields of status.atProvider that are set, even if k is out of date.
+func RecordKey(ctx context.Context, c client.Client, k *gatewayv1alpha1.ApiKey) error {
+	status := gatewayv1alpha1.ApiKeyStatus{Deployed: k.Status.Deployed, AtProvider: k.Status.AtProvider}
+	return errors.Wrap(patchKeyStatus(ctx, c, k, status), "cannot record the key in status")
+}
+
+// patchKeyStatus merges the fields that are set into status.
+func patchKeyStatus(ctx context.Context, c client.Client, k *gatewayv1alpha1.ApiKey, fields gatewayv1alpha1.ApiKeyStatus) error {
+	merge := map[string]any{"metadata": map[string]any{"uid": k.GetUID()}, "status": fields}
+	return patch(k, merge, func(written client.Object, p client.Patch) error {
 		return c.Status().Patch(ctx, written, p)
-	}), "cannot record the change of the expiry in status")
+	})
 }
