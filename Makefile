@@ -234,6 +234,11 @@ conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GAT
 	@echo "==> conformance of $${GATEWAY_URL:-the emulator, in both generations}"
 	go $(GOTEST) -count=1 -v -timeout 45m $(TESTFLAGS) ./test/conformance/...
 
+.PHONY: test-gateway
+test-gateway: tools-integration ## Run the provider through CHANGES=100 seeded changes, against the gateway of make conformance, and judge its router (a real one needs GATEWAY_XDS)
+	@echo "==> the provider against $${GATEWAY_URL:-the emulator}"
+	@cd test/gateway && $(RUN) -count=1 -v -timeout 0 $(TESTFLAGS)
+
 .PHONY: fuzz
 fuzz: ## Run each fuzz target for FUZZTIME=30s; a failing input is saved in testdata/fuzz
 	@grep -rE --include='*_test.go' '^func Fuzz' $(FUZZED) | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \

@@ -91,6 +91,8 @@ type Options struct {
 
 	// NoControllers leaves out Kubernetes' garbage collector and namespace controller.
 	NoControllers bool
+	// DefaultFlags leaves out the short poll and the debug log of a standalone provider.
+	DefaultFlags bool
 	// ProviderArgs are added to the provider's arguments.
 	ProviderArgs []string
 	// Packages is a folder with this project's packages. If set, the sandbox starts
@@ -252,7 +254,10 @@ func (s *Sandbox) startProvider(ctx context.Context, o Options) error {
 		return err
 	}
 	health := net.JoinHostPort("127.0.0.1", strconv.Itoa(port))
-	args := slices.Concat(providerArgs(), []string{"--health-probe-bind-address=" + health, "--metrics-bind-address=0"}, o.ProviderArgs)
+	args := append([]string{"--health-probe-bind-address=" + health, "--metrics-bind-address=0"}, o.ProviderArgs...)
+	if !o.DefaultFlags {
+		args = append(providerArgs(), args...)
+	}
 	if o.ProviderSubcommand != "" {
 		args = slices.Insert(args, 0, o.ProviderSubcommand)
 	}

@@ -1,0 +1,178 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"errors"
+	"fmt"
+	"net/http"
+	"slices"
+	"strconv"
+	"time"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/test/life"
+)
+
+// judge waits until all resources say that they are done, and then holds the router to that.
+func (w *world) judge() {
+	w.t.Helper()
+	started, parents := time.Now(), append(slices.Clone(w.managed), w.large)
+	w.await(func() error {
+		var all []error
+		for _, p := range w.managed {
+			o := p.manifest()
+			w.read(p.Handle, o)
+			all = append(all, unfinished(o))
+		}
+		for _, p := range parents {
+			for _, c := range p.consumers {
+				all = append(all, w.unsettled(c))
+			}
+		}
+		return errors.Join(all...)
+	})
+	// The lists come first, because the provider may still delete a placeholder.
+	listed := map[*parent][]string{}
+	for _, p := range parents {
+		listed[p] = w.list(p)
+	}
+	r := w.settledRouter()
+	for _, p := range parents {
+		w.wantOnlyPublishedToPass(r, p)
+		w.wantOnlyListed(r, p, listed[p])
+		w.wantPolicies(r, p)
+	}
+	w.t.Logf("judged %d changes, %.0f s after the last", w.changes, time.Since(started).Seconds())
+}
+
+// unfinished returns an error unless kstatus calls a resource current.
+func unfinished(o v1alpha1.Managed) error {
+	for _, c := range o.CommonStatus().Conditions.Conditions {
+		if (c.Type == v1alpha1.TypeReconciling || c.Type == v1alpha1.TypeStalled) && c.Status == corev1.ConditionTrue {
+			return fmt.Errorf("%s reports %s: %s", o.GetName(), c.Reason, c.Message)
+		}
+	}
+	if *o.CommonStatus().ObservedGeneration != o.GetGeneration() {
+		return fmt.Errorf("%s has no status for its spec", o.GetName())
+	}
+	return nil
+}
+
+// unsettled also covers the edits of annotations and Secrets, which do not change a resource's generation.
+func (w *world) unsettled(c *consumer) error {
+	// The Secret comes first: status must be at least as new as the value.
+	published, o := w.published(c), w.get(c)
+	if c.absent {
+		if o != nil || w.read(c.name, &corev1.Secret{}) {
+			return fmt.Errorf("%s or its Secret is not deleted", c.name)
+		}
+		return nil
+	}
+	if err := unfinished(o); err != nil {
+		return err
+	}
+	var handled string
+	var overlaps bool
+	switch o := o.(type) {
+	case *v1alpha1.ApiKey:
+		handled, overlaps = o.Status.AtProvider.HandledRotation, o.Status.AtProvider.Retiring != nil
+	case *v1alpha1.Subscription:
+		handled, overlaps = o.Status.AtProvider.HandledRotation, o.Status.Replacement != nil
+	}
+	switch pending := withdrawal.Pending(o, false, time.Now()); {
+	case pending != "":
+		return fmt.Errorf("%s: %s", c.name, pending)
+	case c.suspended:
+	case published == "", c.ended[published], c.own != "" && published != c.own, handled != c.request:
+		return fmt.Errorf("%s has not published a new value", c.name)
+	case overlaps:
+		return fmt.Errorf("%s has not ended its overlap", c.name)
+	}
+	return nil
+}
+
+// list returns the names of a parent's keys, or an empty name for each of its active subscriptions.
+func (w *world) list(p *parent) (names []string) {
+	if p.asksFor == life.Keys {
+		keys, err := w.client.ListAPIKeys(w.ctx, p.APIKeyParent)
+		w.must(err)
+		for _, k := range keys {
+			names = append(names, k.Name)
+		}
+		return names
+	}
+	subscriptions, err := w.client.ListSubscriptions(w.ctx, gateway.SubscriptionFilter{APIID: p.Handle})
+	w.must(err)
+	for _, s := range subscriptions {
+		if s.Status == string(v1alpha1.SubscriptionActive) {
+			names = append(names, "")
+		}
+	}
+	return names
+}
+
+func (w *world) wantOnlyPublishedToPass(r router, p *parent) {
+	for _, c := range p.consumers {
+		published := w.published(c)
+		for value := range c.seen {
+			status := r.Call(p.call(0, value)).Status
+			if wanted := c.hasAccess() && value == published; wanted && status != http.StatusOK {
+				w.t.Errorf("%s: a call with the published value gets %d", c.name, status)
+			} else if !wanted && status == http.StatusOK {
+				w.t.Errorf("%s: a call with a withdrawn or replaced value passes", c.name)
+			}
+		}
+	}
+}
+
+func (w *world) wantOnlyListed(r router, p *parent, listed []string) {
+	nameOf := map[string]string{}
+	for _, served := range r.RouterCredentials(p.Handle) {
+		switch i := slices.Index(listed, served.KeyName); {
+		case i >= 0:
+			listed = slices.Delete(listed, i, i+1)
+		case served.KeyName == "":
+			w.t.Errorf("%s: the router has more tokens than the management API has active subscriptions", p)
+		default:
+			w.t.Errorf("%s: the router has the key %q, which the management API does not list", p, served.KeyName)
+		}
+		if other, twice := nameOf[served.Hash]; twice {
+			w.t.Errorf("%s: the router has one value under the names %q and %q", p, other, served.KeyName)
+		}
+		nameOf[served.Hash] = served.KeyName
+	}
+	if len(nameOf) == 0 {
+		w.t.Errorf("%s: the router shows no credential, so its snapshots may have a new format", p)
+	}
+}
+
+func (w *world) wantPolicies(r router, p *parent) {
+	credential := w.published(p.consumers[0])
+	for route := range p.routes {
+		without, with := r.Call(p.call(route, "")), r.Call(p.call(route, credential))
+		asks := without.Status == http.StatusUnauthorized || without.Status == http.StatusForbidden
+		if revision := with.UpstreamHeader.Get(revisionHeader); !asks || revision != strconv.Itoa(p.revision) {
+			w.t.Errorf("%s: the route %s lacks a policy of its spec: a call without a credential gets %d, and the backend gets the revision %q, not %d", p, pathOf(route), without.Status, revision, p.revision)
+			return
+		}
+	}
+}

@@ -1,0 +1,161 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"net/http"
+	"os"
+	"os/exec"
+	"testing"
+	"time"
+
+	"golang.org/x/sync/errgroup"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
+	"github.com/crossplane-contrib/provider-apiplatform/test/life"
+	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
+)
+
+// A router is the emulator, or the snapshots of a real gateway.
+type router interface {
+	Call(c emulator.Call) emulator.Answer
+	RouterCredentials(handle string) []emulator.RouterCredential
+}
+
+// optionsFromEnvironment refuses a real gateway that cannot be judged, before anything is started.
+func optionsFromEnvironment(t *testing.T) sandbox.Options {
+	t.Helper()
+	o := sandbox.Options{
+		Gateway:  sandbox.Gateway{URL: os.Getenv("GATEWAY_URL"), Username: os.Getenv("GATEWAY_USER"), Password: os.Getenv("GATEWAY_PASSWORD")},
+		Provider: os.Getenv("PROVIDER"), DefaultFlags: true, LogDir: cmp.Or(os.Getenv("LOG_DIR"), t.TempDir()),
+	}
+	if os.Getenv("GATEWAY_GENERATION") == "legacy" {
+		o.Generation = emulator.Legacy // The provider finds out the generation of a real gateway.
+	}
+	poll := "300ms"
+	if o.Gateway.URL != "" {
+		poll = "3s"
+		if err := connect(t, o.Gateway).Probe(t.Context()); err != nil {
+			t.Fatalf("check GATEWAY_URL, GATEWAY_USER and GATEWAY_PASSWORD: %v", err)
+		}
+		if _, err := xds.Read(t.Context(), os.Getenv("GATEWAY_XDS")); err != nil {
+			t.Fatalf("set GATEWAY_XDS to the controller's two xDS addresses, such as localhost:18000,localhost:18001: %v", err)
+		}
+	}
+	var err error
+	if o.RouterPoll, err = time.ParseDuration(cmp.Or(os.Getenv("GATEWAY_EVENT_POLL"), poll)); err != nil {
+		t.Fatalf("set GATEWAY_EVENT_POLL to a duration, such as 3s: %v", err)
+	}
+	return o
+}
+
+func connect(t *testing.T, g sandbox.Gateway) *gateway.Client {
+	t.Helper()
+	endpoint, err := gateway.ParseEndpoint(g.URL)
+	if err != nil {
+		t.Fatalf("GATEWAY_URL: %v", err)
+	}
+	return gateway.New(gateway.Options{Endpoint: endpoint, Timeout: time.Minute, Authorizer: gateway.AuthorizerFunc(func(r *http.Request) error {
+		r.SetBasicAuth(g.Username, g.Password)
+		return nil
+	})})
+}
+
+// restartController reports whether it had the means to.
+func (w *world) restartController() bool {
+	switch command := os.Getenv("GATEWAY_RESTART"); {
+	case w.Emulator != nil:
+		w.Emulator.Restart()
+	case command == "":
+		return false
+	default:
+		if out, err := exec.CommandContext(w.ctx, "sh", "-c", command).CombinedOutput(); err != nil {
+			w.t.Fatalf("GATEWAY_RESTART: %v: %s", err, out)
+		}
+	}
+	return true
+}
+
+// keepBusy writes the large API back unchanged until stop is called. The controller then handles the API's events
+// while keys come and go, which an idle gateway hardly ever does. The emulator only needs one event that waits.
+func (w *world) keepBusy() (stop func()) {
+	if w.Emulator != nil {
+		resume := w.Emulator.PauseEvents()
+		w.must(w.client.ResendAPIKeys(w.ctx, w.large.Handle))
+		// The provider rightly counts on the router after some polls.
+		timer := time.AfterFunc(5*w.poll, resume)
+		return func() { timer.Stop(); resume() }
+	}
+	// The limit keeps the controller from falling ever further behind.
+	busy, cancel := context.WithTimeout(w.ctx, 4*w.poll)
+	var group errgroup.Group
+	group.Go(func() (err error) {
+		for tick := time.Tick(w.poll / 30); err == nil && busy.Err() == nil; <-tick {
+			err = w.client.ResendAPIKeys(w.ctx, w.large.Handle)
+		}
+		return err
+	})
+	<-time.After(w.poll) // The controller starts on the events with its next poll.
+	return func() { cancel(); w.must(group.Wait()) }
+}
+
+func (w *world) createByHand(p *parent) {
+	body, err := convert.RestAPI(p.Handle, p.restAPI(), nil, "")
+	w.must(err)
+	w.created = append(w.created, p.APIKeyParent)
+	_, err = w.client.CreateRestAPI(w.ctx, body)
+	w.must(err)
+}
+
+// settledRouter returns the router after all writes so far. Events are delivered in order, so it creates one more
+// API and waits for that.
+func (w *world) settledRouter() (r router) {
+	marker := w.newParent(gateway.KindRestAPI, life.Keys, 1)
+	w.createByHand(marker)
+	w.await(func() (err error) {
+		if r = w.Emulator; w.Emulator == nil {
+			r, err = xds.Read(w.ctx, os.Getenv("GATEWAY_XDS"))
+			w.must(err)
+		}
+		if status := r.Call(marker.call(0, "")).Status; status == http.StatusNotFound || status == http.StatusInternalServerError {
+			return errors.New("the router lacks a new API; is GATEWAY_XDS that of this gateway?")
+		}
+		return nil
+	})
+	w.must(w.client.DeleteRestAPI(w.ctx, marker.Handle))
+	return r
+}
+
+// tidy deletes the parents, and with them all keys and subscriptions. It needs no provider, which may have failed.
+func (w *world) tidy() {
+	ctx := context.WithoutCancel(w.ctx)
+	for _, p := range w.created {
+		remove := w.client.DeleteRestAPI
+		if p.Kind == gateway.KindLLMProvider {
+			remove = w.client.LLMProviders().Delete
+		}
+		if err := remove(ctx, p.Handle); err != nil && !gateway.IsNotFound(err) {
+			w.t.Errorf("the %s is left at the gateway: %v", p, err)
+		}
+	}
+}
