@@ -23,6 +23,7 @@ import (
 	"errors"
 	"fmt"
 	"regexp"
+	"slices"
 	"strconv"
 	"strings"
 	"time"
@@ -96,6 +97,11 @@ func (r APIKeyRecord) digestOf(value gateway.Secret) string {
 
 // IsPlaceholder reports whether the record is that of an APIKeyPlaceholder.
 func (r APIKeyRecord) IsPlaceholder() bool { return r.Owner != "" && r.IssuedAt.Unix() == 0 }
+
+// WithoutPlaceholders returns the keys that callers may have.
+func WithoutPlaceholders(keys []gateway.APIKey) []gateway.APIKey {
+	return slices.DeleteFunc(slices.Clone(keys), func(k gateway.APIKey) bool { return ReadAPIKeyRecord(&k).IsPlaceholder() })
+}
 
 // APIKeyPlaceholder returns the request for a key whose value nobody knows. keepUntil may be zero.
 func APIKeyPlaceholder(name, owner string, keepUntil time.Time) gateway.APIKeyWrite {

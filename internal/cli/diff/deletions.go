@@ -259,7 +259,7 @@ func (d *deletions) addKeys(ctx context.Context, it *item) error {
 	if err != nil {
 		return fmt.Errorf("it would be deleted, but its keys cannot be listed: %w", err)
 	}
-	for _, k := range keys {
+	for _, k := range convert.WithoutPlaceholders(keys) {
 		d.addDependent(it, Dependent{Kind: v1alpha1.ApiKeyKind, ID: k.Name}, inventory.KeyID(parent, k.Name))
 	}
 	return nil

@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -135,6 +136,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, asked call) (*fa
 		}
 		if a.Kind.HasKeys() {
 			f.keys, f.keysErr = gw.ListAPIKeys(ctx, a.parent())
+			f.keys = convert.WithoutPlaceholders(f.keys)
 		}
 	}
 	return f, ctx.Err()

@@ -279,11 +279,15 @@ func TestReports(t *testing.T) {
 			w.gw.AddAPI("films")
 			w.subscribe("shop", "films", "ACTIVE", "")
 		}},
-		"Mistyped":        {setup: active, caller: "typo", code: 1, want: []string{"mistyped"}},
-		"Unowned":         {setup: func(w *world) { w.subscribeAtGateway("shop", "books", "ACTIVE", "") }, caller: "shop", code: 2, want: []string{"never reveals a token"}},
-		"NotInForce":      {setup: subscribed("ACTIVE", func(s *v1alpha1.Subscription) { s.Status.Conditions = nil }), caller: "shop", code: 2, want: []string{"TokenInForce"}},
-		"Key":             {api: with(keyPolicy), setup: func(w *world) { w.addKey("app", "books", false) }, caller: "app", want: []string{"a key in the header X-Key"}},
-		"SuspendedKey":    {api: with(keyPolicy), setup: func(w *world) { w.addKey("app", "books", true) }, caller: "app", code: 1, want: []string{"401", "spec.suspended: false in ApiKey default/app"}},
+		"Mistyped":     {setup: active, caller: "typo", code: 1, want: []string{"mistyped"}},
+		"Unowned":      {setup: func(w *world) { w.subscribeAtGateway("shop", "books", "ACTIVE", "") }, caller: "shop", code: 2, want: []string{"never reveals a token"}},
+		"NotInForce":   {setup: subscribed("ACTIVE", func(s *v1alpha1.Subscription) { s.Status.Conditions = nil }), caller: "shop", code: 2, want: []string{"TokenInForce"}},
+		"Key":          {api: with(keyPolicy), setup: func(w *world) { w.addKey("app", "books", false) }, caller: "app", want: []string{"a key in the header X-Key"}},
+		"SuspendedKey": {api: with(keyPolicy), setup: func(w *world) { w.addKey("app", "books", true) }, caller: "app", code: 1, want: []string{"401", "spec.suspended: false in ApiKey default/app"}},
+		"Placeholder": {api: with(keyPolicy), caller: "app", code: 1, want: []string{"401", "spec.suspended: false"}, setup: func(w *world) {
+			w.addKey("app", "books", true)
+			w.do(http.MethodPost, "/rest-apis/books/api-keys", `{"name":"app","externalRefId":"crossplane:0:000000006774859e:owner"}`)
+		}},
 		"TokenForKey":     {api: with(keyPolicy), setup: active, caller: "shop", code: 1, want: []string{"401: the route needs a key"}},
 		"TokenAndKey":     {api: with(keyPolicy, tokenPolicy), setup: active, caller: "shop", code: 2, want: []string{"one at a time"}},
 		"JWT":             {api: with(gateway.Policy{Name: "jwt-auth", Version: "v1"}, tokenPolicy), code: 2, want: []string{"jwt-auth v1 is beyond", "it gets 403"}},

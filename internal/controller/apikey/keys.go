@@ -48,7 +48,7 @@ type keySet struct {
 
 // decideKeys assigns keys to values. Checksum is that of the last value, if known.
 func decideKeys(l location, v value, checksum string) keySet {
-	keys := slices.DeleteFunc(slices.Clone(l.keys), func(k gateway.APIKey) bool { return recordOf(k).IsPlaceholder() })
+	keys := convert.WithoutPlaceholders(l.keys)
 	// Sort by the time of issue first: an old key is created again when its expiry changes, and then looks new.
 	slices.SortFunc(keys, func(a, b gateway.APIKey) int {
 		return cmp.Or(issueOf(b).Compare(issueOf(a)), b.CreatedAt.Compare(a.CreatedAt))
