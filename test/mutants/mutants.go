@@ -366,6 +366,11 @@ var mutants = []mutant{
 		test: "TestDeletionWaitsForLostCreate",
 	},
 	{
+		name: "router-keeps-new-key", promise: "Y15",
+		pkg: apiKey, fn: "external.isEarly", edit: returns("false"),
+		test: "TestNewKeyEndsAtTheRouter",
+	},
+	{
 		name: "publishes-key-before-router", promise: "Y9",
 		pkg: apiKey, fn: "external.awaitRouter", edit: returns("false"),
 		test: "TestRotationRefusesNoCall",
