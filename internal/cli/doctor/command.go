@@ -49,7 +49,7 @@ type Command struct {
 func (*Command) Help() string {
 	return `The report begins with the resources that fail, grouped by cause. That part needs no gateway login. It covers the namespace of -n. Without -n, it covers all namespaces, or that of the context if you may not list all.
 
-The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code.
+The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code. A run without --provider-config and --endpoint can pass without a gateway login, so name the gateway in CI.
 
 Examples:
 
@@ -92,13 +92,15 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	r := &Report{Findings: []Finding{}, NotChecked: []Gap{}}
 	gw, noGateway := c.Gateway(ctx, env)
 	readCluster := c.checkCluster(ctx, env, gw, r)
+	// A run that names a gateway must check it. Otherwise a CI gate would pass once it loses the login.
+	isTeamRun := !c.Named() && kerrors.IsForbidden(noGateway)
 	switch {
 	case noGateway == nil:
 		c.checkGateway(ctx, env, gw, r)
-	case readCluster && kerrors.IsForbidden(noGateway):
+	case isTeamRun && readCluster:
 		// A team has no gateway login, and still gets the report on its own resources.
 		findings{r, "access"}.skip("the gateway", "you may not read the provider config or its credentials", nil)
-	case kerrors.IsForbidden(noGateway) && env.Namespace == "":
+	case isTeamRun && env.Namespace == "":
 		return fmt.Errorf("%w; to check only your team's resources, name their namespace with -n", noGateway)
 	case len(r.Findings) > 0:
 		findings{r, "access"}.refused("the gateway", noGateway)

@@ -139,7 +139,13 @@ func TestResourcesAndExitCode(t *testing.T) {
 		code    int
 		reports bool
 	}{
-		"Team":           {reason: "A role that the user lacks does not change the exit code.", cluster: asTeam(healthy)},
+		"Team":             {reason: "A role that the user lacks does not change the exit code.", cluster: asTeam(healthy)},
+		"NamedGateway":     {reason: "A CI gate that loses its permission to read the login must fail.", cluster: asTeam(healthy), args: []string{"--provider-config", "default"}, code: 2},
+		"NamedInNamespace": {reason: "-n does not excuse a named gateway.", cluster: asTeam(healthy), args: []string{"--provider-config", "default", "-n", "default"}, code: 2},
+		"NamedWithFailures": {
+			reason:  "The failures are printed, and the unread gateway decides the exit code.",
+			cluster: asTeam(reporting("default", "failing", v1alpha1.ReasonConflict, "the ID is taken")), args: []string{"--provider-config", "default"}, code: 2, reports: true,
+		},
 		"NoGateway":      {reason: "The failures are printed, although the gateway cannot be read.", cluster: asAdmin, code: 2, reports: true},
 		"OtherNamespace": {reason: "-n limits the check.", cluster: asAdmin, args: []string{"-n", "default"}, code: 2},
 		"OtherGateway":   {reason: "--provider-config limits the check.", cluster: asAdmin, args: []string{"--provider-config", "staging"}, code: 2},
