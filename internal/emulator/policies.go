@@ -52,7 +52,28 @@ var shippedPolicies = map[string][]string{
 
 // lacksPolicy reports whether the gateway's image has a policy in no version.
 func (g *Gateway) lacksPolicy(name string) bool {
-	return slices.Contains(g.options.MissingPolicies, name) || name == policyMTLS && !g.store.version.since2026100()
+	return slices.Contains(g.store.missingPolicies, name) || name == policyMTLS && !g.store.version.since2026100()
+}
+
+// RestartWithout restarts the gateway with an image that lacks the named policies, in place of
+// Options.MissingPolicies.
+func (g *Gateway) RestartWithout(policies ...string) {
+	g.store.lock()
+	g.store.missingPolicies = policies
+	g.store.mu.Unlock()
+	g.Restart()
+}
+
+// skipMissingPolicies leaves the policies that the image lacks out of the chains. A gateway logs
+// an error for each, and serves the route.
+func (s *store) skipMissingPolicies(routes []route) []route {
+	if len(s.missingPolicies) == 0 {
+		return routes
+	}
+	for i, r := range routes {
+		routes[i].chain = slices.DeleteFunc(slices.Clone(r.chain), func(p step) bool { return slices.Contains(s.missingPolicies, p.name) })
+	}
+	return routes
 }
 
 // hasPolicy reports whether the gateway's image has a policy in a major version.

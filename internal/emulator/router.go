@@ -135,7 +135,7 @@ func (s *store) loadAPI(a *apiRow) {
 	}
 	s.router.serve(&servedArtifact{
 		seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), name: spec.DisplayName, deployed: a.deployed,
-		routes: apiRoutes(spec), certificates: apiCertificates(spec),
+		routes: s.skipMissingPolicies(apiRoutes(spec)), certificates: apiCertificates(spec),
 	})
 	for _, k := range s.keys {
 		if k.parentID == a.uuid {
@@ -157,7 +157,7 @@ func (s *store) loadArtifact(kind Kind, a *artifactRow) {
 	a.built = built
 	s.router.serve(&servedArtifact{
 		seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, name: spec.DisplayName, deployed: a.deployed,
-		routes: artifactRoutes(kind, built), certificates: artifactCertificates(kind, spec),
+		routes: s.skipMissingPolicies(artifactRoutes(kind, built)), certificates: artifactCertificates(kind, spec),
 	})
 }
 

@@ -111,13 +111,16 @@ type store struct {
 	newID      func() string
 	last       time.Time
 	seq        uint64
-	apis       map[string]*apiRow
-	plans      map[string]*planRow
-	subs       map[string]*subscriptionRow
-	trust      trustStore
-	keys       []*keyRow
-	templates  map[string]*templateRow
-	secrets    map[string]*secretRow
+
+	// missingPolicies are those that the running image lacks.
+	missingPolicies []string
+	apis            map[string]*apiRow
+	plans           map[string]*planRow
+	subs            map[string]*subscriptionRow
+	trust           trustStore
+	keys            []*keyRow
+	templates       map[string]*templateRow
+	secrets         map[string]*secretRow
 	// artifacts are those of artifactKinds, by kind and handle.
 	artifacts map[Kind]map[string]*artifactRow
 	// unknownFields are fields of an artifact's spec that the gateway drops.
@@ -137,6 +140,7 @@ type store struct {
 
 func newStore(o Options) *store {
 	s := &store{generation: o.Generation, gatewayID: o.GatewayID, now: o.Now, newID: o.NewID, env: o.Env, router: newRouter(), backends: map[string]Backend{}}
+	s.missingPolicies = o.MissingPolicies
 	s.events.poll, s.events.loseOvertaken = o.RouterPoll, o.LoseOvertakenEvents
 	if o.RouterPoll > 0 {
 		s.events.lastTick = o.Now()

@@ -36,6 +36,8 @@ limitations under the License.
 //	                    as localhost:18000,localhost:18001
 //	GATEWAY_RESTART     a shell command that restarts the controller, and ends
 //	                    once it answers again
+//	GATEWAY_KEY_POLICY_FILE  the controller's definition of api-key-auth. One check
+//	                    renames it for a while, which turns off all key checks
 //	GATEWAY_EVENT_POLL  the controller's event_hub.poll_interval, if that is 3s or more
 //
 // With GATEWAY_XDS, the router's checks read the controller's snapshots through
