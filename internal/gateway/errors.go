@@ -143,6 +143,8 @@ type Error struct {
 
 	// deprecated is true if the response has a Deprecation header.
 	deprecated bool
+	// missingPolicies are those of the request that the gateway's image lacks. They are not redacted.
+	missingPolicies map[policyID]bool
 }
 
 // Error returns the failure as one sentence.

@@ -54,8 +54,9 @@ var managedKinds = []traits{
 		storedWhole:   []string{"specVersion", "tools", "resources", "prompts"},
 		alteredInAuth: alteredCharacters{inText: "%'"},
 		updateNotFound: &trueCause{
-			reason:  ReasonInvalid,
-			message: "the gateway gives this answer, and no reason, to any invalid update; check specVersion, and the names, versions and params of the policies",
+			reason: ReasonInvalid,
+			message: "the gateway gives this answer, and no reason, to any invalid update; check specVersion, and the names, versions and params of the policies; " +
+				"a deployed MCP proxy is served without any policy whose version the gateway's image has lost",
 		},
 	},
 	{kind: KindLLMProviderTemplate, path: llmProviderTemplates().path, listsFromMemory: true},

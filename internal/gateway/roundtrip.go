@@ -193,6 +193,7 @@ func (c *Client) describeFailure(fail *Error, resp *http.Response, body []byte, 
 	// The format of authentication failures identifies the gateway only with a 401 or 403.
 	fail.Envelope = isEnvelope && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
 	fail.Reason, fail.Subject = classify(fail.Kind, fail.Verb, resp.StatusCode, env, fail.Envelope)
+	fail.missingPolicies = missingPolicies(env.message, env.fields)
 	// Trim a trailing colon, which is left when the cause was empty or was removed by clean.
 	fail.Message = strings.TrimRight(red.clean(env.message, ephemeral), ":;, ")
 	for _, f := range env.fields {

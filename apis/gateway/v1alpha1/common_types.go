@@ -83,6 +83,10 @@ const (
 	TypeStalled xpv2.ConditionType = "Stalled"
 )
 
+// ReasonPolicySkipped is the reason of a false Ready if a refused update has shown that the gateway serves
+// the object without one of its policies.
+const ReasonPolicySkipped xpv2.ConditionReason = "PolicySkipped"
+
 // Reasons of the condition Applied.
 const (
 	ReasonApplied            xpv2.ConditionReason = "Applied"

@@ -85,6 +85,7 @@ func decide(c call, f *facts) *Report {
 	if best, vhost := takers(c, all); len(best) > 0 {
 		r.Route = best[0].String()
 		f.judgeRivals(r, best)
+		r.doubt(best[0].of.skippedPolicy())
 		f.judgePolicies(r, c, best[0])
 	} else if near, miss, ok := nearest(c, all, vhost); ok {
 		r.Nearest = near.String()

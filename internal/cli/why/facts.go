@@ -23,6 +23,9 @@ import (
 	"net/url"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -69,6 +72,17 @@ type artifact struct {
 
 func (a *artifact) parent() gateway.APIKeyParent {
 	return gateway.APIKeyParent{Kind: a.Kind, Handle: a.Metadata.Name}
+}
+
+// skippedPolicy returns the provider's report that the gateway does not run a policy that it lists, or "".
+func (a *artifact) skippedPolicy() string {
+	if a.owner == nil {
+		return ""
+	}
+	if ready := a.owner.GetCondition(xpv2.TypeReady); ready.Reason == v1alpha1.ReasonPolicySkipped {
+		return fmt.Sprintf("%s reports that %s", a.owner, ready.Message)
+	}
+	return ""
 }
 
 // edit says where to make a change. Crossplane would undo one in a composed resource.

@@ -72,7 +72,9 @@ func (e *external[M, O, D]) report(mg M, err error) error {
 	} else {
 		e.memory.causes.Delete(mg.GetUID())
 	}
-	return rules.Report(mg, err)
+	reported := rules.Report(mg, err)
+	markSkippedPolicy(mg, err)
+	return reported
 }
 
 func (e *external[M, O, D]) blockedBy(mg M) rules.Cause {

@@ -42,6 +42,9 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 		return err
 	}
 	updated, err := e.sendUpdate(request, mg, s)
+	if gateway.MayLackPolicy(err) {
+		err = e.handleLostPolicy(request, mg, s, err)
+	}
 	done()
 	if err != nil {
 		if len(s.differences) > 0 {
