@@ -34,6 +34,19 @@ data:
           return c ~= nil and (c.observedGeneration == nil or c.observedGeneration == obj.metadata.generation)
         end
 
+        local stalled, reconciling = conditions["Stalled"], conditions["Reconciling"]
+        if current(stalled) then
+          return {status = "Degraded", message = stalled.message}
+        end
+        -- A pause that holds back a withdrawal or a rotation is Stalled.
+        if synced ~= nil and synced.reason == "ReconcilePaused" then
+          if reconciling == nil and obj.status.observedGeneration == obj.metadata.generation then
+            health.status = "Healthy"
+          end
+          health.message = "is paused"
+          return health
+        end
+
         if current(applied) and applied.status == "False" then
           health.message = applied.message
           -- An ApiKey's access has ended once the gateway lacks the key, or has expired it.
@@ -71,7 +84,9 @@ data:
             TokenSecretMissing = true,
             ValueSecretMissing = true,
           }
-          if not passes[applied.reason] then
+          -- The rest of a commit may end any other problem, so the provider waits before it reports Stalled.
+          local waits = current(reconciling) and applied.reason ~= "CredentialLeaked"
+          if not passes[applied.reason] and not waits then
             health.status = "Degraded"
           end
           return health
@@ -147,12 +162,15 @@ data:
           ApprovalPending = true, PlanPending = true, NotReady = true, ProductNotReady = true,
           ProductMissing = true, ProviderMissing = true, ClaimMissing = true, ApiMissing = true, PlanMissing = true, TokenSecretMissing = true,
         }
+        -- These reasons never make a resource Stalled. Any other does if the rest of the commit does not end it.
+        local lasts = {ApiUnknown = true, PlanUnknown = true, CredentialLeaked = true, GatewayUnavailable = true}
         -- Ready stays True while an edit is refused, or the gateway cannot be reached.
         for _, name in ipairs({"Accepted", "Applied", "ApisReady", "PlansReady", "ModelReady"}) do
           local c = conditions[name]
           if c ~= nil and c.status ~= "True" then
             health.message = c.message
-            if not passes[c.reason] and (c.status == "False" or ready.status == "True") then
+            local waits = c.status == "False" and (conditions["Reconciling"] or {}).status == "True" and not lasts[c.reason]
+            if not passes[c.reason] and not waits and (c.status == "False" or ready.status == "True") then
               health.status = "Degraded"
             end
             return health

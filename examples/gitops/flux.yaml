@@ -1,5 +1,5 @@
 # Two Kustomizations for Flux 2.5 or later. Flux waits until the gateway has every resource, and
-# fails at once on an error that needs your action. It needs no rule for that: see docs/gitops.md.
+# fails on an error that needs your action. It needs no rule for that: see docs/gitops.md.
 # The rules below cover only the states that a resource's conditions cannot show.
 #
 # While Flux waits, it applies no further commit of that Kustomization. Subscriptions, keys and
@@ -83,6 +83,7 @@ spec:
     kind: APIAccess
     failed: >-
       status.conditions.exists(c, c.type == 'Ready' && c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
+      !status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True') &&
       status.conditions.exists(c, c.type in ['Accepted', 'Applied'] && c.status == 'False' &&
       !c.reason.endsWith('Missing') && !(c.reason in ['PlanPending', 'ApprovalPending', 'Replacing', 'Deleting',
       'NotAccepted', 'ProductNotReady', 'ApiUnknown', 'PlanUnknown', 'GatewayUnavailable']))

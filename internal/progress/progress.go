@@ -32,33 +32,31 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// Decide returns the condition Reconciling or Stalled for a resource, or nil if the gateway has all of
-// its spec. withdrawal is the result of withdrawal.Pending.
+// Decide returns the condition Reconciling or Stalled for a resource whose state stays as it is. It returns nil
+// if the provider has nothing left to do. withdrawal is the result of withdrawal.Pending.
 func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
+	if current(mg, xpv2.TypeSynced).Reason == xpv2.ReasonReconcilePaused {
+		return decidePaused(mg, withdrawal)
+	}
 	applied, ready, drifted := current(mg, v1alpha1.TypeApplied), current(mg, xpv2.TypeReady), current(mg, v1alpha1.TypeDrifted)
 	synced := mg.GetCondition(xpv2.TypeSynced)
 
 	// An ApiKey whose access has ended is neither Applied nor Ready, although the gateway matches its spec.
 	ended := applied.Status == corev1.ConditionFalse && EndsAccess(applied.Reason)
-	works := applied.Status == corev1.ConditionTrue && ready.Status == corev1.ConditionTrue
+	// Whoever forbids updates accepts that the gateway differs, but not that an old credential stays.
+	owed := withdrawal != "" || awaitsRotation(mg)
+	mayDiffer := drifted.Status == corev1.ConditionTrue && applied.Reason == "" && !owed
+	works := (applied.Status == corev1.ConditionTrue || mayDiffer) && ready.Status == corev1.ConditionTrue
 	done := (ended || works) && withdrawal == "" && !meta.WasDeleted(mg)
-	paused := synced.Reason == xpv2.ReasonReconcilePaused
 	failed := synced.Status == corev1.ConditionFalse
 
 	switch {
-	case done && (paused || !failed):
+	case done && !failed:
 		return nil
-	case paused:
-		return stalled(synced.Reason, "the resource is paused, so the gateway gets none of its changes; "+
-			"remove the annotation "+meta.AnnotationKeyReconciliationPaused+", and do not leave spec.managementPolicies empty")
-	case applied.Status == corev1.ConditionFalse && NeedsAction(applied.Reason):
+	case applied.Status == corev1.ConditionFalse && !IsWait(applied.Reason) && (owed || mayWrite(mg)):
 		return stalled(applied.Reason, applied.Message)
 	case ended && !failed && withdrawal != "":
-		// The reason of Applied says that access has ended, which is not yet true at the router.
-		if stale := mg.GetCondition(v1alpha1.TypeStaleAtRouter); stale.Status == corev1.ConditionTrue {
-			return reconciling(stale.Reason, stale.Message)
-		}
-		return reconciling(v1alpha1.ReasonNotApplied, applied.Message)
+		return decideEndingKey(mg, applied)
 	case applied.Status == corev1.ConditionFalse, applied.Status == corev1.ConditionUnknown:
 		return reconciling(applied.Reason, applied.Message)
 	case failed && meta.WasDeleted(mg):
@@ -67,7 +65,7 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 		return reconciling(synced.Reason, synced.Message)
 	case meta.WasDeleted(mg):
 		return reconciling(xpv2.ReasonDeleting, "the resource is being deleted")
-	case drifted.Status == corev1.ConditionTrue:
+	case drifted.Status == corev1.ConditionTrue && owed:
 		return stalled(drifted.Reason, drifted.Message+"; add Update to spec.managementPolicies, or change the spec to match the gateway")
 	case withdrawal != "":
 		return reconciling(v1alpha1.ReasonNotApplied, withdrawal)
@@ -75,6 +73,17 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 		return reconciling(ready.Reason, ready.Message)
 	}
 	return reconciling(v1alpha1.ReasonNotApplied, "the provider has not applied the latest spec yet")
+}
+
+// decideEndingKey is for an ApiKey whose condition Applied says that access has ended, which is not yet true at the router.
+func decideEndingKey(mg resource.Managed, applied xpv2.Condition) *xpv2.Condition {
+	if stale := mg.GetCondition(v1alpha1.TypeStaleAtRouter); stale.Status == corev1.ConditionTrue {
+		return reconciling(stale.Reason, stale.Message)
+	}
+	if !mayEndKey(mg) {
+		return stalled(v1alpha1.ReasonNotApplied, applied.Message)
+	}
+	return reconciling(v1alpha1.ReasonNotApplied, applied.Message)
 }
 
 // current returns a condition, or the zero value if the condition describes an earlier spec.
@@ -98,14 +107,13 @@ func AwaitsObject(r xpv2.ConditionReason) bool {
 	return missing || strings.HasSuffix(string(r), "Pending")
 }
 
-// NeedsAction reports whether a reason of a false Applied lasts until somebody acts. Any other reason
-// ends by itself, or with another object of the same commit, so a deployment should wait.
-func NeedsAction(r xpv2.ConditionReason) bool {
-	temporary := []xpv2.ConditionReason{
+// IsWait reports whether a reason of a false Applied names something that is still to come, and that can take
+// any time. A Secret from a secret store, for example, looks like a misspelt name until it arrives.
+func IsWait(r xpv2.ConditionReason) bool {
+	waits := []xpv2.ConditionReason{
 		v1alpha1.ReasonReplacing, v1alpha1.ReasonCredentialLeaked, v1alpha1.ReasonCertificateNotYetValid, v1alpha1.ReasonGatewayUnavailable,
-		v1alpha1.ReasonRouteConflict, v1alpha1.ReasonKeyExpired, v1alpha1.ReasonAuthMissing, v1alpha1.ReasonAuthHeaderMismatch,
 	}
-	return !slices.Contains(temporary, r) && !AwaitsObject(r) && !EndsAccess(r)
+	return slices.Contains(waits, r) || AwaitsObject(r) || EndsAccess(r)
 }
 
 func reconciling(r xpv2.ConditionReason, message string) *xpv2.Condition {

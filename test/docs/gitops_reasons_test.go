@@ -236,6 +236,12 @@ func TestHealthOfEveryReason(t *testing.T) {
 		}
 	}
 
+	// A renamed access waits for the old access's Secret.
+	add(composites, "APIAccess", report{"Accepted", "False", "SecretNameTaken"}, nil, "Pending")
+	renamed, _ := objects[len(objects)-1]["status"].(map[string]any)
+	conditions, _ := renamed["conditions"].([]any)
+	renamed["conditions"] = append(conditions, map[string]any{"type": "Reconciling", "status": "True", "reason": "SecretNameTaken"})
+
 	// A key that is still at the gateway has ended only if the gateway has expired it.
 	const created, past, future = "2030-01-01T00:00:00.000000Z", "2030-01-01T00:00:00Z", "2030-01-03T00:00:00Z"
 	for _, reason := range endings {

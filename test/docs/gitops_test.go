@@ -200,7 +200,7 @@ func TestHealth(t *testing.T) {
 		want{"Being replaced", patched(partner, `{"metadata":{"annotations":{"`+group+`/rotate-token":"1"}}}`, says("Applied", "False", "Replacing")), "Progressing", "InProgress", ""},
 	)
 
-	all = append(all, want{"A name that is taken", patched(plan, `{"spec":{"forProvider":{"planName":"Bronze"}}}`, says("Applied", "False", "Conflict")), "Degraded", "Failed", "Bronze"})
+	all = append(all, want{"A name that the same commit may free", patched(plan, `{"spec":{"forProvider":{"planName":"Bronze"}}}`, says("Applied", "False", "Conflict")), "Progressing", "InProgress", "Bronze"})
 	patched(plan, `{"spec":{"forProvider":{"planName":"Gold"}}}`, ready)
 
 	// A plan in use does not go.
@@ -210,6 +210,12 @@ func TestHealth(t *testing.T) {
 	all = append(all, want{"Being deleted, and in use", must(w.until(ctx, plan, func(c map[string]map[string]any) bool { return c["Synced"]["status"] == "False" })), "Progressing", "Terminating", "in use"})
 
 	all = append(all, want{"Observed", patched(api, `{"spec":{"managementPolicies":["Observe"]}}`, func(c map[string]map[string]any) bool { return c["Drifted"]["status"] == "False" }), "Healthy", "Current", ""})
+
+	all = append(all,
+		want{"Observed, and different", patched(api, `{"spec":{"forProvider":{"displayName":"Other"}}}`, says("Drifted", "True", "Drifted")), "Healthy", "Current", ""},
+		want{"Paused", patched(api, `{"spec":{"managementPolicies":[]}}`, says("Synced", "False", "ReconcilePaused")), "Healthy", "Current", "paused"},
+	)
+	patched(api, `{"spec":{"managementPolicies":["Observe"]}}`, says("Synced", "True", "ReconcileSuccess"))
 
 	all = append(all, want{"Revoked, but only observed", patched(subscription, `{"spec":{"managementPolicies":["Observe"],"forProvider":{"status":"REVOKED"}}}`, says("Drifted", "True", "Drifted")), "Degraded", "Failed", "REVOKED"})
 	all = append(all, want{"Revoked", patched(subscription, `{"spec":{"managementPolicies":["*"]}}`, func(c map[string]map[string]any) bool {

@@ -140,7 +140,7 @@ func TestHealthAwaitsRotation(t *testing.T) {
 		for _, kind := range c.kinds {
 			o := unstructured.Unstructured{Object: reporting(group, kind, applied(kind, "Applied"), nil)}
 			if c.condition != (report{}) {
-				o.Object = reporting(group, kind, c.condition, nil)
+				o.Object = reporting(group, kind, c.condition, map[string]any{"id": "any"})
 			}
 			if c.handled != "" {
 				if err := unstructured.SetNestedField(o.Object, c.handled, "status", "atProvider", "handledRotation"); err != nil {

@@ -17,6 +17,8 @@ limitations under the License.
 package scenario
 
 import (
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -25,6 +27,7 @@ import (
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // KStatus returns what Helm and Flux make of a resource. It uses their library.
@@ -46,13 +49,18 @@ func (e *Env) WantKStatus(mg resource.Managed, want status.Status) {
 }
 
 // checkKStatus runs after each reconcile of every scenario that has stored its status. A reconcile that has
-// failed, or left a part of the spec unapplied, must not look like a success.
+// failed, or left a part of the spec unapplied, must not look like a success, unless the user has forbidden updates.
 func (e *Env) checkKStatus(mg resource.Managed, failure error) {
 	e.t.Helper()
 	applied := mg.GetCondition(v1alpha1.TypeApplied)
 	succeeded := failure == nil && applied.Status == corev1.ConditionTrue && applied.ObservedGeneration == mg.GetGeneration() &&
 		mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
-	if got := e.KStatus(mg); got.Status == status.CurrentStatus && !succeeded {
+	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
+	excused := failure == nil && (meta.IsPaused(mg) || !policies.ShouldUpdate())
+	if ours, ok := mg.(v1alpha1.Managed); ok && withdrawal.Pending(ours, false, e.Now()) != "" {
+		excused = false
+	}
+	if got := e.KStatus(mg); got.Status == status.CurrentStatus && !succeeded && !excused {
 		e.t.Fatalf("kstatus calls %s current, but its conditions are %v, and the reconcile's error is %v", mg.GetName(), conditionsOf(mg), failure)
 	}
 }

@@ -93,7 +93,7 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 	observed, err := a.Gateway.ObserveLLMProviderTemplate(ctx, read, handle)
 	if convert.IsBuiltInTemplate(handle, observed) && !a.ObserveOnly() {
 		return nil, rules.Problemf(v1alpha1.ReasonRefused, "the template %q is built into the gateway and can only be observed; "+
-			"set spec.managementPolicies to [Observe], or choose another handle with the annotation crossplane.io/external-name", handle)
+			"set spec.managementPolicies to [Observe], or choose another handle with the annotation crossplane.io/external-name", handle).Final()
 	}
 	return observed, err
 }
@@ -118,11 +118,11 @@ func (a adapter) Delete(ctx context.Context, observed *object) error {
 func (a adapter) Validate(_ context.Context, mg managed, desired body, observed *object) error {
 	if field, want, has := convert.ImmutableTemplateField(desired.Spec, observed); field != "" {
 		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.%s is %q, but the gateway has %q and cannot change it; "+
-			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has)
+			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has).Final()
 	}
 	if desired.Spec.ManagedBy == convert.BuiltInManager {
 		// If the template lost its owner annotation, the provider would mistake it for a built-in template.
-		return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.managedBy is %q, which marks the gateway's built-in templates; remove the field, or choose another value", convert.BuiltInManager)
+		return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.managedBy is %q, which marks the gateway's built-in templates; remove the field, or choose another value", convert.BuiltInManager).Final()
 	}
 	path, err := convert.LLMProviderTemplateExpression(desired.Spec)
 	if err != nil || path == "" || !a.Target.ExpressionsDenied {

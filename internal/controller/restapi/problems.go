@@ -118,7 +118,7 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 		// Unless it is configured otherwise, the gateway's default main host is *.
 		for host := range strings.SplitSeq(cmp.Or(v.Main, "*"), ";") {
 			if strings.TrimSpace(host) == v.Sandbox {
-				return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.vhosts.sandbox is %q, which is also in vhosts.main; the gateway would store the API but not serve it; choose another sandbox host, or remove spec.forProvider.upstream.sandbox", v.Sandbox)
+				return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.vhosts.sandbox is %q, which is also in vhosts.main; the gateway would store the API but not serve it; choose another sandbox host, or remove spec.forProvider.upstream.sandbox", v.Sandbox).Final()
 			}
 		}
 	}

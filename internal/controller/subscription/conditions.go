@@ -51,6 +51,10 @@ const reasonForeignWrites xpv2.ConditionReason = "ForeignWrites"
 func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	f := e.Found
 	e.Found = spec.Findings{}
+	if noNews := f.TokenUnknown || f.Outcome == spec.Open; noNews && !e.Policies.ShouldUpdate() {
+		// Neither a restart nor an outage may make a forbidden rotation look done.
+		f.TokenHeld = e.CR.GetCondition(v1alpha1.TypeTokenInForce).Reason == v1alpha1.ReasonNotApplied
+	}
 	e.dropOutdated(f)
 	e.setContested(f)
 	e.setTokenInForce(f)
@@ -110,6 +114,8 @@ func (e *external) setContested(f spec.Findings) {
 
 func (e *external) setTokenInForce(f spec.Findings) {
 	switch {
+	case f.TokenHeld:
+		conditions.Set(e.CR, conditions.ValueHeld())
 	case f.Token != nil && f.ForeignWrites:
 		conditions.Set(e.CR, tokenUnsure("another client updated this subscription on the gateway, and may have changed its token"))
 	case f.Token != nil:

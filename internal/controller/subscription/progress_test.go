@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
@@ -133,6 +134,9 @@ func TestNoPendingWithdrawalWithoutSubscription(t *testing.T) {
 	w.wantPending(true)
 }
 
+func noPolicies(cr *v1alpha1.Subscription) { cr.Spec.ManagementPolicies = xpv2.ManagementPolicies{} }
+
+// contract: A17
 func TestKStatus(t *testing.T) {
 	cases := map[string]struct {
 		reason string
@@ -148,6 +152,13 @@ func TestKStatus(t *testing.T) {
 			reason: "The resource is Ready, but may not send the revocation.", want: kstatus.FailedStatus, says: "add Update",
 			edit: []change{status(v1alpha1.SubscriptionRevoked), policies(xpv2.ManagementActionObserve)},
 		},
+		"ObservedDrift": {reason: "The user has forbidden the update.", edit: []change{planName("Gold"), policies(xpv2.ManagementActionObserve)}, want: kstatus.CurrentStatus},
+		"NoPolicies":    {reason: "A pause is no failure.", edit: []change{noPolicies}, want: kstatus.CurrentStatus},
+		"PausedPlan": {
+			reason: "The edit ends no access.", want: kstatus.CurrentStatus,
+			edit: []change{planName("Gold"), annotated(meta.AnnotationKeyReconciliationPaused, "true")},
+		},
+		"NoPoliciesRevoked": {reason: "The token still passes.", edit: []change{noPolicies, status(v1alpha1.SubscriptionRevoked)}, want: kstatus.FailedStatus, says: "REVOKED"},
 		"PausedEdit": {
 			reason: "A paused resource keeps its conditions.", want: kstatus.FailedStatus, says: meta.AnnotationKeyReconciliationPaused,
 			edit: []change{status(v1alpha1.SubscriptionRevoked), annotated(meta.AnnotationKeyReconciliationPaused, "true")},
@@ -156,12 +167,70 @@ func TestKStatus(t *testing.T) {
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
 			w := newUnrecordedWorld(t, application("shop"))
+			w.addPlan("Gold")
 			w.settle("a")
 			w.edit("a", tc.edit...)
 			w.h.WantKStatus(w.stored("a"), kstatus.InProgressStatus)
 			if got := w.h.KStatus(w.h.Run(clientKey("a")).Stored); got.Status != tc.want || !strings.Contains(got.Message, tc.says) {
 				t.Errorf("%s\nwant %s with %q, got %+v", tc.reason, tc.want, tc.says, got)
 			}
+		})
+	}
+}
+
+// contract: A17
+func TestForbiddenRotationFails(t *testing.T) {
+	for name, forbid := range map[string]change{"Observed": policies(xpv2.ManagementActionObserve), "Paused": noPolicies} {
+		t.Run(name, func(t *testing.T) {
+			w := newUnrecordedWorld(t, generated, annotated(v1alpha1.AnnotationRotateToken, "1"))
+			w.settle("a")
+			w.edit("a", forbid)
+			w.h.WantKStatus(w.h.Run(clientKey("a")).Stored, kstatus.CurrentStatus)
+			w.edit("a", annotated(v1alpha1.AnnotationRotateToken, "2"))
+			w.h.WantKStatus(w.h.Run(clientKey("a")).Stored, kstatus.FailedStatus)
+		})
+	}
+}
+
+// contract: A17
+func TestForbiddenChangeOfTokenFails(t *testing.T) {
+	w := newUnrecordedWorld(t)
+	w.settle("a")
+	w.edit("a", policies(xpv2.ManagementActionObserve))
+	w.h.WantKStatus(w.settle("a"), kstatus.CurrentStatus)
+	w.setToken("tok", otherToken)
+	w.h.WantKStatus(w.settle("a"), kstatus.FailedStatus)
+	w.restart()
+	w.h.WantKStatus(w.settle("a"), kstatus.FailedStatus)
+	w.edit("a", policies(xpv2.ManagementActionAll))
+	w.h.WantKStatus(w.settle("a"), kstatus.CurrentStatus)
+}
+
+// Helm creates the new resource before it deletes the old one.
+//
+// contract: A17
+func TestConflictHasAGracePeriod(t *testing.T) {
+	for name, isRename := range map[string]bool{"Rename": true, "Copy": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newUnrecordedWorld(t)
+			w.settle("a")
+			w.add(subscription("b"))
+			want := func(s kstatus.Status) { t.Helper(); w.h.WantKStatus(w.h.Run(clientKey("b")).Stored, s) }
+			want(kstatus.InProgressStatus)
+			w.wait(progress.GracePeriod - time.Second)
+			w.h.Restart()
+			want(kstatus.InProgressStatus)
+			w.wait(time.Second)
+			if isRename {
+				w.h.DeleteAndWait(w.stored("a"))
+				want(kstatus.CurrentStatus)
+				return
+			}
+			want(kstatus.FailedStatus)
+			w.h.Restart()
+			want(kstatus.FailedStatus)
+			w.edit("b", application("another"))
+			want(kstatus.InProgressStatus)
 		})
 	}
 }

@@ -197,9 +197,9 @@ func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, pres
 	case b != nil:
 		return b.ID, false, nil
 	case name != "" && ref != "" && name != ref:
-		return "", false, rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q, but spec.forProvider.externalRefId is %q; both set the subscription's ID, so make them equal or remove either", name, ref)
+		return "", false, rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q, but spec.forProvider.externalRefId is %q; both set the subscription's ID, so make them equal or remove either", name, ref).Final()
 	case name != "" && ref == "" && !records.ValidID.MatchString(name):
-		return "", false, rules.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is not a valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name)
+		return "", false, rules.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is not a valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name).Final()
 	}
 	return cmp.Or(ref, name, string(cr.GetUID())), name != "", nil
 }
@@ -237,7 +237,7 @@ func checkImmutable(cr *v1alpha1.Subscription, b *record.Baseline, d spec.Desire
 
 func immutable(field, was, is string) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is)
+		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is).Final()
 }
 
 // post sends the create, and records its outcome.

@@ -66,6 +66,11 @@ func Drifted(fields []string) xpv2.Condition {
 	return New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", differenceMessage(fields))
 }
 
+// ValueHeld reports that the user's Secret has a new token or key, which the resource may not send.
+func ValueHeld() xpv2.Condition {
+	return New(v1alpha1.TypeTokenInForce, corev1.ConditionFalse, v1alpha1.ReasonNotApplied, "the gateway does not have the value in the Secret; add Update to spec.managementPolicies")
+}
+
 // Differs reports that a resource is not ready, because the gateway differs from its spec in the
 // given fields.
 func Differs(fields []string) xpv2.Condition {

@@ -108,7 +108,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 		return o, err
 	}
 	if why := checkHandle(o.key); why != "" && !meta.WasDeleted(mg) {
-		return o, &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
+		return o, rules.Problemf(v1alpha1.ReasonRefused, "%s", why).Final()
 	}
 	f := handleFacts{
 		words: s.words(), gatewayFacts: o.gatewayFacts(), handle: o.key, preset: o.preset,

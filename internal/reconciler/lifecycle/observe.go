@@ -137,6 +137,8 @@ func (e *external[M, O, D]) refuse(ctx context.Context, mg M, o observation[M, O
 			return err
 		}
 		e.clearStatus(mg)
+	case o.reason == v1alpha1.ReasonImmutableField:
+		return o.problem().Final()
 	case o.reason == v1alpha1.ReasonGatewayChanged && o.foundBy == byAttempt:
 		events.ReportPendingCreate(e.Recorder, mg, fmt.Sprintf("%s %q", e.def.Noun, o.identity.Name), o.gateway.GatewayID)
 	}

@@ -25,6 +25,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -50,6 +51,8 @@ type Problem struct {
 
 	// Conditions to set beside Applied and Ready.
 	Conditions []xpv2.Condition
+
+	outlook progress.Outlook
 }
 
 // A Cause is a kind of problem that ShouldRetry checks in a way of its own. Users do not see it.
@@ -79,6 +82,24 @@ func (p *Problem) Because(cause Cause) *Problem {
 	c.Cause = cause
 	return &c
 }
+
+// Final returns a copy of the problem that, as a reconcile's error, fails a deployment at once. Use it only if
+// no other object, and no later answer of the gateway, can end the problem.
+func (p *Problem) Final() *Problem {
+	c := *p
+	c.outlook = progress.Final
+	return &c
+}
+
+// Passing returns a copy of the problem that, as a reconcile's error, lets a deployment wait for as long as it lasts.
+func (p *Problem) Passing() *Problem {
+	c := *p
+	c.outlook = progress.Passing
+	return &c
+}
+
+// Outlook says whether the problem can end without an edit.
+func (p *Problem) Outlook() progress.Outlook { return p.outlook }
 
 // CauseOf returns the Cause of a Problem, or "" for any other error.
 func CauseOf(err error) Cause {

@@ -18,6 +18,7 @@ package scheduling
 
 import (
 	"context"
+	"errors"
 	"iter"
 	"strings"
 	"time"
@@ -46,7 +47,10 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 	*status.ObservedGeneration = mg.GetGeneration()
 
 	withdrawing := c.kind.pendingWithdrawal(ctx, c.options, mg)
-	cause := progress.Decide(mg, withdrawing)
+	state := stateFrom(ctx)
+	cause, retryAt := progress.Conclude(mg, withdrawing, state.outlook(), c.options.Clock.Now())
+	state.graceEnd = retryAt
+	ReconcileAt(ctx, retryAt)
 	if cause != nil && !strings.HasSuffix(cause.Message, withdrawing) {
 		// Helm and Flux print this message, and doctor reads it.
 		cause.Message = strings.TrimPrefix(cause.Message+"; "+withdrawing, "; ")
@@ -63,6 +67,20 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 	} else {
 		c.logFor(mg).Debug("The gateway lacks a part of the spec", "condition", cause.Type, "reason", cause.Reason, "message", cause.Message)
 	}
+}
+
+// outlook says whether the problem in the condition Applied can end without an edit.
+func (s *reconcileState) outlook() progress.Outlook {
+	var problem interface{ Outlook() progress.Outlook }
+	var blocked *blockedError
+	switch {
+	case errors.As(s.err, &problem):
+		return problem.Outlook()
+	case s.Created, s.err != nil && !errors.As(s.err, &blocked):
+		// Applied may be left from an earlier reconcile, whose problem this one has not met.
+		return progress.Passing
+	}
+	return progress.Unsure
 }
 
 // pendingWithdrawal describes a withdrawal that the gateway does not have yet, or returns "".

@@ -65,6 +65,8 @@ type reconcileState struct {
 
 	// due is the earliest time given to ReconcileAt, or zero.
 	due time.Time
+	// graceEnd is when the resource's problem makes it Stalled, or zero.
+	graceEnd time.Time
 	// settled is true if Observe found nothing to do.
 	settled bool
 	// keepPolling requests a requeue after the poll interval even if settled is true.

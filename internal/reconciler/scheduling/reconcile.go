@@ -166,7 +166,12 @@ func (r *reconciler[T]) next(mg T, fingerprint string, res reconcile.Result, sta
 	var blocked *blockedError
 	if errors.As(state.err, &blocked) && !meta.WasDeleted(mg) {
 		r.requeues.forget(uid)
-		wait := r.blocked.block(uid, fingerprint, r.clock.Now(), blocked.atMost)
+		now, atMost := r.clock.Now(), blocked.atMost
+		if !state.graceEnd.IsZero() {
+			// Only a retry can show that the problem has outlasted its grace period.
+			atMost = min(atMost, state.graceEnd.Sub(now))
+		}
+		wait := r.blocked.block(uid, fingerprint, now, atMost)
 		r.options.Metrics.Blocked(gateway.Kind(r.kind.GroupVersionKind.Kind))
 		return requeueLowPriority(nonZero(r.untilNextCheck(wait)))
 	}

@@ -202,6 +202,16 @@ func TestNext(t *testing.T) {
 			t.Errorf("%v are counted, want the refusals alone", n)
 		}
 	})
+	t.Run("GracePeriodEndsTheBackOff", func(t *testing.T) {
+		b, o := newFixture(t), fakeapi.Subscription()
+		end := start.Add(45 * time.Second)
+		for range 4 {
+			b.wait(b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no")), graceEnd: end}).RequeueAfter)
+		}
+		if _, blocked := b.blocked.remaining(o.GetUID(), "causes", end); blocked || !b.clock.Now().Equal(end) {
+			t.Errorf("the retry is at %s, want %s; blocked: %t", b.clock.Now(), end, blocked)
+		}
+	})
 	t.Run("SuccessForgets", func(t *testing.T) {
 		b, o := newFixture(t), fakeapi.Subscription()
 		for range 4 {

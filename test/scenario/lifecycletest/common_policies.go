@@ -22,6 +22,7 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	kstatus "sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
@@ -47,6 +48,7 @@ func (s *Scenario[T]) wantObservedDrift(mg T, id string) T {
 	got := s.WantSuccess(mg)
 	s.WantCondition(got, xpv2.TypeReady, corev1.ConditionTrue)
 	s.WantCondition(got, v1alpha1.TypeDrifted, corev1.ConditionTrue, strings.Join(s.f.Field, "."))
+	s.WantKStatus(got, kstatus.CurrentStatus)
 	s.wantReportedID(got, id)
 	s.wantNotDeployed(got)
 	s.WantWrites(0)

@@ -36,6 +36,9 @@ type Findings struct {
 	Absence *rules.Problem
 	// Drift describes the differences from the spec, for the outcome Observed.
 	Drift string
+	// TokenHeld is true, for the outcome Observed, if the user has changed the token of the owned subscription.
+	// TokenUnknown is true if the provider cannot tell, as after a restart.
+	TokenHeld, TokenUnknown bool
 
 	// Gone is set if the gateway has lost the owned subscription.
 	Gone string

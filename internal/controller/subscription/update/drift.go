@@ -35,6 +35,8 @@ func (u *Updater) ReportDrift(c Change) {
 		reportUpdatedAt(u.CR, c.Live.UpdatedAt)
 	}
 	u.Found.Outcome, u.Found.Drift = spec.Observed, spec.DescribeDifferences(c.Desired, c.Live, c.Differences())
+	u.Found.TokenHeld = u.CR.Status.Deployed && c.Token.State == token.Changed && !spec.GeneratesToken(u.CR)
+	u.Found.TokenUnknown = c.Token.State == token.Unknown
 }
 
 // reportUnverified keeps a subscription that may not be updated from being Ready, if the gateway may refuse
