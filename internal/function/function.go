@@ -114,7 +114,8 @@ func observed(req *fnv1.RunFunctionRequest) map[string]*resource {
 // respond adds a decision to the desired state of earlier pipeline steps.
 func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v decision) error {
 	composite := &unstructured.Unstructured{Object: req.GetObserved().GetComposite().GetResource().AsMap()}
-	showProgress(&v, composite, observed(req))
+	now := time.Now()
+	showProgress(&v, composite, observed(req), now)
 	if rsp.GetDesired() == nil {
 		rsp.Desired = &fnv1.State{}
 	}
@@ -154,7 +155,6 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 		v.Waiting = true
 	}
 	responsive, _ := conditionOf(composite, typeResponsive)
-	now := time.Now()
 	rsp.Meta.Ttl = durationpb.New(shorten(decideTTL(v, responsive, now), v.Until, now))
 	return nil
 }

@@ -20,11 +20,13 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 )
 
@@ -35,8 +37,8 @@ const (
 )
 
 // showProgress adds Reconciling, Stalled and status.observedGeneration to a decision.
-func showProgress(v *decision, xr *unstructured.Unstructured, observed map[string]*resource) {
-	pending := decideProgress(v, observed)
+func showProgress(v *decision, xr *unstructured.Unstructured, observed map[string]*resource, now time.Time) {
+	pending := decideProgress(v, xr, observed, now)
 	if v.Status == nil {
 		v.Status = map[string]any{}
 	}
@@ -76,18 +78,26 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 }
 
 // decideProgress returns the condition Stalled or Reconciling, or the zero value if the gateway has all of
-// the composite resource's spec. A cause that needs action outranks a temporary one.
-func decideProgress(v *decision, observed map[string]*resource) condition {
+// the composite resource's spec. A cause that needs action outranks a problem in its grace period, and
+// that outranks a wait.
+func decideProgress(v *decision, xr *unstructured.Unstructured, observed map[string]*resource, now time.Time) condition {
 	var pending []condition
+	hasProblem := false
 	for _, c := range v.Conditions {
 		aboutSpec := slices.Contains([]string{TypeAccepted, TypeApplied, TypeAPIsReady, TypePlansReady, TypeModelReady}, c.Type)
 		// An expired key is not Applied, although the gateway matches the spec.
 		if aboutSpec && c.Status != isTrue && c.Reason != reasonExpired {
-			t := typeReconciling
-			if c.Status == isFalse && needsAction(c.Reason) {
-				t = typeStalled
+			next := condition{Type: typeReconciling, Status: isTrue, Reason: c.Reason, Message: c.Message}
+			if hasProblem || c.Status != isFalse || isWait(c.Reason) {
+				pending = append(pending, next)
+				continue
 			}
-			pending = append(pending, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: c.Message})
+			if end := graceEnd(xr, c.Reason, now); end.HasPassed(now) {
+				next.Type = typeStalled
+			} else {
+				v.Until = grant.Next(now, v.Until, end)
+			}
+			pending, hasProblem = slices.Insert(pending, 0, next), true
 		}
 	}
 	// The conditions above show neither why a product's part is not ready, nor a withdrawal that is on its way.
@@ -111,8 +121,23 @@ func decideProgress(v *decision, observed map[string]*resource) condition {
 	return pending[max(slices.IndexFunc(pending, func(c condition) bool { return c.Type == typeStalled }), 0)]
 }
 
-// needsAction is progress.NeedsAction for the reasons of composite resources.
-func needsAction(reason string) bool {
-	temporary := []string{reasonLookingUp, reasonDeleting, reasonNotAccepted, reasonNotReady, reasonProductNotReady, reasonAPIUnknown, reasonPlanUnknown}
-	return !slices.Contains(temporary, reason) && progress.NeedsAction(xpv2.ConditionReason(reason))
+// graceEnd returns when a problem makes a composite resource Stalled. Until then the rest of a commit may end
+// the problem: a renamed access finds its Secret taken, and a new team may be applied before its product admits it.
+func graceEnd(xr *unstructured.Unstructured, reason string, now time.Time) grant.Instant {
+	// The product's owner has ended these accesses on purpose.
+	final := []string{grant.ReasonDenied, grant.ReasonApprovalWithdrawn, grant.ReasonApprovalExpired, grant.ReasonSunset, grant.ReasonRemoved}
+	if was, _ := conditionOf(xr, typeStalled); was.Reason == reason || slices.Contains(final, reason) {
+		return grant.InstantOf(now)
+	}
+	since := grant.InstantOf(now)
+	if was, _ := conditionOf(xr, typeReconciling); was.Reason == reason {
+		since = cmp.Or(grant.ParseInstant(was.Since), since)
+	}
+	return grant.InstantOf(since.Time().Add(progress.GracePeriod))
+}
+
+// isWait is progress.IsWait for the reasons of composite resources.
+func isWait(reason string) bool {
+	waits := []string{reasonLookingUp, reasonDeleting, reasonNotAccepted, reasonNotReady, reasonProductNotReady, reasonAPIUnknown, reasonPlanUnknown}
+	return slices.Contains(waits, reason) || progress.IsWait(xpv2.ConditionReason(reason))
 }

@@ -18,11 +18,13 @@ package function
 
 import (
 	"testing"
+	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 )
 
 // Crossplane writes a composite resource's status first, and its conditions afterwards. At no moment between the
@@ -31,7 +33,7 @@ func TestProgress(t *testing.T) {
 	var (
 		applied = condition{Type: TypeApplied, Status: isTrue, Reason: "Applied"}
 		pending = condition{Type: TypeApplied, Status: isUnknown, Reason: reasonPending}
-		refused = condition{Type: TypeAccepted, Status: isFalse, Reason: reasonNotForModels}
+		refused = condition{Type: TypeAccepted, Status: isFalse, Reason: grant.ReasonDenied}
 		unknown = condition{Type: TypeAccepted, Status: isFalse, Reason: reasonPlanUnknown}
 	)
 	steps := []struct {
@@ -75,7 +77,7 @@ func TestProgress(t *testing.T) {
 		var got status.Status
 		for range 2 {
 			v := decision{Conditions: []condition{step.result}}
-			showProgress(&v, xr, nil)
+			showProgress(&v, xr, nil, time.Now())
 			write(v)
 			for _, c := range v.Conditions {
 				stored[c.Type] = c.Status
@@ -93,7 +95,38 @@ func TestClaimHasNoObservedGeneration(t *testing.T) {
 	xr, v := &unstructured.Unstructured{}, decision{}
 	xr.SetKind(kindLegacyAccess)
 	xr.SetGeneration(3)
-	if showProgress(&v, xr, nil); v.Status["observedGeneration"] != nil {
+	if showProgress(&v, xr, nil, time.Now()); v.Status["observedGeneration"] != nil {
 		t.Errorf("status is %v", v.Status)
+	}
+}
+
+// A renamed access finds its Secret taken until the old access is gone.
+func TestGracePeriod(t *testing.T) {
+	now := time.Date(2030, time.January, 1, 0, 0, 0, 0, time.UTC)
+	cases := map[string]struct {
+		stored, reason string
+		generation     int64
+		age, left      time.Duration
+		want           string
+	}{
+		"New":          {want: typeReconciling, left: progress.GracePeriod},
+		"Young":        {stored: typeReconciling, reason: reasonSecretNameTaken, generation: 2, age: progress.GracePeriod - time.Second, want: typeReconciling, left: time.Second},
+		"Old":          {stored: typeReconciling, reason: reasonSecretNameTaken, generation: 2, age: progress.GracePeriod, want: typeStalled},
+		"StaysStalled": {stored: typeStalled, reason: reasonSecretNameTaken, generation: 2, want: typeStalled},
+		"AfterAWait":   {stored: typeReconciling, reason: reasonProductMissing, generation: 2, age: time.Hour, want: typeReconciling, left: progress.GracePeriod},
+		"AfterAnEdit":  {stored: typeStalled, reason: reasonSecretNameTaken, generation: 1, age: time.Hour, want: typeReconciling, left: progress.GracePeriod},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			xr := &unstructured.Unstructured{Object: map[string]any{"status": map[string]any{"conditions": []any{map[string]any{
+				"type": tc.stored, "status": isTrue, "reason": tc.reason, "observedGeneration": tc.generation, "lastTransitionTime": now.Add(-tc.age).Format(time.RFC3339),
+			}}}}}
+			xr.SetGeneration(2)
+			v := decision{Conditions: []condition{{Type: TypeAccepted, Status: isFalse, Reason: reasonSecretNameTaken}}}
+			got := decideProgress(&v, xr, nil, now)
+			if left := max(v.Until.Time().Sub(now), 0); got.Type != tc.want || left != tc.left {
+				t.Errorf("got %s for %s, want %s for %s", got.Type, left, tc.want, tc.left)
+			}
+		})
 	}
 }

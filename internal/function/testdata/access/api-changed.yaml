@@ -52,7 +52,7 @@ want:
     reason: ImmutableField
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -120,7 +120,7 @@ want:
               name: web-shop
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 45s
   requirements:
     resources:
       product:

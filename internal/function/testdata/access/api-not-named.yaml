@@ -34,7 +34,7 @@ want:
     reason: ApiNotNamed
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -61,7 +61,7 @@ want:
             namespace: shop
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 45s
   requirements:
     resources:
       product:

@@ -94,7 +94,7 @@ want:
     reason: ImmutableField
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -162,7 +162,7 @@ want:
               name: web-shop
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 45s
   requirements:
     resources:
       current-product:

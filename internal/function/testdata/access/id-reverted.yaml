@@ -67,7 +67,7 @@ want:
     reason: ImmutableField
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -121,7 +121,7 @@ want:
               name: web-shop
   meta:
     tag: a-tag
-    ttl: 3600s
+    ttl: 45s
   requirements:
     resources:
       plans:

@@ -38,7 +38,7 @@ want:
     reason: OwnTokenDenied
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -69,7 +69,7 @@ want:
             namespace: shop
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 45s
   requirements:
     resources:
       product:

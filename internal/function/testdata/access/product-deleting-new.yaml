@@ -35,7 +35,7 @@ want:
     reason: ProductDeleting
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -64,7 +64,7 @@ want:
             namespace: shop
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 45s
   requirements:
     resources:
       product:

@@ -70,7 +70,7 @@ want:
     reason: Refused
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
-    type: Stalled
+    type: Reconciling
   desired:
     composite:
       resource:
@@ -129,7 +129,7 @@ want:
               name: database
   meta:
     tag: a-tag
-    ttl: 60s
+    ttl: 45s
   requirements:
     resources:
       product:
