@@ -18,6 +18,7 @@ package apikey
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -26,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -68,6 +70,7 @@ func (e *external) finish(err error) error {
 	} else if f.driftKnown || f.disowned {
 		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	}
+	e.setValueHeld(f)
 	e.setStaleAtRouter(f.stale)
 	e.setAppliedAndReady(f)
 	if c := e.cr.GetCondition(v1alpha1.TypeApplied); f.leakElsewhere != "" && err == nil && c.Status == corev1.ConditionTrue {
@@ -78,6 +81,16 @@ func (e *external) finish(err error) error {
 		conditions.Set(e.cr, e.availability())
 	}
 	return rules.Report(e.cr, err)
+}
+
+// setValueHeld tells a rotation that the management policies forbid from other drift, which fails no deployment.
+func (e *external) setValueHeld(f findings) {
+	changed := e.cr.Status.Deployed && e.cr.Spec.ForProvider.APIKeySecretRef != nil && slices.Contains(f.differences, convert.APIKeyFieldValue)
+	if changed && !e.Policies.ShouldUpdate() {
+		conditions.Set(e.cr, conditions.ValueHeld())
+	} else if f.driftKnown || f.disowned || e.Policies.ShouldUpdate() {
+		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeTokenInForce)
+	}
 }
 
 func (e *external) setAppliedAndReady(f findings) {
