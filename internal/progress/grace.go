@@ -41,6 +41,8 @@ const (
 	Final
 	// Passing does not make a resource Stalled.
 	Passing
+	// Harmful makes a resource Stalled after the grace period even if the reason is a wait, because callers suffer from it.
+	Harmful
 )
 
 // Conclude is Decide for the condition to store. A problem in its grace period is only Reconciling, and retryAt
@@ -50,8 +52,11 @@ func Conclude(mg resource.Managed, withdrawal string, outlook Outlook, now time.
 		return nil, time.Time{}
 	}
 	c.LastTransitionTime = metav1.NewTime(now.Truncate(time.Second))
-	stallsOnProblem := c.Type == v1alpha1.TypeStalled && c.Reason == current(mg, v1alpha1.TypeApplied).Reason
-	if !stallsOnProblem || outlook == Final || current(mg, v1alpha1.TypeStalled).Reason == c.Reason {
+	isProblem := c.Reason == current(mg, v1alpha1.TypeApplied).Reason
+	if isProblem && outlook == Harmful {
+		c.Type = v1alpha1.TypeStalled
+	}
+	if !isProblem || c.Type != v1alpha1.TypeStalled || outlook == Final || current(mg, v1alpha1.TypeStalled).Reason == c.Reason {
 		return c, time.Time{}
 	}
 	since := c.LastTransitionTime
@@ -61,7 +66,7 @@ func Conclude(mg resource.Managed, withdrawal string, outlook Outlook, now time.
 	}
 	if end := since.Add(GracePeriod); now.Before(end) {
 		retryAt = end
-	} else if outlook == Unsure {
+	} else if outlook != Passing {
 		return c, time.Time{}
 	}
 	c.Type, c.LastTransitionTime = v1alpha1.TypeReconciling, since

@@ -20,6 +20,7 @@ package withdrawal
 
 import (
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -64,6 +65,11 @@ func Pending(mg v1alpha1.Managed, veto bool, now time.Time) string {
 		}
 		isCA := mg.Spec.ForProvider.Usage != v1alpha1.CertificateUsageIdentity
 		return describe(prefix+"trust the CA", isCA && mayOwn(mg), deletion(mg))
+	case *v1alpha1.RestApi:
+		if deletion(mg) != "" {
+			return describe(prefix+"serve calls", mayOwn(mg), deleted)
+		}
+		return describe(prefix+"admit the callers of a CA", mg.Status.Deployed, clientCAEnd(mg))
 	case v1alpha1.KeyParent, *v1alpha1.Mcp:
 		return describe(prefix+"serve calls", mayOwn(mg), deletion(mg))
 	}
@@ -108,6 +114,23 @@ func mayOwn(mg v1alpha1.Managed) bool {
 func hasOpenLeak(mg v1alpha1.Managed, recorded leak.Record) bool {
 	all, _ := recorded.With(mg.GetAnnotations()[v1alpha1.AnnotationLeaked])
 	return slices.ContainsFunc(all, func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakReported })
+}
+
+func clientCAEnd(api *v1alpha1.RestApi) string {
+	p, admitted := &api.Spec.ForProvider, api.Status.AtProvider.AcceptedCAs
+	if len(admitted) == 0 {
+		return ""
+	}
+	if p.DeploymentState != nil && *p.DeploymentState == v1alpha1.DeploymentStateUndeployed {
+		return "spec.forProvider.deploymentState is undeployed"
+	}
+	accepted, others := convert.AcceptedCAs(p.Policies, p.Operations)
+	for _, name := range admitted {
+		if !others && !slices.Contains(accepted, name) {
+			return "the spec no longer accepts " + strconv.Quote(name)
+		}
+	}
+	return ""
 }
 
 func tokenEnd(s *v1alpha1.Subscription, veto bool, now time.Time) string {

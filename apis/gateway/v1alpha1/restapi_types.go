@@ -490,6 +490,11 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// +optional
 	// +listType=atomic
 	SubscriptionPlans []string `json:"subscriptionPlans,omitempty"`
+	// Client CAs that the spec lists or has listed in the policy mtls-auth, and whose callers
+	// the API admits at the gateway. A name that has left the spec is a pending withdrawal.
+	// +optional
+	// +listType=atomic
+	AcceptedCAs []string `json:"acceptedCAs,omitempty"`
 	// ID that the gateway reports for itself. Unset until the provider has read a plan
 	// or a subscription from the gateway.
 	// +optional

@@ -2902,6 +2902,11 @@ func (in *RestApiObservation) DeepCopyInto(out *RestApiObservation) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.AcceptedCAs != nil {
+		in, out := &in.AcceptedCAs, &out.AcceptedCAs
+		*out = make([]string, len(*in))
+		copy(*out, *in)
+	}
 	if in.CreatedAt != nil {
 		in, out := &in.CreatedAt, &out.CreatedAt
 		*out = (*in).DeepCopy()

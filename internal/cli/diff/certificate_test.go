@@ -90,3 +90,19 @@ func TestRolloverIsPredicted(t *testing.T) {
 		t.Errorf("got %+v", run)
 	}
 }
+
+// contract: M7
+func TestMisspeltCAIsPredicted(t *testing.T) {
+	w := newWorld(t, emulator.InPlace)
+	w.Gateway.SetVersion(emulator.Version2026100)
+	manifests := func(ca string) string {
+		return resourceYAML("Certificate", "partners", "", fmt.Sprintf("forProvider: {usage: downstream, certificate: %q}", certtest.CA("partners"))) +
+			resourceYAML("RestApi", "billing", "", apiSpec("billing", ", policies: [{name: mtls-auth, params: {accept: [{ca: "+ca+"}]}}]"))
+	}
+	w.apply(manifests("partners"))
+	w.settle()
+	run := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: manifests("partnres")}, "-f", "-", "--endpoint", w.Gateway.URL())
+	if !strings.Contains(run.Stdout, "RestApi default/billing: refused") || !strings.Contains(run.Stdout, "all callers will be refused") {
+		t.Errorf("got %+v", run)
+	}
+}

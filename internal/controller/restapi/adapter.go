@@ -126,6 +126,7 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 	}
 	if cmp.Or(at.State, observed.Spec.DeploymentState) != gateway.StateUndeployed {
 		at.SubscriptionValidation = subscriptionValidation(observed.Spec)
+		at.AcceptedCAs = mutualtls.AcceptedCAs(apiOf(observed), tlsOf(&mg.Spec.ForProvider), mg.Status.AtProvider.AcceptedCAs)
 	}
 	at.UnownedSubscriptions = a.Gateway.UnownedOnAPI(at.ID, mg.Status.AtProvider.UnownedSubscriptions)
 	mg.Status.AtProvider = at

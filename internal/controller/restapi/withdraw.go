@@ -18,6 +18,7 @@ package restapi
 
 import (
 	"context"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -32,24 +33,30 @@ var _ lifecycle.Withdrawer[*v1alpha1.RestApi, connection.ObservedRestAPI] = adap
 func (adapter) MayWithdraw(mg *v1alpha1.RestApi) bool { return tlsOf(&mg.Spec.ForProvider).HasPolicy() }
 
 // Withdrawal returns the update that locks out the callers of a removed client CA, or nil.
-func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI) (*lifecycle.Withdrawal[connection.ObservedRestAPI], error) {
+func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, since time.Time) (*lifecycle.Withdrawal[connection.ObservedRestAPI], error) {
 	api, p := apiOf(observed), &mg.Spec.ForProvider
 	if !mutualtls.AdmitsByCertificate(api) {
 		return nil, nil
 	}
 	body := gateway.RestAPIWrite{Name: api.Metadata.Name, Labels: api.Metadata.Labels, Annotations: api.Metadata.Annotations, Spec: api.Spec}
+	removal := mutualtls.Removal{Due: true}
+	var err error
 	if state := p.DeploymentState; state != nil && *state == v1alpha1.DeploymentStateUndeployed {
 		// Undeploying is how a user locks out an API's only CA.
 		body.Spec.DeploymentState = gateway.StateUndeployed
 		body = routes.HideUndeployed(a.Env, body, api)
-	} else if changed, err := mutualtls.WithdrawCAs(ctx, a.Env, mg, tlsOf(p), &body); !changed {
+	} else if removal, err = mutualtls.WithdrawCAs(ctx, a.Env, mg, tlsOf(p), &body, since); err != nil {
 		return nil, err
 	}
-	return &lifecycle.Withdrawal[connection.ObservedRestAPI]{
+	w := &lifecycle.Withdrawal[connection.ObservedRestAPI]{
 		Ends: "the access of a replaced or removed client CA", Erases: api.Unknown,
+		Postponable: removal.Postponable, Effect: removal.Effect, Avoidable: removal.Avoidable,
+	}
+	if removal.Due {
 		// The body adds no route. The route guard is left out, so that it goes on watching the routes that the spec waits for.
-		Send: func(ctx context.Context) (*connection.ObservedRestAPI, error) {
+		w.Send = func(ctx context.Context) (*connection.ObservedRestAPI, error) {
 			return asObserved(a.Gateway.UpdateRestAPI(ctx, body.Name, body))
-		},
-	}, nil
+		}
+	}
+	return w, nil
 }

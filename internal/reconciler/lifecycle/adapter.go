@@ -200,8 +200,9 @@ type Replacer[M resource.ModernManaged, O any] interface {
 
 // A Withdrawer ends access to an object while the spec cannot be applied, or the object cannot be deleted.
 type Withdrawer[M resource.ModernManaged, O any] interface {
-	// Withdrawal returns nil if no access has to end. It sends no request.
-	Withdrawal(ctx context.Context, mg M, observed *O) (*Withdrawal[O], error)
+	// Withdrawal returns nil if no access has to end. It sends no request. since is when the
+	// withdrawal was first postponable, or else the present.
+	Withdrawal(ctx context.Context, mg M, observed *O, since time.Time) (*Withdrawal[O], error)
 	// MayWithdraw reports whether the spec makes a withdrawal likely enough to read an object only for that.
 	MayWithdraw(mg M) bool
 }
@@ -212,7 +213,15 @@ type Withdrawal[O any] struct {
 	Ends string
 	// Erases has the paths of the fields that the update cannot repeat, because this provider does not know them.
 	Erases []string
-	Send   func(ctx context.Context) (*O, error)
+	// Send is nil if no update is due now.
+	Send func(ctx context.Context) (*O, error)
+
+	// Postponable is true while an object that the spec names, and that is missing, may make the withdrawal needless.
+	Postponable bool
+	// Effect says which callers will be refused, or is empty. Avoidable is true if the provider is
+	// already applying an object that may prevent the effect.
+	Effect    string
+	Avoidable bool
 }
 
 // A LateInitializer fills the fields that the spec of an import leaves out.

@@ -131,6 +131,7 @@ func (e *external[M, O, D]) showObject(mg M, o observation[M, O], origin v1alpha
 
 // reportApplied sets the conditions of a resource whose object needs no further update.
 func (e *external[M, O, D]) reportApplied(ctx context.Context, mg M, desired Desired[D], object *O) {
+	e.memory.postponed.Delete(mg.GetUID())
 	conditions.Drop(e.def.Status(mg).Conditions, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
 	note, problem := e.assess(ctx, mg, desired, object)
 	if problem = cmp.Or(problem, desired.Unresolved, desired.Unusable); problem != nil {

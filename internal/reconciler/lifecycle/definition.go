@@ -125,6 +125,8 @@ type memory struct {
 	whenGone     sync.Map
 	// causes has, by UID, the rules.Cause of the problem that blocks a resource.
 	causes sync.Map
+	// postponed has, by UID, the time since which a withdrawal has waited for a missing object.
+	postponed sync.Map
 }
 
 // A scope holds the state that the life cycle and the identity schemes share during one reconcile.
@@ -221,6 +223,7 @@ func newKind[M resource.ModernManaged, O, D any](
 			m.contests.Forget(uid)
 			m.lag.End(uid)
 			m.causes.Delete(uid)
+			m.postponed.Delete(uid)
 			stored, _ := m.whenGone.LoadAndDelete(uid)
 			if call, ok := stored.(func()); ok {
 				call()

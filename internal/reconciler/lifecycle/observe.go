@@ -77,11 +77,11 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 	o, err := e.observe(ctx, mg, e.Target, e.Read)
 	e.seen = o
 	if err != nil {
-		return managed.ExternalObservation{}, e.report(mg, err)
+		return managed.ExternalObservation{}, e.report(mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	s, err := e.act(ctx, mg, o)
 	if err != nil {
-		return managed.ExternalObservation{}, e.report(mg, err)
+		return managed.ExternalObservation{}, e.report(mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	e.next = e.planned(mg, s)
 	return e.next.result(e.Policies.ShouldCreate()), e.report(mg, nil)

@@ -33,7 +33,7 @@ import (
 
 // Update applies the spec to the object.
 func (e *external[M, O, D]) Update(ctx context.Context, mg M) (managed.ExternalUpdate, error) {
-	return managed.ExternalUpdate{}, e.report(mg, e.update(ctx, mg, e.next))
+	return managed.ExternalUpdate{}, e.report(mg, e.warnOfWithdrawal(ctx, mg, e.update(ctx, mg, e.next)))
 }
 
 func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) error {

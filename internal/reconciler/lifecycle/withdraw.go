@@ -18,15 +18,17 @@ package lifecycle
 
 import (
 	"context"
+	"errors"
 	"fmt"
+	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -66,8 +68,36 @@ func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
 	return nil
 }
 
+// warnOfWithdrawal adds the effect of Withdraw to a problem, which would otherwise read as if nothing changed.
+func (e *external[M, O, D]) warnOfWithdrawal(ctx context.Context, mg M, err error) error {
+	p, ok := errors.AsType[*rules.Problem](err)
+	if !ok {
+		return err
+	}
+	w, _ := e.planWithdrawal(ctx, mg, e.seen) // Withdraw reports the error.
+	if w == nil || w.Effect == "" {
+		return err
+	}
+	warning := *p
+	warning.Message = w.Effect + ": " + p.Message
+	if w.Avoidable {
+		return &warning
+	}
+	e.Recorder.Event(mg, event.Warning("CallersRefused", &warning))
+	return warning.Harmful()
+}
+
 // withdrawal returns the update that ends access to the resource's own object, or nil if none is due or allowed.
-func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[M, O]) (_ *Withdrawal[O], err error) {
+func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[M, O]) (*Withdrawal[O], error) {
+	w, err := e.planWithdrawal(ctx, mg, o)
+	if w == nil || w.Send == nil {
+		return nil, err
+	}
+	return w, nil
+}
+
+// planWithdrawal also returns a withdrawal that is postponed, or whose effect lasts.
+func (e *external[M, O, D]) planWithdrawal(ctx context.Context, mg M, o observation[M, O]) (_ *Withdrawal[O], err error) {
 	w, ok := e.adapter.(Withdrawer[M, O])
 	if !ok || !e.Policies.ShouldUpdate() {
 		return nil, nil
@@ -81,14 +111,29 @@ func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[
 	if o.action != manage || o.object == nil {
 		return nil, nil
 	}
-	return w.Withdrawal(ctx, mg, o.object)
+	// The time outlasts edits, so that a series of them cannot keep the access open.
+	stored, _ := e.memory.postponed.Load(mg.GetUID())
+	since, waited := stored.(time.Time)
+	if !waited {
+		since = e.Now()
+	}
+	planned, err := w.Withdrawal(ctx, mg, o.object, since)
+	if err != nil {
+		return nil, err
+	}
+	if planned != nil && planned.Postponable {
+		e.memory.postponed.Store(mg.GetUID(), since)
+	} else {
+		e.memory.postponed.Delete(mg.GetUID())
+	}
+	return planned, nil
 }
 
 // observeOwn repeats an observation for the object in the baseline, whatever the external name says.
 func (e *external[M, O, D]) observeOwn(ctx context.Context, mg M, o observation[M, O], read connection.ReadOptions) (observation[M, O], error) {
 	own, ok := mg.DeepCopyObject().(M)
 	if !ok {
-		return o, errors.Errorf("cannot copy a %T", mg)
+		return o, fmt.Errorf("cannot copy a %T", mg)
 	}
 	if o.baseline != nil {
 		meta.SetExternalName(own, o.baseline.ID)

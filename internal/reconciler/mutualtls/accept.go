@@ -24,6 +24,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // params are those of mtls-auth. They are decoded no further than the CAs, so that all else is sent as written.
@@ -77,6 +78,27 @@ func (p *params) omitCA(name, spare string) bool {
 // gateway refuses an empty list, and without a list it admits the callers of every client CA.
 func admitNobody(ca string) []acceptEntry {
 	return []acceptEntry{acceptEntry{"thumbprints": json.RawMessage(`["` + strings.Repeat("0", 64) + `"]`)}.withCA(ca)}
+}
+
+func (e acceptEntry) admitsNobody() bool { return e.equal(admitNobody(e.ca())[0]) }
+
+// acceptLists returns the accept list of each mtls-auth policy.
+func acceptLists(policies []gateway.Policy) (lists [][]acceptEntry) {
+	for _, p := range policies {
+		if p.Name == convert.PolicyMutualTLS {
+			lists = append(lists, parseParams(p.Params).accept)
+		}
+	}
+	return lists
+}
+
+// allAcceptLists returns the accept lists of an API and of its operations.
+func allAcceptLists(s gateway.RestAPISpec) [][]acceptEntry {
+	lists := acceptLists(s.Policies)
+	for _, o := range s.Operations {
+		lists = append(lists, acceptLists(o.Policies)...)
+	}
+	return lists
 }
 
 func (e acceptEntry) ca() (name string) {

@@ -159,21 +159,3 @@ func (s Spec) authPolicies() (all []authPolicy) {
 	}
 	return all
 }
-
-// acceptedCAs returns the names in all accept lists. others is true if the spec may admit further callers: it
-// lacks the policy or a list, or only the gateway knows the name of a CA.
-func (s Spec) acceptedCAs() (names []string, others bool) {
-	policies := s.authPolicies()
-	others = len(policies) == 0
-	for _, p := range policies {
-		others = others || len(p.accept) == 0
-		for _, entry := range p.accept {
-			if entry.isLiteral() {
-				names = append(names, entry.ca())
-			} else {
-				others = true
-			}
-		}
-	}
-	return names, others
-}

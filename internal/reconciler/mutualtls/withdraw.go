@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// uploadTime is how long a new Certificate may take to reach the gateway, before its APIs stop waiting for it.
+// uploadTime is how long a new Certificate may take to be created, and then to reach the gateway, before its APIs stop waiting for it.
 const uploadTime = time.Minute
 
 // AdmitsByCertificate reports whether the gateway serves an API with the policy mtls-auth.
@@ -44,17 +44,25 @@ func AdmitsByCertificate(api *gateway.RestAPI) bool {
 
 // WithdrawCAs changes the accept lists in a copy of the gateway's API, for a resource whose spec cannot be
 // applied. The lists lose the CAs that have left a Certificate's source, and the Certificates that the
-// spec no longer accepts. It changes nothing that the body shares with the cache.
-func WithdrawCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spec, body *gateway.RestAPIWrite) (changed bool, _ error) {
+// spec no longer accepts. It changes nothing that the body shares with the cache. since is when
+// the removal was first postponable.
+func WithdrawCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spec, body *gateway.RestAPIWrite, since time.Time) (Removal, error) {
 	inputs := convert.ReadInputs(body.Annotations)
 	cas, err := readClientCAs(ctx, env, mg, s, inputs)
 	if err != nil {
-		return false, err
+		return Removal{}, err
 	}
 	// Another client's update erases both annotations. Without the inputs, an entry that seems to have
 	// left the spec may belong to a Certificate that the spec accepts.
 	if body.Annotations[v1alpha1.AnnotationOwner] != env.OwnerOf(mg).String() {
 		cas.acceptsOthers = true
+	}
+
+	removal, until := cas.decideRemoval(body.Spec, since, env.Now())
+	if !until.IsZero() {
+		// The new Certificate may have the CAs of the one that it replaces, whose callers must then go on passing.
+		cas.acceptsOthers = true
+		scheduling.ReconcileAt(ctx, until)
 	}
 
 	var before, after []acceptEntry
@@ -69,7 +77,7 @@ func WithdrawCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spe
 			before, after = append(before, p.accept...), append(after, kept...)
 			if !slices.EqualFunc(kept, p.accept, acceptEntry.equal) {
 				p.accept = kept
-				policies[i].Params, changed = p.encode(), true
+				policies[i].Params, removal.Due = p.encode(), true
 			}
 		}
 		return policies
@@ -81,7 +89,7 @@ func WithdrawCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spe
 
 	// A Certificate keeps a bundle for as long as the annotation with the inputs names it.
 	*body = gatewaysecrets.WithInputs(*body, cas.replaceInputs(inputs, before, after))
-	return changed, nil
+	return removal, nil
 }
 
 // clientCAs are the facts that decide which entries of the gateway's accept lists stay.
@@ -96,26 +104,26 @@ type clientCAs struct {
 	certificates map[string]string
 	// uploaders has the Certificate for each hash of an owner, for the names that neither has.
 	uploaders map[string]string
+	// missing are the accepted names that no Certificate has.
+	missing []string
+	// uploadedBy is when the last of the accepted Certificates that the gateway lacks should be there.
+	uploadedBy time.Time
 }
 
 func readClientCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spec, inputs convert.Inputs) (clientCAs, error) {
-	cas := clientCAs{published: map[string][]string{}, certificates: map[string]string{}, uploaders: map[string]string{}}
-	cas.accepted, cas.acceptsOthers = s.acceptedCAs()
-	names := slices.Clone(cas.accepted)
-	for _, key := range slices.Sorted(maps.Keys(inputs.Objects)) {
-		if certificate, ok := strings.CutPrefix(key, inputPrefix); ok {
-			names = append(names, certificate)
-			for name := range strings.SplitSeq(inputs.Objects[key], convert.NameSeparator) {
-				cas.certificates[name] = certificate
-			}
-		}
-	}
+	cas := clientCAs{published: map[string][]string{}, certificates: certificatesIn(inputs), uploaders: map[string]string{}}
+	cas.accepted, cas.acceptsOthers = convert.AcceptedCAs(s.Policies, s.Operations)
+	names := slices.AppendSeq(slices.Clone(cas.accepted), maps.Values(cas.certificates))
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		c, err := getCertificate(ctx, env.Kube, mg.GetNamespace(), name)
 		if err != nil {
 			return cas, err
 		}
+		accepted := slices.Contains(cas.accepted, name)
 		if c == nil {
+			if accepted {
+				cas.missing = append(cas.missing, name)
+			}
 			continue
 		}
 		cas.uploaders[convert.BundleOwnerHash(env.OwnerOf(c).String())] = name
@@ -125,14 +133,24 @@ func readClientCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s S
 		for _, entry := range cas.published[name] {
 			cas.certificates[entry] = cmp.Or(cas.certificates[entry], name)
 		}
-		due := c.CreationTimestamp.Add(uploadTime)
-		if onItsWay := c.Status.AtProvider.Name == "" && env.Now().Before(due); onItsWay && slices.Contains(cas.accepted, name) {
-			// The new Certificate may have the CAs of the one that it replaces, whose callers must then go on passing.
-			cas.acceptsOthers = true
-			scheduling.ReconcileAt(ctx, due)
+		if due := c.CreationTimestamp.Add(uploadTime); accepted && c.Status.AtProvider.Name == "" && due.After(cas.uploadedBy) {
+			cas.uploadedBy = due
 		}
 	}
 	return cas, nil
+}
+
+// certificatesIn returns the Certificate for each of the gateway's names in an API's inputs.
+func certificatesIn(inputs convert.Inputs) map[string]string {
+	certificates := map[string]string{}
+	for _, key := range slices.Sorted(maps.Keys(inputs.Objects)) {
+		if certificate, ok := strings.CutPrefix(key, inputPrefix); ok {
+			for name := range strings.SplitSeq(inputs.Objects[key], convert.NameSeparator) {
+				certificates[name] = certificate
+			}
+		}
+	}
+	return certificates
 }
 
 // certificateOf returns the name by which a spec refers to a client CA of the gateway.

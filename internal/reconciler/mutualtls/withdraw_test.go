@@ -201,6 +201,7 @@ func TestMissingSuccessor(t *testing.T) {
 			}
 			w.edit(api, func() { api.Spec.ForProvider.Policies[0] = accept(slices.Concat([]string{"successor"}, others)...) })
 			w.wantProblem(api, v1alpha1.ReasonCertificateMissing, `"successor"`)
+			w.settle()
 			w.wantCall("stolen", http.StatusUnauthorized)
 			w.wantNoAcceptedWrite()
 

@@ -98,6 +98,16 @@ func (p *Problem) Passing() *Problem {
 	return &c
 }
 
+// Harmful returns a copy of the problem that, as a reconcile's error, fails a deployment after the grace period
+// at the latest, also if it is about a missing object.
+func (p *Problem) Harmful() *Problem {
+	c := *p
+	if c.outlook != progress.Final {
+		c.outlook = progress.Harmful
+	}
+	return &c
+}
+
 // Outlook says whether the problem can end without an edit.
 func (p *Problem) Outlook() progress.Outlook { return p.outlook }
 

@@ -832,6 +832,14 @@ spec:
               atProvider:
                 description: State of the API as observed on the gateway.
                 properties:
+                  acceptedCAs:
+                    description: Client CAs that the spec lists or has listed in the
+                      policy mtls-auth, and whose callers the API admits at the gateway.
+                      A name that has left the spec is a pending withdrawal.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   context:
                     description: Base path of the API on the gateway, with $version
                       replaced by the version.
