@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -54,6 +55,8 @@ func exclusiveWorld(t *testing.T, g emulator.Generation) (w *world, gold string)
 func (w *world) wantNothingTakenOver() {
 	w.t.Helper()
 	writes, events, errs := w.Writes(), len(w.h.Events.All()), len(w.h.Errors)
+	w.reconcileThrice("s")
+	w.wait(progress.GracePeriod) // Reconciling then gives way to Stalled.
 	before := w.reconcileThrice("s").Status
 	cr := w.finish()
 	if c := cr.GetCondition(v1alpha1.TypeApplied); c.Status != corev1.ConditionFalse || c.Reason != v1alpha1.ReasonNothingToTakeOver || cr.Status.Deployed {
