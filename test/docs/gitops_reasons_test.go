@@ -155,7 +155,7 @@ func conclude(t *testing.T, objects ...map[string]any) {
 		now := mg.GetCondition(v1alpha1.TypeApplied).LastTransitionTime.Time
 		if c := progress.Decide(mg, withdrawal.Pending(mg, false, now)); c != nil {
 			others, _ := status["conditions"].([]any)
-			status["conditions"] = append(others, map[string]any{"type": c.Type, "status": c.Status, "reason": c.Reason, "message": c.Message})
+			status["conditions"] = append(others, map[string]any{"type": string(c.Type), "status": string(c.Status), "reason": string(c.Reason), "message": c.Message})
 		}
 	}
 }

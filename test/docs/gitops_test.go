@@ -225,7 +225,7 @@ func TestHealth(t *testing.T) {
 	withReason := func(kind, reason string) map[string]any {
 		o := named(kind, "any")
 		o.Object["spec"] = map[string]any{"forProvider": map[string]any{}}
-		o.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": "False", "reason": reason, "message": "", "observedGeneration": 1}}}
+		o.Object["status"] = map[string]any{"conditions": []any{map[string]any{"type": "Applied", "status": "False", "reason": reason, "message": "", "observedGeneration": int64(1)}}}
 		o.SetGeneration(1)
 		conclude(t, o.Object)
 		return o.Object

@@ -152,6 +152,7 @@ func TestKStatus(t *testing.T) {
 			reason: "The resource is Ready, but may not send the revocation.", want: kstatus.FailedStatus, says: "add Update",
 			edit: []change{status(v1alpha1.SubscriptionRevoked), policies(xpv2.ManagementActionObserve)},
 		},
+		"ExternalName":  {reason: "Only an edit helps.", edit: []change{annotated(meta.AnnotationKeyExternalName, "another")}, want: kstatus.FailedStatus, says: "external-name"},
 		"ObservedDrift": {reason: "The user has forbidden the update.", edit: []change{planName("Gold"), policies(xpv2.ManagementActionObserve)}, want: kstatus.CurrentStatus},
 		"NoPolicies":    {reason: "A pause is no failure.", edit: []change{noPolicies}, want: kstatus.CurrentStatus},
 		"PausedPlan": {

@@ -169,7 +169,7 @@ func CheckExternalName(b *record.Baseline, cr *v1alpha1.Subscription) *rules.Pro
 		return nil
 	}
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"the annotation crossplane.io/external-name cannot be changed from %q to %q: it names the subscription that this Subscription owns; restore the annotation, or delete this Subscription and create another", b.ID, name)
+		"the annotation crossplane.io/external-name cannot be changed from %q to %q: it names the subscription that this Subscription owns; restore the annotation, or delete this Subscription and create another", b.ID, name).Final()
 }
 
 // ReplacementOf returns the state of a replacement from status or, after a restore without status,
