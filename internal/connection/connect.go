@@ -232,5 +232,9 @@ func transportFor(config *tls.Config) *http.Transport {
 		MaxIdleConns:           64,
 		MaxIdleConnsPerHost:    32,
 		IdleConnTimeout:        90 * time.Second,
+		// Go's defaults would let each request take 10 MiB for headers, and 4 MiB for an answer that
+		// waits for its turn to be read.
+		MaxResponseHeaderBytes: 256 << 10,
+		HTTP2:                  &http.HTTP2Config{MaxReceiveBufferPerStream: 512 << 10},
 	}
 }

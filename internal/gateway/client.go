@@ -30,7 +30,7 @@ import (
 const (
 	// DefaultTimeout limits a call, from obtaining credentials to the last byte.
 	DefaultTimeout = 30 * time.Second
-	// DefaultMaxBody limits a response body, in bytes.
+	// DefaultMaxBody limits a list, in bytes. Other responses have a lower limit.
 	DefaultMaxBody = 64 << 20
 )
 
@@ -86,7 +86,7 @@ type Options struct {
 	Gate Gate
 	// Timeout limits a call; DefaultTimeout if zero.
 	Timeout time.Duration
-	// MaxBody limits a response body, in bytes; DefaultMaxBody if zero.
+	// MaxBody lowers the limits of response bodies, in bytes. Optional.
 	MaxBody   int64
 	UserAgent string
 	// Now is the clock for dates in Retry-After; time.Now if nil.
@@ -106,6 +106,8 @@ type Client struct {
 	location atomic.Pointer[Endpoint]
 	// answeredAt is the time of the last successful response.
 	answeredAt atomic.Pointer[time.Time]
+	// largeTurn is held while an answer above smallBody is in memory.
+	largeTurn turn
 
 	secretDetails secretDetails
 }
@@ -124,7 +126,7 @@ func New(o Options) *Client {
 	if o.Now == nil {
 		o.Now = time.Now
 	}
-	c := &Client{o: o, http: &http.Client{
+	c := &Client{o: o, largeTurn: newTurn(), http: &http.Client{
 		Transport: o.Transport,
 		// A redirect could carry credentials, or a write, somewhere else.
 		CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
@@ -145,6 +147,8 @@ type response struct {
 	call   Call
 	status int
 	body   []byte
+	// release ends the use of body. finish calls it.
+	release func()
 	// deprecated is true if the response has a Deprecation header.
 	deprecated bool
 	done       func(Outcome)
@@ -152,6 +156,7 @@ type response struct {
 
 // finish reports the call's outcome to the gate. It returns bodyErr, if any, as an *Error.
 func (a *response) finish(bodyErr error, info Outcome) error {
+	a.release()
 	if bodyErr == nil {
 		a.client.answeredAt.Store(new(a.client.o.Now()))
 		a.done(info)

@@ -18,11 +18,7 @@ package gateway
 
 import (
 	"bytes"
-	"cmp"
 	"encoding/json"
-	"errors"
-	"fmt"
-	"io"
 	"math"
 	"reflect"
 	"strconv"
@@ -33,113 +29,39 @@ import (
 // decodeObject decodes a response that must be one JSON object. Numbers stay text, so that they
 // lose no precision.
 func decodeObject(body []byte) (map[string]any, error) {
-	if len(bytes.TrimSpace(body)) == 0 {
-		return nil, errors.New("the answer is empty")
+	if err := checkObject(body); err != nil {
+		return nil, err
 	}
 	dec := json.NewDecoder(bytes.NewReader(body))
 	dec.UseNumber()
-	var v any
-	if err := dec.Decode(&v); err != nil {
-		return nil, errors.New("the answer is not JSON" + looksLike(body))
-	}
-	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return nil, errors.New("the answer is not one JSON object")
-	}
-	m, ok := v.(map[string]any)
-	if !ok {
-		return nil, errors.New("the answer is not a JSON object")
-	}
-	return m, nil
+	var m map[string]any
+	err := dec.Decode(&m)
+	return m, err
 }
 
 // decodeList decodes the objects in a response's named list, one at a time: ten thousand maps would
-// take several times the memory of the structs. A null list is empty. A response without the list,
-// or with fewer objects than its count, is an error, since it must not be taken as proof that
-// objects are absent.
+// take several times the memory of the structs. An empty list is not nil.
 func decodeList[T any](body []byte, name string) ([]T, error) {
-	dec := json.NewDecoder(bytes.NewReader(body))
+	raw, length, err := findList(body, name)
+	if err != nil {
+		return nil, err
+	}
+	dec := json.NewDecoder(bytes.NewReader(raw))
 	dec.UseNumber()
-	var list []T
-	var count any
-	err := eachMember(dec, func(member json.Token) (err error) {
-		switch member {
-		case name:
-			list, err = decodeItems[T](dec, name)
-			return err
-		case "count":
-			return dec.Decode(&count)
+	if _, err := dec.Token(); err != nil {
+		return nil, err
+	}
+	list := make([]T, length)
+	for i := range list {
+		// Decoding into a map's own type would use reflection, which is slower.
+		var item any
+		if err := dec.Decode(&item); err != nil {
+			return nil, err
 		}
-		return dec.Decode(new(any))
-	})
-	switch n, _ := integer(count); {
-	case err != nil:
-		// Prefer decodeObject's error for a malformed response, since it quotes none of the body.
-		_, whole := decodeObject(body)
-		return nil, cmp.Or(whole, err)
-	case list == nil:
-		return nil, noList(name)
-	case n > int64(len(list)):
-		return nil, errors.New("the answer contains fewer objects than it says there are")
+		fields, _ := item.(map[string]any)
+		fill(&list[i], fields)
 	}
 	return list, nil
-}
-
-func noList(name string) error { return fmt.Errorf("the answer contains no list named %s", name) }
-
-// eachMember calls read with the name of each member of the decoder's single JSON object. read must
-// consume the value.
-func eachMember(dec *json.Decoder, read func(name json.Token) error) error {
-	malformed := errors.New("the answer is not one JSON object")
-	if first, err := dec.Token(); err != nil || first != json.Delim('{') {
-		return malformed
-	}
-	for dec.More() {
-		name, err := dec.Token()
-		if err != nil {
-			return malformed
-		}
-		if err := read(name); err != nil {
-			return err
-		}
-	}
-	if _, err := dec.Token(); err != nil {
-		return malformed
-	}
-	if _, err := dec.Token(); !errors.Is(err, io.EOF) {
-		return malformed
-	}
-	return nil
-}
-
-// decodeItems decodes the list that comes next. An empty list is not nil.
-func decodeItems[T any](dec *json.Decoder, name string) ([]T, error) {
-	list := []T{}
-	switch first, err := dec.Token(); {
-	case err == nil && first == nil:
-		return list, nil
-	case first != json.Delim('['):
-		return nil, noList(name)
-	}
-	for dec.More() {
-		var item any
-		err := dec.Decode(&item)
-		fields, ok := item.(map[string]any)
-		if err != nil || !ok {
-			return nil, errors.New("the answer's list contains a value that is not an object")
-		}
-		var o T
-		fill(&o, fields)
-		list = append(list, o)
-	}
-	_, err := dec.Token()
-	return list, err
-}
-
-func looksLike(body []byte) string {
-	if bytes.HasPrefix(bytes.TrimSpace(body), []byte("<")) {
-		return " but looks like HTML; does the endpoint lead to the gateway?"
-	}
-	return ""
 }
 
 // fill copies decoded JSON into a struct by the json tags of its fields, and

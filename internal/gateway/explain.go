@@ -18,6 +18,7 @@ package gateway
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"net/http"
 	"slices"
@@ -33,6 +34,8 @@ func (e *Error) Why() string {
 	switch {
 	case e.HTTPStatus == 0, e.Reason == ReasonBadAnswer, e.Reason == ReasonSkipped, e.Reason == ReasonUnsupportedVersion, e.Reason == ReasonKindUnsupported:
 		return cmp.Or(e.details(), "the call failed")
+	case errors.Is(e, errNoTurn):
+		return e.Message
 	case e.Envelope:
 		return join("; ", e.meaning(), join(": ", "the gateway answered "+statusLine(e.HTTPStatus), e.details()), e.advice())
 	default:

@@ -253,6 +253,6 @@ func (c *Client) Probe(ctx context.Context) error {
 	if err != nil {
 		return err
 	}
-	_, err = decodeList[struct{}](resp.body, r.list)
+	_, _, err = findList(resp.body, r.list)
 	return resp.finish(err, Outcome{})
 }

@@ -85,20 +85,26 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 		_ = resp.Body.Close()
 	}()
 	fail.Sent, fail.HTTPStatus, fail.deprecated = true, resp.StatusCode, resp.Header.Get("Deprecation") != ""
-	limited, err := io.ReadAll(io.LimitReader(resp.Body, c.o.MaxBody+1))
-	if err != nil {
-		return nil, c.noResponseError(parent, fail, err)
+	succeeded := resp.StatusCode >= 200 && resp.StatusCode <= 299
+	limit := c.bodyLimit(call.Verb, succeeded)
+	answer, release, err := c.readBody(ctx, resp.Body, limit)
+	if err == nil && succeeded {
+		reportWarnings(req, answer, func() redactor { return c.redactor(req, body, content) })
+		return &response{client: c, call: call, status: resp.StatusCode, body: answer, release: release, deprecated: fail.deprecated}, nil
 	}
-	if int64(len(limited)) > c.o.MaxBody {
+	defer release()
+	switch {
+	case errors.Is(err, errTooLarge):
 		fail.Reason = ReasonBadAnswer
-		fail.Message = fmt.Sprintf("the answer is larger than %d bytes", c.o.MaxBody)
-		return nil, fail
+		fail.Message = fmt.Sprintf("the answer is larger than the limit of %g MiB; check the gateway, and any proxy in front of it", float64(limit)/(1<<20))
+	case errors.Is(err, errNoTurn) && !errors.Is(parent.Err(), context.Canceled):
+		// Keep the status. This gateway has answered, and must not count as down for another's fault.
+		fail.Reason, fail.Message, fail.Cause = ReasonUnanswered, err.Error(), err
+	case err != nil:
+		return nil, c.noResponseError(parent, fail, err)
+	default:
+		c.describeFailure(fail, resp, answer, c.redactor(req, body, content))
 	}
-	if resp.StatusCode >= 200 && resp.StatusCode <= 299 {
-		reportWarnings(req, limited, func() redactor { return c.redactor(req, body, content) })
-		return &response{client: c, call: call, status: resp.StatusCode, body: limited, deprecated: fail.deprecated}, nil
-	}
-	c.describeFailure(fail, resp, limited, c.redactor(req, body, content))
 	return nil, fail
 }
 

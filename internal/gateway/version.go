@@ -132,7 +132,8 @@ func (c *Client) probeAt(parent, ctx context.Context, at Endpoint) (bool, *Error
 	if e != nil {
 		return e.Envelope && !e.deprecated && e.HTTPStatus != http.StatusNotFound, e
 	}
-	_, err := decodeList[struct{}](a.body, r.list)
+	defer a.release()
+	_, _, err := findList(a.body, r.list)
 	return err == nil && !a.deprecated, nil
 }
 
