@@ -77,7 +77,15 @@ type Summary struct {
 	// Upstream is the main backend. An LLM proxy has neither it nor UpstreamDefinitions.
 	Upstream            AuthenticatedUpstream
 	UpstreamDefinitions []UpstreamDefinition
+	// Sandbox is the second backend that an API may have.
+	Sandbox *Upstream
 }
+
+// Summary returns the summary of the artifact's spec.
+func (a *Artifact[S]) Summary() Summary { return a.Spec.Summary() }
+
+// Summary returns the summary of the spec that is written.
+func (w ArtifactWrite[S]) Summary() Summary { return w.Spec.Summary() }
 
 // ResolvedContext is the context with $version resolved.
 func (s Summary) ResolvedContext() string {

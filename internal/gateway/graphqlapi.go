@@ -48,7 +48,7 @@ var privateContext = regexp.MustCompile(`^/([a-z2-7]{26,}\.invalid)(.*)$`)
 func (s GraphQLAPISpec) Summary() Summary {
 	summary := Summary{
 		DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState,
-		Upstream: AuthenticatedUpstream{Upstream: s.Upstream.Main},
+		Upstream: AuthenticatedUpstream{Upstream: s.Upstream.Main}, Sandbox: s.Upstream.Sandbox,
 	}
 	if parts := privateContext.FindStringSubmatch(s.Context); parts != nil {
 		summary.Vhost, summary.Context = parts[1], cmp.Or(parts[2], "/")

@@ -45,6 +45,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 // Command is kubectl apiplatform openapi.
@@ -128,6 +129,9 @@ func (c *Command) print(ctx context.Context, env *command.Env, d *document) erro
 	}
 	for _, w := range append(warnings, mismatches(api, d)...) {
 		env.Log.Warnf("%s", w)
+	}
+	if unfinished, _ := convert.UnfinishedURL("the upstream", *api.Spec.ForProvider.Upstream.Main.URL); unfinished != "" {
+		env.Log.Warnf("%s", unfinished)
 	}
 	var comments []string
 	if open := openness(api, d); open != "" {

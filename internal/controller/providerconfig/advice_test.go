@@ -17,6 +17,7 @@ limitations under the License.
 package providerconfig
 
 import (
+	"encoding/json"
 	"net/http"
 	"strings"
 	"testing"
@@ -74,5 +75,20 @@ func TestAdviceForAProxysRefusal(t *testing.T) {
 	allowAtProxy()
 	if c := probe().GetCondition(xpv2.TypeReady); c.Status != corev1.ConditionTrue {
 		t.Errorf("Ready is %+v", c)
+	}
+}
+
+func TestUnfinishedURLs(t *testing.T) {
+	const manifest = `{"spec":{"endpoint":"http://gateway:","gateway":{"invocationURL":"https://.example.org"},"credentials":{"oauth2":{"tokenURL":"https://:8443"}}}}`
+	for _, pc := range []config{&v1alpha1.ProviderConfig{}, &v1alpha1.ClusterProviderConfig{}} {
+		if err := json.Unmarshal([]byte(manifest), pc); err != nil {
+			t.Fatal(err)
+		}
+		ready := withURLNotes(pc, []xpv2.Condition{xpv2.Available()})[0]
+		for _, field := range []string{"endpoint", "invocationURL", "tokenURL"} {
+			if ready.Status != corev1.ConditionTrue || !strings.Contains(ready.Message, field) {
+				t.Errorf("%T: Ready is %+v, want a warning of %s", pc, ready, field)
+			}
+		}
 	}
 }

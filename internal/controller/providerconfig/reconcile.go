@@ -113,7 +113,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	pc.SetGatewayStatus(gatewayStatus(currentGatewayStatus(pc), health))
 	pc.SetUnownedSubscriptions(r.gateways.CountUnowned(ctx, ref, pc.GetUnownedSubscriptions()))
 	size, settled := r.gateways.EstimateSize(ref)
-	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, withSelectorNote(pc, conditions(pc.GetGeneration(), health, cause)), size, settled))...)
+	noted := withURLNotes(pc, withSelectorNote(pc, conditions(pc.GetGeneration(), health, cause)))
+	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, noted, size, settled))...)
 	pc.SetObservedGeneration(pc.GetGeneration())
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))

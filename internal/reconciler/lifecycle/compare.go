@@ -163,10 +163,17 @@ func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D]
 	if unknown := e.unknownFields(mg, object); len(unknown) > 0 {
 		notes = append(slices.Clip(notes), unknownFieldsNote(unknown))
 	}
-	return strings.Join(notes, "; "), problem
+	unfinished, noBackend := assessBackend(&desired.State)
+	if unfinished != "" {
+		notes = append(slices.Clip(notes), unfinished)
+	}
+	return strings.Join(notes, "; "), cmp.Or(problem, noBackend)
 }
 
 func (e *external[M, O, D]) validate(ctx context.Context, mg M, desired Desired[D], object *O) error {
+	if p := checkBackend(&desired.State, object); p != nil {
+		return p
+	}
 	if v, ok := e.adapter.(Validator[M, O, D]); ok {
 		return v.Validate(ctx, mg, desired.State, object)
 	}
