@@ -59,13 +59,21 @@ func replaceOperations(ctx context.Context, file, text, name string, desired []o
 		items = list.Content
 	}
 	missing := map[operation]bool{}
+	// A wildcard in the manifest serves the document's operation with a greedy parameter.
+	servedBy := map[operation]operation{}
 	for _, op := range desired {
 		missing[op.route()] = true
+		if wildcard, ok := op.wildcard(); ok {
+			servedBy[wildcard] = op
+		}
 	}
 	e, keep := &edit{}, make([]bool, len(items))
 	var expected []any
 	for i, item := range items {
 		op := operation{cmp.Or(textAt(item, "match", "method"), textAt(item, "method")), cmp.Or(textAt(item, "match", "path", "value"), textAt(item, "path"))}
+		if served, ok := servedBy[op]; ok {
+			missing[op], missing[served.route()] = false, false
+		}
 		if _, keep[i] = missing[op.route()]; !keep[i] {
 			e.dropped = append(e.dropped, &input.Error{File: file, Line: item.Line, Cause: describeDropped(op, item)})
 			continue

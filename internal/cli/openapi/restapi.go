@@ -67,7 +67,7 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 
 // mismatches warns of what callers that follow the document would find different at the gateway.
 func mismatches(api *v1alpha1.RestApi, d *document) []*input.Error {
-	return slices.Concat(d.servedElsewhere(), misplacedKeys(api, d), closedOperations(api, d))
+	return slices.Concat(d.servedElsewhere(), misplacedKeys(api, d), closedOperations(api, d), greedyPaths(api, d))
 }
 
 func operationOf(op v1alpha1.Operation) operation {
