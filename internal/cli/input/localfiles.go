@@ -43,6 +43,7 @@ type localFiles struct {
 	manifests, read map[string]bool
 	// refusal is the first problem, which kustomize would report as a missing file.
 	refusal error
+	aliases aliasMeter
 }
 
 func newLocalFiles(root string) *localFiles {
@@ -77,6 +78,9 @@ func (f *localFiles) ReadFile(path string) ([]byte, error) {
 		// A generator's file becomes a value, byte for byte.
 		if text, err = readAll(path, nil); err != nil {
 			err = fileError(path, err)
+		} else {
+			// The file may also be a transformer's patch.
+			err = f.aliases.check(path, text)
 		}
 	}
 	f.refusal = cmp.Or(f.refusal, err)
@@ -89,7 +93,17 @@ func checkedText(file string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	return text, firstProblem(file, text)
+	if err := firstProblem(file, text); err != nil {
+		return "", err
+	}
+	// Parse reads only the items of a List, but kustomize expands its other fields too.
+	var aliases aliasMeter
+	for _, document := range split(text) {
+		if err := aliases.check(file, document); err != nil {
+			return "", err
+		}
+	}
+	return text, nil
 }
 
 func firstProblem(file, text string) error {
@@ -120,8 +134,11 @@ func (f *localFiles) kustomization(file string) (string, error) {
 		// The address is not quoted, because it may have a password.
 		return "", &Error{File: file, Cause: "remote bases and files are not fetched" + buildItYourself}
 	}
+	if err := f.aliases.check(file, inlinePatchesOf(k)...); err != nil {
+		return "", err
+	}
 	for _, entry := range plugins {
-		if err := checkPlugins(file, entry); err != nil {
+		if err := f.checkPlugins(file, entry); err != nil {
 			return "", err
 		}
 	}
@@ -161,6 +178,18 @@ func manifestsOf(k *types.Kustomization) []string {
 	return entries
 }
 
+//nolint:staticcheck // kustomize still reads the deprecated fields.
+func inlinePatchesOf(k *types.Kustomization) (texts []string) {
+	for _, patch := range slices.Concat(k.Patches, k.PatchesJson6902) {
+		texts = append(texts, patch.Patch)
+	}
+	for _, patch := range k.PatchesStrategicMerge {
+		texts = append(texts, string(patch))
+	}
+	// kustomize tries each of these entries as YAML first.
+	return slices.Concat(texts, k.Generators, k.Transformers, k.Validators)
+}
+
 func otherFilesOf(k *types.Kustomization) []string {
 	entries := slices.Concat(k.Crds, k.Configurations, []string{k.OpenAPI["path"]})
 	for _, r := range k.Replacements {
@@ -183,7 +212,7 @@ func otherFilesOf(k *types.Kustomization) []string {
 
 // checkPlugins admits an entry of generators, transformers or validators if it is a file or a text
 // that configures kustomize's built-in ones with local files.
-func checkPlugins(kustomization, entry string) error {
+func (f *localFiles) checkPlugins(kustomization, entry string) error {
 	file, text := kustomization, entry
 	if info, err := os.Stat(beside(kustomization, entry)); err == nil && info.Mode().IsRegular() && !strings.ContainsAny(entry, "{\n") {
 		file = beside(kustomization, entry)
@@ -197,8 +226,11 @@ func checkPlugins(kustomization, entry string) error {
 			return &Error{File: file, Cause: "generators, transformers and validators must be files that exist" + buildItYourself}
 		case doc.Text("apiVersion") != konfig.BuiltinPluginApiVersion, strings.HasPrefix(doc.Text("kind"), "Helm"):
 			return &Error{File: file, Cause: "plugins are not run" + buildItYourself}
-		case namesRemoteFile(doc.Root, false):
+		case slices.ContainsFunc(textsIn(doc.Root, fileFields, false), isRemoteFile):
 			return &Error{File: file, Cause: "remote files are not fetched" + buildItYourself}
+		}
+		if err := f.aliases.check(file, textsIn(doc.Root, patchFields, false)...); err != nil {
+			return err
 		}
 	}
 	return nil
@@ -207,14 +239,22 @@ func checkPlugins(kustomization, entry string) error {
 // fileFields are the fields in which the built-in generators and transformers name files.
 var fileFields = regexp.MustCompile(`(?i)^(paths?|targetFilePath|files|envs?)$`)
 
-func namesRemoteFile(n *yaml.Node, isFile bool) bool {
+func isRemoteFile(entry string) bool {
+	return slices.ContainsFunc(strings.Split(entry, "="), remote.MatchString)
+}
+
+// textsIn returns the texts of the fields with matching names, at any depth.
+func textsIn(n *yaml.Node, names *regexp.Regexp, matched bool) (texts []string) {
 	for key, value := range Fields(n) {
-		if namesRemoteFile(value, fileFields.MatchString(key.Value)) {
-			return true
-		}
+		texts = append(texts, textsIn(value, names, names.MatchString(key.Value))...)
 	}
 	if n.Kind == yaml.SequenceNode {
-		return slices.ContainsFunc(n.Content, func(item *yaml.Node) bool { return namesRemoteFile(item, isFile) })
+		for _, item := range n.Content {
+			texts = append(texts, textsIn(item, names, matched)...)
+		}
 	}
-	return isFile && slices.ContainsFunc(strings.Split(n.Value, "="), remote.MatchString)
+	if matched && n.Kind == yaml.ScalarNode {
+		texts = append(texts, n.Value)
+	}
+	return texts
 }
