@@ -104,6 +104,12 @@ func previousManifest(stored metav1.Object, current fields) fields {
 	return previous
 }
 
+// isLastApplied reports whether kubectl apply has stored an object from a manifest with the same spec.
+func isLastApplied(stored metav1.Object, manifest fields) bool {
+	var last fields
+	return json.Unmarshal([]byte(stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), &last) == nil && compact(last["spec"]) == compact(manifest["spec"])
+}
+
 func isCreate(manager string) bool {
 	return manager == "kubectl-create" || manager == "kubectl-replace"
 }

@@ -261,7 +261,8 @@ func (p *preview) applyResource(ctx context.Context, m manifest) {
 		mg.SetCreationTimestamp(metav1.NewTime(time.Now()))
 	}
 	p.overlay.put(mg)
-	p.add(m.objectName, mg, stored).unknowns = unknown
+	it := p.add(m.objectName, mg, stored)
+	it.unknowns, it.sameManifest = unknown, stored != nil && (m.asInBase || isLastApplied(stored, m.doc.Object()))
 }
 
 // applyValues puts a Secret or ConfigMap into the overlay, unless the cluster has the same data.

@@ -104,6 +104,8 @@ type item struct {
 	indirect bool
 	cause    string
 	unknowns unknowns
+	// sameManifest is true if the manifest is known to be the one that was deployed.
+	sameManifest bool
 
 	// site and connection are set once the controller has connected.
 	site       *site
