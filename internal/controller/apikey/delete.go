@@ -45,8 +45,8 @@ import (
 const (
 	// pollsToHandle is how many event polls a busy controller may be behind. No request shows how far it is.
 	pollsToHandle = 10
-	// parentAtRest is the time after which a write of a parent surely has no event in the controller's queue.
-	parentAtRest = 10 * time.Minute
+	// maxEventDelay is the time after which a write of a parent surely has no event in the controller's queue.
+	maxEventDelay = 10 * time.Minute
 )
 
 // handledBy returns when even a busy controller has handled a write.
@@ -79,8 +79,10 @@ func (e *external) deleteKeys(ctx context.Context, s step) error {
 		}
 	}
 	if len(at.DeletedEarly) > known {
-		// Only a crash needs the stored names, so a failure must not hold up the withdrawal.
-		_ = persist.RecordKey(ctx, e.Kube, e.cr)
+		// Only a crash needs the stored names, so the API server must not hold up the withdrawal.
+		short, cancel := context.WithTimeout(ctx, time.Second)
+		_ = persist.RecordKey(short, e.Kube, e.cr)
+		cancel()
 	}
 	for _, name := range s.remove {
 		e.refused = e.refused || s.keys.published != nil && s.keys.published.Name == name
@@ -101,9 +103,10 @@ func (e *external) forgetDeleted(names ...string) {
 func (e *external) postPlaceholders(ctx context.Context, s step) error {
 	for _, deleted := range slices.Clone(e.cr.Status.AtProvider.DeletedEarly) {
 		err := e.explain(ctx, s, e.postPlaceholder(ctx, s.id, deleted))
-		if p := (*rules.Problem)(nil); errors.As(err, &p) && p.Reason == v1alpha1.ReasonQuotaExceeded && meta.WasDeleted(e.cr) {
-			// Another key has taken the room, perhaps for good.
-			e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may accept the deleted %s until the gateway's controller restarts, because the quota has no room for a placeholder", s.id)))
+		refused := errors.As(err, new(*rules.Problem)) || gateway.ReasonOf(err) == gateway.ReasonForbidden
+		if refused && meta.WasDeleted(e.cr) && e.Now().After(e.handledBy(deleted.CreatedAt.Time).Add(time.Minute)) {
+			// A refusal that lasts, as for a full quota, must not block the resource's deletion for good.
+			e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may accept the deleted %s until the gateway's controller restarts, because the gateway refuses a placeholder for it", s.id)))
 		} else if err != nil {
 			return err
 		}
@@ -113,7 +116,7 @@ func (e *external) postPlaceholders(ctx context.Context, s step) error {
 }
 
 func (e *external) postPlaceholder(ctx context.Context, id gateway.APIKeyID, deleted v1alpha1.DeletedAPIKey) error {
-	if written, err := e.Gateway.ParentWrittenAt(ctx, id.Parent); err == nil && written.Add(parentAtRest).Before(deleted.CreatedAt.Time) {
+	if written, err := e.Gateway.ParentWrittenAt(ctx, id.Parent); err == nil && written.Add(maxEventDelay).Before(deleted.CreatedAt.Time) {
 		return nil
 	}
 	// A POST overwrites, and a request that failed may have left a key under the name.
@@ -125,4 +128,13 @@ func (e *external) postPlaceholder(ctx context.Context, id gateway.APIKeyID, del
 		return nil // The router drops the keys of a deleted parent.
 	}
 	return err
+}
+
+// planLeaving deletes the placeholders under a parent or name that the spec no longer has.
+func (e *external) planLeaving(ctx context.Context, l location) (step, error) {
+	s, until := e.planRepair(ctx, step{location: l, exists: true})
+	if s.reason != "" {
+		return s, nil
+	}
+	return s, rules.WaitFor(until.Sub(e.Now()), "waiting for the gateway's router to drop the former key")
 }

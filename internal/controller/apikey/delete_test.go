@@ -167,3 +167,32 @@ func TestOlderKeyCostsOneDelete(t *testing.T) {
 	}
 	w.wantCalls(false, first)
 }
+
+// contract: Y15
+func TestPlaceholderKeepsNoParent(t *testing.T) {
+	k := newKey(own, func(k key) { k.Spec.WriteConnectionSecretToReference = nil })
+	w, catchUp := startBusy(t, k)
+	addAPI(t, w.Gateway.Gateway, "music")
+	w.Edit(k, suspended(true))
+	w.Settle(k)
+	w.Edit(k, suspended(false), parent(v1alpha1.RestApiKind, "music"))
+	w.ReconcileTimes(2, k)
+	catchUp()
+	w.wantRouterToEndWith(k, 0)
+	if at := w.holder(first); at.Parent != "/rest-apis/music" {
+		t.Errorf("the key is %+v", at)
+	}
+}
+
+// contract: Y15
+func TestRefusedPlaceholderEndsInAWarning(t *testing.T) {
+	k := newKey(own)
+	w, _ := startBusy(t, k)
+	w.Gateway.Inject(emulator.While(func() bool { return true }, emulator.Match{Method: http.MethodPost}, emulator.Status(http.StatusInternalServerError, "no")))
+	w.Delete(k)
+	if w.ReconcileTimes(3, k); !w.Exists(k) {
+		t.Fatal("the provider has given up at once")
+	}
+	w.ReconcileUntilGone(k)
+	w.wantEvents("StaleAtRouter", 1)
+}

@@ -66,6 +66,12 @@ func TestTakenValueEndsNoKey(t *testing.T) {
 		w.setOwn(second)
 		w.ready(k, ownValueWrites)
 	})
+	t.Run("OneFailure", func(t *testing.T) {
+		w, k := taken(t, 2)
+		w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusInternalServerError, "no")))
+		w.ReconcileTimes(2, k)
+		w.wantCalls(true, first)
+	})
 	t.Run("UpdateRefused", func(t *testing.T) {
 		w, k := taken(t, 2)
 		w.Gateway.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Status(http.StatusBadRequest, "no")))

@@ -50,6 +50,8 @@ type location struct {
 	current string
 	// pending is true if the outcome of the last create is unknown.
 	pending bool
+	// leaving is true if the spec names another key, and only placeholders are left of this one.
+	leaving bool
 
 	spec resolvedParent
 	// family has the keys with this name or a rotation's suffix, whoever owns them. keys are those that the
@@ -93,6 +95,9 @@ func (e *external) locate(ctx context.Context) (location, error) {
 	if l.id.Name != "" {
 		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.suspends() {
 			return l, err
+		}
+		if l.leaving = l.action == manage && len(convert.WithoutPlaceholders(l.keys)) == 0; l.leaving {
+			return l, nil
 		}
 		if l.action == manage {
 			return l, rules.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; restore them, or delete this object and create another one", l.id)

@@ -64,8 +64,8 @@ type step struct {
 	// placeholders is true if the step only posts the placeholders for early deletions. createFollows is true if
 	// the next step's key makes a placeholder needless.
 	placeholders, createFollows bool
-	// tries is true if a user's value is sent before the keys in remove are deleted.
-	tries bool
+	// sendsValueFirst is true if a user's value is sent before the keys in remove are deleted.
+	sendsValueFirst bool
 	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
@@ -95,7 +95,7 @@ func (e *external) planNext(ctx context.Context) error {
 	if secretaccess.IsDenied(err) {
 		e.next, err = e.planWithoutSecrets(ctx, l, err)
 	}
-	if !e.next.tries {
+	if !e.next.sendsValueFirst {
 		e.waiters.forget(e.cr.UID)
 	}
 	return err
@@ -108,6 +108,8 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		return step{}, e.recheck(v1alpha1.ReasonGatewayChanged, "%s", rules.GatewayChanged(noun).Message)
 	case meta.WasDeleted(e.cr):
 		return e.planDeletion(ctx, l)
+	case l.leaving:
+		return e.planLeaving(ctx, l)
 	case l.action == conflict:
 		return step{}, e.nameTaken(l.id)
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
@@ -243,7 +245,7 @@ func (e *external) show(ctx context.Context, s step) error {
 		return nil
 	}
 	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != e.cr.Spec.ForProvider.Issuer && !e.suspends() {
-		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or delete this object and create another one", was)
+		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or delete this object and create another one", was).Final()
 	}
 	stored := e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
 	if s.action == adopt {

@@ -31,7 +31,7 @@ var _ plan.Planner[apiKey] = (*external)(nil)
 // Plan implements plan.Planner.
 func (e *external) Plan(_ apiKey) plan.Plan {
 	s := e.next
-	p := plan.Plan{ID: s.id.Name, Key: &plan.Key{Parent: s.id.Parent, DeletesFirst: !s.tries && e.cr.Spec.Rotation == nil, MaySwap: s.tries}}
+	p := plan.Plan{ID: s.id.Name, Key: &plan.Key{Parent: s.id.Parent, DeletesFirst: !s.sendsValueFirst && e.cr.Spec.Rotation == nil, MaySwap: s.sendsValueFirst}}
 	if key := s.keys.current(); key != nil {
 		p.ID = key.Name
 	}

@@ -121,7 +121,7 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 		mayBeTaken := e.cr.Spec.ForProvider.APIKeySecretRef != nil && staleEntry(e.cr, s.name) == nil
 		// An earlier expiry must not wait for a value that the gateway keeps refusing.
 		mustEnd := slices.ContainsFunc(s.keys.old, func(k gateway.APIKey) bool { _, outlives := e.outlivesSpec(k); return outlives })
-		s.tries = mayBeTaken && !mustEnd && slices.ContainsFunc(s.keys.old, worksAt(e.Now()))
+		s.sendsValueFirst = mayBeTaken && !mustEnd && slices.ContainsFunc(s.keys.old, worksAt(e.Now()))
 	case s.keys.isNew:
 		s.remove = s.keys.superseded()
 		if len(s.remove) == 0 {

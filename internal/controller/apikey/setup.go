@@ -68,7 +68,9 @@ type memory struct {
 	creating sync.Map
 	// lostPosts maps a UID to the time until which an unanswered POST of Update may still create a key.
 	lostPosts sync.Map
-	waiters   waiters
+	// failedTries has the UIDs whose last tryValue got a 500.
+	failedTries sync.Map
+	waiters     waiters
 	// announced maps a UID to the due time of its last expiry warning, so that each is sent once.
 	announced sync.Map
 	pacer     *timing.Pacer
@@ -117,6 +119,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			m.pacer.Forget(uid)
 			m.lostPosts.Delete(uid)
 			m.announced.Delete(uid)
+			m.failedTries.Delete(uid)
 			m.waiters.forget(uid)
 		},
 		Due:   dueTimes,

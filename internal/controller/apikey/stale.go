@@ -42,7 +42,7 @@ import (
 type staleNames struct {
 	parent                gateway.APIKeyParent
 	unrepaired, repairing []string
-	// deletedEarly still lack their placeholders.
+	// deletedEarly are the keys that were deleted just after their creation, and have no placeholder yet.
 	deletedEarly []string
 }
 

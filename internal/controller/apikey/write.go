@@ -20,6 +20,7 @@ import (
 	"context"
 	"net/http"
 	"slices"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -113,7 +114,7 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 			return false, err
 		}
 	}
-	if s.tries {
+	if s.sendsValueFirst {
 		if s, unknown, err = e.tryValue(ctx, s, secret); err != nil {
 			return unknown, err
 		}
@@ -237,6 +238,10 @@ func (e *external) takeSteps(ctx context.Context) error {
 		mayNotReplace := sent.reason == plan.Leaked && !next.exists && next.name == ""
 		if upToDate || mayNotReplace {
 			return nil
+		}
+		if sent.leaving && !next.exists {
+			// Only Create stores the annotations of the next key.
+			return rules.WaitFor(time.Second, "waiting to create the key under its new parent or name")
 		}
 		vanished := !next.exists && sent.reason != plan.Leaked
 		// Only a step that shortens an expiry is followed by a second POST, and that is for another key.
