@@ -19,6 +19,7 @@ limitations under the License.
 package withdrawal
 
 import (
+	"cmp"
 	"slices"
 	"strconv"
 	"strings"
@@ -66,12 +67,9 @@ func Pending(mg v1alpha1.Managed, veto bool, now time.Time) string {
 		isCA := mg.Spec.ForProvider.Usage != v1alpha1.CertificateUsageIdentity
 		return describe(prefix+"trust the CA", isCA && mayOwn(mg), deletion(mg))
 	case *v1alpha1.RestApi:
-		if deletion(mg) != "" {
-			return describe(prefix+"serve calls", mayOwn(mg), deleted)
-		}
-		return describe(prefix+"admit the callers of a CA", mg.Status.Deployed, clientCAEnd(mg))
+		return cmp.Or(ofArtifact(mg), describe(prefix+"admit the callers of a CA", mg.Status.Deployed, clientCAEnd(mg)))
 	case v1alpha1.KeyParent, *v1alpha1.Mcp:
-		return describe(prefix+"serve calls", mayOwn(mg), deletion(mg))
+		return ofArtifact(mg)
 	}
 	// Plans, templates and secrets grant no access by themselves.
 	return ""
@@ -87,6 +85,12 @@ func Stored(mg v1alpha1.Managed) string {
 		}
 	}
 	return ""
+}
+
+func ofArtifact(mg v1alpha1.Managed) string {
+	const serves = prefix + "serve calls"
+	return cmp.Or(describe(serves, mayOwn(mg), deletion(mg)),
+		describe(serves, mg.CommonStatus().UndeployPending, "spec.forProvider.deploymentState is undeployed"))
 }
 
 func describe(effect string, mayHold bool, cause string) string {
@@ -120,9 +124,6 @@ func clientCAEnd(api *v1alpha1.RestApi) string {
 	p, admitted := &api.Spec.ForProvider, api.Status.AtProvider.AcceptedCAs
 	if len(admitted) == 0 {
 		return ""
-	}
-	if p.DeploymentState != nil && *p.DeploymentState == v1alpha1.DeploymentStateUndeployed {
-		return "spec.forProvider.deploymentState is undeployed"
 	}
 	accepted, others := convert.AcceptedCAs(p.Policies, p.Operations)
 	for _, name := range admitted {

@@ -71,13 +71,20 @@ type CommonStatus struct {
 	Origin        Origin
 	CreationStamp *metav1.MicroTime
 	UpdatedAt     *metav1.Time
+	// UndeployPending is true if the spec undeploys an artifact that the gateway still serves.
+	UndeployPending bool
 }
 
-func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, deployed *bool, attempt **CreateAttempt) CommonStatus {
+func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, deployed *bool, attempt **CreateAttempt, desired *DeploymentState) CommonStatus {
 	return CommonStatus{
 		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
 		Deployed: deployed, CreateAttempt: attempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
+		UndeployPending: undeployPending(desired, at.State),
 	}
+}
+
+func undeployPending(desired *DeploymentState, observed string) bool {
+	return desired != nil && *desired == DeploymentStateUndeployed && observed == string(DeploymentStateDeployed)
 }

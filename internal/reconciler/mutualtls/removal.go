@@ -47,8 +47,9 @@ func (c clientCAs) decideRemoval(api gateway.RestAPISpec, since, now time.Time) 
 		}
 	}
 	// A name that the API already admits needs no Certificate: its CA was uploaded by hand, or left behind.
-	r.Postponable = len(removed) > 0 && slices.ContainsFunc(c.missing, func(name string) bool { return !slices.Contains(admitted, name) })
-	if due := since.Add(uploadTime); r.Postponable && now.Before(due) {
+	r.Postponable = slices.ContainsFunc(c.missing, func(name string) bool { return !slices.Contains(admitted, name) })
+	// The minute counts from when a Certificate was first missing, so an old mistake delays no later removal.
+	if due := since.Add(uploadTime); r.Postponable && len(removed) > 0 && now.Before(due) {
 		until = due
 	} else if now.Before(c.uploadedBy) {
 		until, r.Avoidable = c.uploadedBy, !r.Postponable

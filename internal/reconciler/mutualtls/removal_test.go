@@ -143,3 +143,31 @@ func TestForbiddenRemovalOfACAFails(t *testing.T) {
 		})
 	}
 }
+
+// contract: M7
+func TestLongMissingCertificateDelaysNoRemoval(t *testing.T) {
+	w, api := start(t, emulator.Version2026100), payments(accept("stolen", "good"))
+	w.apply(ca("stolen", forCallers), ca("good", forCallers), api)
+	w.setAccept(api, "stolen", "good", "next")
+	w.reconcileAfter(time.Hour, api)
+	w.setAccept(api, "good", "next")
+	w.reconcileAfter(6*time.Second, api)
+	w.wantCall("stolen", http.StatusUnauthorized)
+	w.wantCall("good", http.StatusOK)
+}
+
+// contract: A17
+func TestForbiddenUndeployFails(t *testing.T) {
+	for name, policies := range map[string]xpv2.ManagementPolicies{"Paused": {}, "Observed": {xpv2.ManagementActionObserve}} {
+		t.Run(name, func(t *testing.T) {
+			w, api := start(t, emulator.Version2026100), payments(accept("good"))
+			api.Spec.ForProvider.Policies = nil
+			w.apply(api)
+			w.edit(api, func() {
+				api.Spec.ManagementPolicies, api.Spec.ForProvider.DeploymentState = policies, new(v1alpha1.DeploymentStateUndeployed)
+			})
+			w.reconcileAfter(time.Minute, api)
+			w.WantKStatus(api, kstatus.FailedStatus)
+		})
+	}
+}
