@@ -85,7 +85,8 @@ data:
             ValueSecretMissing = true,
           }
           -- The rest of a commit may end any other problem, so the provider waits before it reports Stalled.
-          local waits = current(reconciling) and applied.reason ~= "CredentialLeaked"
+          local neverStalls = {CredentialLeaked = true, RouteConflict = true, KeyExpired = true}
+          local waits = current(reconciling) and not neverStalls[applied.reason]
           if not passes[applied.reason] and not waits then
             health.status = "Degraded"
           end

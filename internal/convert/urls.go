@@ -60,17 +60,17 @@ func UnfinishedURL(field, address string) (message string, unusable bool) {
 }
 
 // UnfinishedBackend is UnfinishedURL for the backends of an artifact. Unusable is true only if that
-// holds for every URL of the main backend, because the artifact serves calls without the others.
+// holds for the main backend and all others, because an artifact with one usable backend may serve calls.
 func UnfinishedBackend(s gateway.Summary) (message string, unusable bool) {
 	if s.DeploymentState == gateway.StateUndeployed {
 		return "", false
 	}
 	var ofMain, ofOthers string
-	mainWorks := false
+	anyWorks := false
 	check := func(field, address string, isMain bool) {
 		message, unusable := UnfinishedURL(field, address)
-		if isMain && address != "" {
-			ofMain, mainWorks = cmp.Or(ofMain, message), mainWorks || !unusable
+		if anyWorks = anyWorks || address != "" && !unusable; isMain {
+			ofMain = cmp.Or(ofMain, message)
 		} else {
 			ofOthers = cmp.Or(ofOthers, message)
 		}
@@ -84,5 +84,5 @@ func UnfinishedBackend(s gateway.Summary) (message string, unusable bool) {
 			check(fmt.Sprintf("spec.forProvider.upstreamDefinitions[%d].upstreams[%d].url", i, j), target.URL, d.Name == s.Upstream.Ref)
 		}
 	}
-	return cmp.Or(ofMain, ofOthers), ofMain != "" && !mainWorks
+	return cmp.Or(ofMain, ofOthers), ofMain != "" && !anyWorks
 }

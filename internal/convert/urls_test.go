@@ -59,6 +59,7 @@ func TestUnfinishedBackend(t *testing.T) {
 		"WholePool":      {withPool(pooled, bad, bad), "upstreams[0]", true},
 		"HalfPool":       {withPool(pooled, good, bad), "upstreams[1]", false},
 		"UnusedPool":     {withPool(good, bad, bad), "upstreams[0]", false},
+		"OnlySandbox":    {gateway.RestAPISpec{Upstream: gateway.Upstreams{Main: bad, Sandbox: &good}}, "main URL", false},
 		"GoodPool":       {withPool(pooled, good, good), "", false},
 		"GraphQLSandbox": {gateway.GraphQLAPISpec{Upstream: gateway.Upstreams{Main: good, Sandbox: &bad}}, "sandbox", false},
 		"Mcp":            {gateway.MCPSpec{Upstream: gateway.AuthenticatedUpstream{Upstream: bad}}, "main URL", true},

@@ -27,11 +27,12 @@ import (
 
 // A limit for each answer does not bound the memory of many calls at once, so large answers take turns:
 //
-//	up to smallBody       read at once, so that a revocation never waits
-//	up to maxObjectBody   one at a time for each client, so that no other gateway waits
+//	up to smallBody       read at once, as the answer to a revocation is
+//	up to maxObjectBody   one at a time for each client
 //	up to DefaultMaxBody  one at a time in the process; only a list may be so large
 //
-// An answer keeps its turn until it is decoded.
+// An answer keeps its turn until it is decoded. So only a gateway with a list above maxObjectBody can have to
+// wait for another gateway.
 const (
 	smallBody = 256 << 10
 	// maxObjectBody is twice what a gateway's router takes for all routes together, and five times

@@ -44,8 +44,8 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	// An ApiKey whose access has ended is neither Applied nor Ready, although the gateway matches its spec.
 	ended := applied.Status == corev1.ConditionFalse && EndsAccess(applied.Reason)
 	// Whoever forbids updates accepts that the gateway differs, but not that an old credential stays.
-	owed := withdrawal != "" || awaitsRotation(mg)
-	mayDiffer := drifted.Status == corev1.ConditionTrue && applied.Reason == "" && !owed
+	mustEndAccess := withdrawal != "" || awaitsRotation(mg)
+	mayDiffer := !mustEndAccess && (drifted.Status == corev1.ConditionTrue && applied.Reason == "" || applied.Reason == v1alpha1.ReasonRouteConflict && !mayWrite(mg))
 	works := (applied.Status == corev1.ConditionTrue || mayDiffer) && ready.Status == corev1.ConditionTrue
 	done := (ended || works) && withdrawal == "" && !meta.WasDeleted(mg)
 	failed := synced.Status == corev1.ConditionFalse
@@ -53,7 +53,7 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	switch {
 	case done && !failed:
 		return nil
-	case applied.Status == corev1.ConditionFalse && !IsWait(applied.Reason) && (owed || mayWrite(mg)):
+	case applied.Status == corev1.ConditionFalse && !IsWait(applied.Reason) && (mustEndAccess || mayWrite(mg)):
 		return stalled(applied.Reason, applied.Message)
 	case ended && !failed && withdrawal != "":
 		return decideEndingKey(mg, applied)
@@ -65,7 +65,7 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 		return reconciling(synced.Reason, synced.Message)
 	case meta.WasDeleted(mg):
 		return reconciling(xpv2.ReasonDeleting, "the resource is being deleted")
-	case drifted.Status == corev1.ConditionTrue && owed:
+	case drifted.Status == corev1.ConditionTrue && mustEndAccess:
 		return stalled(drifted.Reason, drifted.Message+"; add Update to spec.managementPolicies, or change the spec to match the gateway")
 	case withdrawal != "":
 		return reconciling(v1alpha1.ReasonNotApplied, withdrawal)
@@ -112,6 +112,8 @@ func AwaitsObject(r xpv2.ConditionReason) bool {
 func IsWait(r xpv2.ConditionReason) bool {
 	waits := []xpv2.ConditionReason{
 		v1alpha1.ReasonReplacing, v1alpha1.ReasonCredentialLeaked, v1alpha1.ReasonCertificateNotYetValid, v1alpha1.ReasonGatewayUnavailable,
+		// Another release may give up the route, or renew the key.
+		v1alpha1.ReasonRouteConflict, v1alpha1.ReasonKeyExpired,
 	}
 	return slices.Contains(waits, r) || AwaitsObject(r) || EndsAccess(r)
 }

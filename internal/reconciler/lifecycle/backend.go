@@ -32,12 +32,12 @@ func assessBackend[T any](state *T) (note string, problem *rules.Problem) {
 	}
 	message, unusable := convert.UnfinishedBackend(artifact.Summary())
 	if unusable {
-		return "", &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: message}
+		return "", rules.Problemf(v1alpha1.ReasonRefused, "%s", message).Final()
 	}
 	return message, nil
 }
 
-// checkBackend refuses a write that would leave an artifact without a usable main backend.
+// checkBackend refuses a write that would leave an artifact without a usable backend.
 func checkBackend[D, O any](desired *D, observed *O) *rules.Problem {
 	if _, already := assessBackend(observed); already != nil {
 		// A refusal would save no call, and would hold back edits such as a new authentication policy.
