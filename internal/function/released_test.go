@@ -29,6 +29,7 @@ import (
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
 	"google.golang.org/protobuf/encoding/protojson"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/yaml"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
@@ -123,6 +124,50 @@ func TestReleasedComposites(t *testing.T) {
 			maps.DeleteFunc(now, isForOwner)
 			if diff := cmp.Diff(run.Specs, now); diff != "" {
 				t.Errorf("%s: -released, +now:\n%s", run.Case, diff)
+			}
+		}
+	})
+}
+
+// The plugin reads the owner's list that the function of an earlier release has written, and loses no field.
+func TestReleasedRosters(t *testing.T) {
+	current := func() []byte {
+		asksGold, expires := teamCase{access: []string{wantsGold, `spec: {purpose: demo}`}}, approvedUntil(future)
+		var out bytes.Buffer
+		for _, tc := range []struct {
+			product string
+			holder  testObject
+		}{
+			{asIs, composedBy(t, teamCase{})},
+			{denied("bronze"), composedBy(t, teamCase{}, `status: {atProvider: {status: INACTIVE}}`)},
+			{denied("gold"), composedBy(t, teamCase{}, `status: null`)},
+			{expires, composedBy(t, teamCase{access: []string{wantsGold}, product: []string{expires}}, hasGold)},
+		} {
+			rsp := runArgs(t, testArgs{
+				XR: "openProduct", Change: patched(t, "", tc.product, `metadata: {generation: 7}`).Change,
+				Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {tc.holder}, requireRequests: {requestOf(t, asksGold)}},
+			})
+			if err := json.NewEncoder(&out).Encode(composedIn(rsp, nameRoster)); err != nil {
+				t.Fatal(err)
+			}
+		}
+		return out.Bytes()
+	}
+	release.Each(t, "rosters.jsonl", current, func(t *testing.T, frozen []byte) {
+		t.Helper()
+		for line := range bytes.Lines(frozen) {
+			stored, roster := corev1.ConfigMap{}, grant.Roster{}
+			if err := json.Unmarshal(line, &stored); err != nil {
+				t.Fatal(err)
+			}
+			if want := grant.RosterName(stored.Labels[grant.LabelProduct]); stored.Name != want {
+				t.Errorf("the list is in ConfigMap %s, but the plugin reads %s", stored.Name, want)
+			}
+			if err := json.Unmarshal([]byte(stored.Data[grant.RosterKey]), &roster); err != nil {
+				t.Fatal(err)
+			}
+			if diff := cmp.Diff(stored.Data[grant.RosterKey], encodeRoster(roster.Generation, roster.Accesses)); diff != "" {
+				t.Errorf("-released, +read:\n%s", diff)
 			}
 		}
 	})

@@ -52,6 +52,8 @@ type recording struct {
 	Certificates []recordedCertificate
 	// KeyValues are the values of the keys, by their names. They are made up.
 	KeyValues map[string]string
+	// ReplacedKeys name the keys that a crash has left beside their successors. They must be deleted.
+	ReplacedKeys []string `json:",omitempty"`
 	// Namespace is the only one that the objects fit, since the handles of secrets and the names of
 	// certificates have a hash of it. If it is empty, the objects have recordedNamespace, and fit any.
 	Namespace string
@@ -269,7 +271,7 @@ func (w *world) fill(want recording, r *replay) {
 		}
 	}
 	r.set("", time.Time{})
-	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "Version", "At", "Namespace", "KeyValues")); diff != "" {
+	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "Version", "At", "Namespace", "KeyValues", "ReplacedKeys")); diff != "" {
 		w.t.Fatalf("the gateway has not what it had: -recorded, +filled:\n%s", diff)
 	}
 	w.gw.ResetJournal()

@@ -90,13 +90,13 @@ func corrections() map[string][]correction {
 //
 // A release's recording has only the resources whose stored form no earlier recording has: see pruned.
 // A folder whose name ends in -by-hand holds states that a recording cannot catch, such as a
-// pending create, or the subscription of an interrupted token check, which must be deleted.
+// pending create, the subscription of an interrupted token check, or a key beside its trial key.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
 func TestUpgrade(t *testing.T) {
 	t.Parallel()
 	// Only a nightly run restores the other recordings without status too.
-	alwaysWithoutStatus := []string{"v0.4.0/legacy", "v0.1.0/inplace-by-hand", "v0.5.0/legacy-by-hand"}
+	alwaysWithoutStatus := []string{"v0.4.0/legacy", "v0.1.0/inplace-by-hand", "v0.5.0/legacy-by-hand", "v0.6.0/legacy-by-hand"}
 	generations := recordedGenerations()
 	if dir := release.Freezing(t); dir != "" {
 		for name, g := range generations {
@@ -196,8 +196,14 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	before := recordingOf(w.gw, nil).without(corrected, mayPut)
 	leftovers := selected(before.Subscriptions, isOfTokenCheck)
 	before.Subscriptions = slices.DeleteFunc(before.Subscriptions, isOfTokenCheck)
+	mayDelete := slices.Clone(recorded.ReplacedKeys)
 	for _, s := range leftovers {
 		delete(recorded.Tokens, s.ID)
+		mayDelete = append(mayDelete, s.ID)
+	}
+	for _, name := range recorded.ReplacedKeys {
+		delete(recorded.KeyValues, name)
+		before.Keys = slices.DeleteFunc(before.Keys, func(k recordedKey) bool { return k.Name == name })
 	}
 	w.start(w.ns)
 	if !keepStatus || len(leftovers) > 0 {
@@ -205,7 +211,13 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	}
 
 	all, replacing, observed := w.takenOver(objects)
-	w.onlyWrote(corrected, leftovers, maps.Clone(mayPut), mayProbe(objects, keepStatus))
+	w.eventually("the replaced keys are deleted", func() error {
+		if slices.ContainsFunc(w.gw.APIKeys(), func(k emulator.APIKey) bool { return slices.Contains(recorded.ReplacedKeys, k.Name) }) {
+			return errNotYet
+		}
+		return nil
+	})
+	w.onlyWrote(corrected, mayDelete, maps.Clone(mayPut), mayProbe(objects, keepStatus))
 	for id, token := range recorded.Tokens {
 		if !w.gw.HoldsToken(id, token) {
 			t.Errorf("subscription %q has another token", id)
@@ -356,7 +368,7 @@ func (w *world) readsOf(kind, id string) emulator.Match {
 
 // onlyWrote checks that the gateway got each correction once, and no other write but the deletion of the
 // leftovers, and those that mayPut and mayProbe allow.
-func (w *world) onlyWrote(corrected []correction, leftovers []emulator.Subscription, mayPut map[string]bool, probes int) {
+func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map[string]bool, probes int) {
 	w.t.Helper()
 	asked, missing := false, slices.Clone(corrected)
 	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
@@ -364,7 +376,7 @@ func (w *world) onlyWrote(corrected []correction, leftovers []emulator.Subscript
 			missing = slices.Delete(missing, i, i+1)
 			continue
 		}
-		if req.Method == http.MethodDelete && slices.ContainsFunc(leftovers, func(s emulator.Subscription) bool { return s.ID == req.ID }) {
+		if req.Method == http.MethodDelete && slices.Contains(leftovers, req.ID) {
 			continue
 		}
 		if probes > 0 && req.Method == http.MethodPost && req.Kind == emulator.Subscriptions && req.Status == http.StatusConflict {
