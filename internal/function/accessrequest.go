@@ -23,13 +23,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// usedProduct returns the spec.of of a Usage.
-func usedProduct(ref grant.Ref) map[string]any {
-	resourceRef := map[string]any{"name": ref.Name}
-	if ref.Namespace != "" {
-		resourceRef["namespace"] = ref.Namespace
+// usedObject returns the spec.of of a Usage. An empty namespace is that of the Usage.
+func usedObject(apiVersion, kind, namespace, name string) map[string]any {
+	resourceRef := map[string]any{"name": name}
+	if namespace != "" {
+		resourceRef["namespace"] = namespace
 	}
-	return map[string]any{"apiVersion": compositeAPIVersion, "kind": grant.KindProduct, "resourceRef": resourceRef}
+	return map[string]any{"apiVersion": apiVersion, "kind": kind, "resourceRef": resourceRef}
 }
 
 // requestedProduct returns the product in the spec as namespace/name.
@@ -76,12 +76,16 @@ func (c accessFacts) waits(accepted condition) bool {
 // write Usages, so they cannot forge a request. The product can also watch these Usages without watching every
 // access. Call composeRequest after showCause.
 func (c accessFacts) composeRequest(v *decision, t *target, accepted condition) {
+	ref, api := c.Spec.ProductRef, c.requestedAPI()
 	var state string
+	var of map[string]any
 	switch {
 	case c.waits(accepted):
-		state = "waits for approval"
+		state, of = "waits for approval", usedObject(compositeAPIVersion, grant.KindProduct, ref.Namespace, ref.Name)
 	case accepted.Reason == grant.ReasonDenied:
-		state = "has a denied request"
+		// A denied team must not be able to block the product's deletion, so this Usage protects only the owner's
+		// list. Once the product is deleted, the request is no longer denied, and the Usage goes.
+		state, of = "has a denied request", usedObject("v1", "ConfigMap", ref.Namespace, grant.RosterName(ref.Name))
 	default:
 		return
 	}
@@ -92,7 +96,6 @@ func (c accessFacts) composeRequest(v *decision, t *target, accepted condition) 
 		// Crossplane resolves a selector only once, but each new cause has a new ConfigMap.
 		by["resourceRef"] = map[string]any{"name": cause.Object.GetName()}
 	}
-	ref, api := c.Spec.ProductRef, c.requestedAPI()
 	if t != nil {
 		api = t.API
 	}
@@ -110,7 +113,7 @@ func (c accessFacts) composeRequest(v *decision, t *target, accepted condition) 
 			}),
 		},
 		"spec": map[string]any{
-			"of":     usedProduct(ref),
+			"of":     of,
 			"by":     by,
 			"reason": fmt.Sprintf("APIAccess %q %s; delete that APIAccess first, or stop allowing its namespace", c.Name, state),
 		},

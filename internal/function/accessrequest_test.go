@@ -77,6 +77,28 @@ func TestRequestFollowsItsCause(t *testing.T) {
 	}
 }
 
+func TestDeniedRequestLetsItsProductGo(t *testing.T) {
+	cases := map[string]struct {
+		reason  string
+		product []string
+		// want is the object that the request's Usage protects.
+		want string
+	}{
+		"Waiting":  {"A waiting request protects its product.", nil, "APIProduct books"},
+		"Denied":   {"A denied request does not.", []string{denied("gold")}, "ConfigMap " + grant.RosterName("books")},
+		"Deleting": {"A foreground deletion waits for the owner's list.", []string{denied("gold"), `metadata: {deletionTimestamp: "` + past + `"}`}, ""},
+	}
+	for name, tc := range cases {
+		t.Run(name, func(t *testing.T) {
+			rsp := teamCase{access: []string{wantsGold}, product: tc.product}.run(t, "access")
+			of := fields(composedIn(rsp, prefixRequest+"platform/books"), "spec", "of")
+			if got := strings.TrimSpace(text(of, "kind") + " " + text(of, "resourceRef", "name")); got != tc.want {
+				t.Errorf("%s\nwant %q, got %q", tc.reason, tc.want, got)
+			}
+		})
+	}
+}
+
 func inDays(n float64) string {
 	return string(grant.InstantOf(time.Now().Add(time.Duration(n * 24 * float64(time.Hour)))))
 }

@@ -65,6 +65,7 @@ func isUsageOfAccess(name string, _ json.RawMessage) bool {
 }
 
 // isForOwner matches the roster and the Usage of a denied request, which releases up to v0.5.0 lack.
+// In v0.6.0, that Usage blocked the product's deletion.
 func isForOwner(name string, spec json.RawMessage) bool {
 	return name == nameRoster || bytes.Contains(spec, []byte("has a denied request"))
 }

@@ -23,11 +23,13 @@ import (
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // secretOf waits until the Secret of an access has a key.
@@ -140,4 +142,29 @@ func ownerDecides(w *world) {
 	w.edit(product, apis(`{"sunset":"`+inSeconds(5)+`"}`))
 	w.answers(call, http.StatusForbidden)
 	shop.shows(ask, "reason", "Sunset")
+}
+
+// deniedRequestLetsProductGo deletes a product that has denied a request, and leaves the request in place.
+func deniedRequestLetsProductGo(w *world) {
+	example, err := w.example("access/teams/2-product.yaml")[0].MarshalJSON()
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	// Argo CD prunes in the foreground, and the other tools in the background.
+	for name, propagation := range map[string]metav1.DeletionPropagation{"maps": metav1.DeletePropagationBackground, "news": metav1.DeletePropagationForeground} {
+		product := w.object(strings.NewReplacer("music", name, "Music", name).Replace(string(example)))
+		ask := w.variant(w.example("access/teams/3-access.yaml")[0], name, "productRef: {namespace: platform, name: "+name+"}, plan: gold")
+		w.apply(product, ask)
+		w.asOwner().lists(name, "shop/"+name+" gold REQUESTED ApprovalPending")
+		w.edit(product, `{"spec":{"denials":[{"namespace":"shop","name":"`+name+`","plan":"gold"}]}}`)
+		w.tells(ask, "Accepted", "Denied", "")
+		w.asOwner().lists(name, "shop/"+name+" gold REQUESTED Denied")
+
+		w.eventually("the product can be deleted", func() error {
+			return w.kube.Delete(w.t.Context(), product.DeepCopy(), client.PropagationPolicy(propagation))
+		})
+		w.gone(product, w.object("apiVersion: v1\nkind: ConfigMap\nmetadata: {namespace: platform, name: "+grant.RosterName(name)+"}"))
+		w.tells(ask, "Accepted", "ProductMissing", "")
+		w.delete(ask)
+	}
 }
