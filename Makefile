@@ -136,7 +136,7 @@ needing = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Dep
 # The packages that need more than Kubernetes. The first three take long but mostly wait, so they start first.
 E2E   := ./test/crossplane ./test/chart ./test/docs ./test/xpkg ./test/composition ./test/monitoring ./test/openai
 # These suites use both cores, or depend on timing, and so run alone.
-ALONE := ./test/contract ./test/crash
+ALONE := ./test/commits ./test/contract ./test/crash
 # The packages whose tests run goroutines side by side. A kind's scenarios reconcile one at a time.
 RACED := $(patsubst %,./internal/%/...,gateway connection gatewaycache metrics ownership emulator sandbox/process sandbox/binaries) \
          $(patsubst %,./internal/%,manager controller/providerconfig reconciler/scheduling reconciler/flapping)
@@ -205,8 +205,24 @@ $(OLD_PACKAGES):
 	ARCHITECTURES=$$(go env GOARCH) VERSION=v0.1.0 REVISION=$(OLD_RELEASE) SOURCE_DATE_EPOCH=0 $(@D)/hack/xpkg.sh build built
 	mv $(@D)/built $@
 
+OLD_PROGRAMS := _output/$(OLD_RELEASE)/programs
+
+# Without the flags of a release, so that Go does not compile the dependencies again.
+$(OLD_PROGRAMS):
+	@[[ -n "$(OLD_RELEASE)" ]] || { echo "FROM=$(FROM) is no release; $(RELEASES) lists them" >&2; exit 1; }
+	mkdir -p $(@D) && git archive $(OLD_RELEASE) | tar -x -C $(@D)
+	GOGC=400 go -C $(@D) build -buildvcs=false -ldflags=-w -o linked/ ./cmd/provider ./cmd/kubectl-apiplatform
+	mv $(@D)/linked $@
+
+.PHONY: test-upgrade-commits
+test-upgrade-commits: $(OLD_PROGRAMS) tools-integration ## Compare ordinary commits with the newest release, or with FROM=v0.5.0 or later, and roll back to it with Helm
+	@OLD_VERSION=$(FROM) OLD_PROGRAMS=$(abspath $(OLD_PROGRAMS)) $(RUN) -count=1 -run '^(TestCommits|TestRollback)$$' $(TESTFLAGS) ./test/commits
+
+# test/commits names no corrections for these releases.
+UNCOMPARED := v0.1.0 v0.2.0 v0.3.0 v0.4.0
+
 .PHONY: test-upgrade
-test-upgrade: $(OLD_PACKAGES) tools ## Upgrade self-service under Crossplane from the packages of the newest release, or of FROM=v…
+test-upgrade: $(if $(filter $(UNCOMPARED),$(FROM)),,test-upgrade-commits) $(OLD_PACKAGES) tools ## Run test-upgrade-commits, and upgrade self-service under Crossplane from the packages of the newest release, or of FROM=v…
 	@UPGRADE_FROM=$(abspath $(OLD_PACKAGES)) $(RUN) -count=1 -run '^TestUpgradeFromRelease$$' $(TESTFLAGS) ./test/crossplane
 
 .PHONY: test-cluster
@@ -272,7 +288,7 @@ reviewable: generate lint test-all ## Generate, lint and run all tiers of tests,
 
 .PHONY: freeze-release
 freeze-release: tools-integration ## List HEAD as RELEASE=v…, and record what it stores and accepts beyond earlier releases, for the upgrade tests
-	@[[ "$(RELEASE)" == v[0-9]* ]] || { echo "name the release: make freeze-release RELEASE=v0.6.0" >&2; exit 1; }
+	@[[ "$(RELEASE)" == v[0-9]* ]] || { echo "name the release: make freeze-release RELEASE=v0.7.0" >&2; exit 1; }
 	@[[ ! -e test/testdata/releases/$(RELEASE) ]] || { echo "$(RELEASE) is frozen already; to repeat a failed freeze, delete test/testdata/releases/$(RELEASE)" >&2; exit 1; }
 	@$(TOOL) helm >/dev/null
 	@if ! awk '$$1 == "$(RELEASE)" {listed = 1} END {exit !listed}' $(RELEASES); then \
