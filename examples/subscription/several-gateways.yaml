@@ -59,6 +59,9 @@ spec:
     upstream:
       main:
         url: http://weather.example.org:8080
+    policies:
+    - name: subscription-validation
+      version: v1
     operations:
     - method: GET
       path: /forecast
@@ -81,6 +84,9 @@ spec:
     upstream:
       main:
         url: http://weather.example.org:8080
+    policies:
+    - name: subscription-validation
+      version: v1
     operations:
     - method: GET
       path: /forecast
