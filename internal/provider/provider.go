@@ -18,7 +18,6 @@ limitations under the License.
 package provider
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"io"
@@ -26,6 +25,7 @@ import (
 	"os"
 	"regexp"
 	"runtime/debug"
+	"slices"
 	"strings"
 	"syscall"
 	"time"
@@ -101,8 +101,18 @@ func (o *options) Validate() error {
 	case o.ClusterID != "" && !clusterID.MatchString(o.ClusterID):
 		return errors.New("--cluster-id must be letters, digits, dots, hyphens and underscores, 253 at most")
 	}
-	return cmp.Or(checkNamespaces("--watch-namespaces", o.WatchNamespaces), checkNamespaces("--secret-namespaces", o.SecretNamespaces))
+	// One mistyped name must not stop the revocations of the other namespaces, so run only logs it.
+	if err := o.checkWatched(); err != nil && !slices.ContainsFunc(namespaces(o.WatchNamespaces), isNamespace) {
+		return err
+	}
+	return checkNamespaces("--secret-namespaces", o.SecretNamespaces)
 }
+
+func (o *options) checkWatched() error {
+	return checkNamespaces("--watch-namespaces", o.WatchNamespaces)
+}
+
+func isNamespace(name string) bool { return len(validation.IsDNS1123Label(name)) == 0 }
 
 func checkNamespaces(flag string, given []string) error {
 	names := namespaces(given)
@@ -111,7 +121,7 @@ func checkNamespaces(flag string, given []string) error {
 		return errors.Errorf("%s has only separators; name at least one namespace, or leave it unset for all namespaces", flag)
 	}
 	for _, name := range names {
-		if len(validation.IsDNS1123Label(name)) > 0 {
+		if !isNamespace(name) {
 			return errors.Errorf("%s has %q, which cannot be the name of a namespace; use lower-case letters, digits and hyphens, with commas between the names", flag, name)
 		}
 	}
@@ -193,6 +203,9 @@ func (o *options) run(ctx context.Context, version string) error {
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
 	log.Info("Starting provider-apiplatform", "version", version)
+	if err := o.checkWatched(); err != nil {
+		log.Info("Reconciling only the namespaces with valid names", "cause", err.Error())
+	}
 
 	changes, closeChanges, err := o.changeLogger(version)
 	if err != nil {
