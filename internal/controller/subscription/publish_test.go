@@ -136,3 +136,32 @@ func TestSecretThatAppearsAfterTheReadKeepsItsToken(t *testing.T) {
 		t.Error("the token in the Secret was replaced, or is refused")
 	}
 }
+
+// In a rename, the old Subscription can pass its Secret on just after the new Subscription has found it taken.
+func TestSecretThatIsPassedOnAfterTheReadKeepsItsToken(t *testing.T) {
+	for name, reads := range map[string]int{"FirstRead": 1, "SecondRead": 2, "ThirdRead": 3} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.InPlace, subscription("s", application("app"), generated))
+			w.declareReal(emulator.InPlace)
+			passed := resource.LocalConnectionSecretFor(w.stored("s"), v1alpha1.SubscriptionGroupVersionKind)
+			passed.Data[keyToken] = []byte(secretToken)
+			w.add(passed)
+			left := reads
+			w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+				err := c.Get(ctx, key, o, opts...)
+				if s, whole := o.(*corev1.Secret); whole && key.Name == passed.Name && left > 0 {
+					s.OwnerReferences[0].Name, s.OwnerReferences[0].UID = "old", "uid-of-old"
+					left--
+				}
+				return err
+			}})
+			for range reads {
+				_, _ = w.reconcile("s")
+			}
+			wantApplied(t, w.settle("s"))
+			if string(w.secret("conn").Data[keyToken]) != secretToken || !w.passes(secretToken) {
+				t.Error("the token in the Secret was replaced, or is refused")
+			}
+		})
+	}
+}

@@ -63,6 +63,10 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepTo
 		return token.Token{}, err
 	case t.Problem != nil:
 		return token.Token{}, t.Problem
+	case t.Foreign:
+		// Do not leave this refusal to the write, which reads the Secret again. A renamed Subscription may have
+		// passed the Secret on by then, and a new token would overwrite the token that consumers have.
+		return token.Token{}, records.ForeignSecret(k.CR, connectionsecret.Name(k.CR))
 	case t.State == token.Unmanaged:
 		return token.Token{}, rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
 	case k.CR.GetWriteConnectionSecretToReference() == nil:

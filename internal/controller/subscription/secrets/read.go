@@ -81,7 +81,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Ignored:    ignored,
 	})
 	if rotate || state == token.Unmanaged {
-		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested, NoSecret: t.NoSecret}, nil
+		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
 	}
 	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
 		state = token.Changed
@@ -166,7 +166,7 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 		return missing(rules.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add the key, or name another key in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
 	case spec.GeneratesToken(cr) && !records.IsConnectionSecretOf(s, cr):
 		// Another resource's token must not be sent.
-		return missing(records.ForeignSecret(cr, name))
+		return token.Token{State: token.Missing, Foreign: true, Problem: records.ForeignSecret(cr, name)}, nil
 	}
 	value, err := savedtext.Token(string(raw))
 	switch {

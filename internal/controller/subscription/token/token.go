@@ -51,6 +51,8 @@ type Token struct {
 	Unreadable bool
 	// NoSecret is true if the API server has just answered that the Secret does not exist.
 	NoSecret bool
+	// Foreign is true if the connection Secret was another resource's when it was read.
+	Foreign bool
 	// SentBefore is true if this is the token that a legacy gateway last ignored.
 	SentBefore bool
 	// MayBeWithdrawn is true if the token is generated, and the gateway may have got a later token.
