@@ -142,7 +142,7 @@ func TestDecideUpdate(t *testing.T) {
 			c := inForce
 			tc.change(&c)
 			got := decideUpdate(c)
-			opts := cmp.Options{}
+			opts := cmp.Options{cmp.AllowUnexported(rules.Problem{})}
 			if tc.want.Problem != nil && tc.want.Problem.Message == "" {
 				opts = append(opts, cmpopts.IgnoreFields(rules.Problem{}, "Message"))
 			}
