@@ -216,7 +216,6 @@ func (w *world) await(check func() error) {
 	w.t.Helper()
 	deadline := time.Now().Add(5*time.Minute + 20*w.poll)
 	for tick := time.Tick(w.poll / 6); ; <-tick {
-		w.must(w.ctx.Err())
 		w.must(w.Failed())
 		if err := check(); err == nil {
 			return
@@ -228,6 +227,9 @@ func (w *world) await(check func() error) {
 
 func (w *world) must(err error) {
 	w.t.Helper()
+	if w.ctx.Err() != nil {
+		w.t.Fatal("interrupted; the test now deletes its objects at the gateway")
+	}
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -276,6 +276,8 @@ func (g guard) closed(m credential.Match, state string, granted *v1alpha1.Produc
 		target, expiry, resume = m.Access.String(), "spec.expiresAt", "set spec.suspended: false"
 	}
 	switch withdrawn := cmp.Or(cmp.Or(granted, &v1alpha1.ProductGrant{}).Withdrawn, m.Object.GetAnnotations()[grant.AnnotationWithheld]); {
+	case m.Object.GetDeletionTimestamp() != nil:
+		return g.refuse(state+", because "+m.String()+" is being deleted", "create "+target+" again")
 	case withdrawn != "":
 		return g.refuse(state+", because its product does not grant the access: "+withdrawn, "grant it again in "+productOf(m))
 	case expired:

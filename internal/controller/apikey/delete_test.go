@@ -86,6 +86,9 @@ func TestNewKeyEndsAtTheRouter(t *testing.T) {
 			w.ReconcileTimes(2, k)
 			catchUp()
 			w.wantCalls(false, first)
+			if pending := withdrawal.Pending(w.Get(k), false, w.Now()); pending != "" {
+				t.Error(pending)
+			}
 			w.wantRouterToEndWith(k, tc.left)
 			w.wantKeys(tc.left)
 			if w.Exists(k) == (name == "Delete") {

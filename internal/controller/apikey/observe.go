@@ -205,7 +205,8 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	case e.Now().Before(lost):
 		return s, rules.WaitFor(lost.Sub(e.Now()), "waiting for an earlier update: its response was lost, and it may still take effect")
 	case e.Now().Before(until):
-		return s, rules.WaitFor(until.Sub(e.Now()), "waiting for the gateway's router to drop the key")
+		e.cr.Status.AtProvider.CreationStamp = nil // Only a placeholder is left, which is no pending withdrawal.
+		return s, rules.WaitFor(until.Sub(e.Now()), "the key is deleted, and a placeholder replaces it at the gateway's router; this wait ends by itself, usually within 30 seconds")
 	case len(e.cr.Status.AtProvider.Stale) > 0:
 		effect := "refuse a new key with the name"
 		if e.found.stale.mayPass() {
