@@ -120,7 +120,7 @@ func TestAPIKeyLifecycle(t *testing.T) {
 		value = w.workingValue("generated", value)
 		w.answers(emulator.RestAPIs, "books", http.StatusOK, value, second)
 		w.answers(emulator.RestAPIs, "books", http.StatusUnauthorized, former, first)
-		wantPosts(5) // The user's value is tried under a second name first.
+		wantPosts(4)
 
 		w.gw.Do(http.MethodDelete, "/rest-apis/books", nil)
 		if w.workingValue("generated", "") != value || w.workingValue("own", "") != second {
