@@ -128,7 +128,9 @@ func TestStalledHugeAnswer(t *testing.T) {
 		t.Errorf("another gateway's huge list should wait, got %v", e)
 	}
 	cancel()
-	<-ended
+	if <-ended == nil {
+		t.Error("the stalled list has succeeded")
+	}
 	if err := listing(t.Context(), clientFor(t, ofSize(9<<20))); err != nil {
 		t.Errorf("a huge list afterwards: %v", err)
 	}

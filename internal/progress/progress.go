@@ -45,7 +45,7 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	ended := applied.Status == corev1.ConditionFalse && EndsAccess(applied.Reason)
 	// Whoever forbids updates accepts that the gateway differs, but not that an old credential stays.
 	mustEndAccess := withdrawal != "" || awaitsRotation(mg)
-	mayDiffer := !mustEndAccess && (drifted.Status == corev1.ConditionTrue && applied.Reason == "" || applied.Reason == v1alpha1.ReasonRouteConflict && !mayWrite(mg))
+	mayDiffer := !mustEndAccess && onlyReports(mg, applied, drifted)
 	works := (applied.Status == corev1.ConditionTrue || mayDiffer) && ready.Status == corev1.ConditionTrue
 	done := (ended || works) && withdrawal == "" && !meta.WasDeleted(mg)
 	failed := synced.Status == corev1.ConditionFalse

@@ -52,6 +52,11 @@ func mayWrite(mg resource.Managed) bool {
 	return may(mg, xpv2.ManagementActionCreate) || may(mg, xpv2.ManagementActionUpdate)
 }
 
+// onlyReports reports whether a resource shows drift or a shared route that it may not correct.
+func onlyReports(mg resource.Managed, applied, drifted xpv2.Condition) bool {
+	return drifted.Status == corev1.ConditionTrue && applied.Reason == "" || applied.Reason == v1alpha1.ReasonRouteConflict && !mayWrite(mg)
+}
+
 func mayEndKey(mg resource.Managed) bool {
 	return may(mg, xpv2.ManagementActionUpdate) && may(mg, xpv2.ManagementActionDelete)
 }

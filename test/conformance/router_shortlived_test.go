@@ -65,7 +65,8 @@ func (k routedKey) createAndDeleteKeys(t *testing.T) map[string]string {
 	operations, end := make([]obj, 500), time.Now().Add(4*time.Second)
 	if k.g.emulator != nil {
 		operations, end = operations[:1], time.Now()
-		defer k.g.emulator.PauseEvents()()
+		resume := k.g.emulator.PauseEvents()
+		defer resume()
 	}
 	for i := range operations {
 		operations[i] = obj{"method": http.MethodGet, "path": fmt.Sprint("/", i)}

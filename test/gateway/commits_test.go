@@ -43,7 +43,8 @@ var (
 func (w *world) playRound(round int) {
 	restarts := round%4 == 3
 	if !restarts {
-		defer w.keepBusy()()
+		stop := w.keepBusy()
+		defer stop()
 	}
 	for _, first := range []bool{true, false} {
 		w.commit(first)

@@ -96,7 +96,7 @@ func (w *world) restartController() bool {
 	case command == "":
 		return false
 	default:
-		if out, err := exec.CommandContext(w.ctx, "sh", "-c", command).CombinedOutput(); err != nil {
+		if out, err := exec.CommandContext(w.ctx, "sh", "-c", command).CombinedOutput(); err != nil { //nolint:gosec // The user's own command.
 			w.t.Fatalf("GATEWAY_RESTART: %v: %s", err, out)
 		}
 	}

@@ -59,7 +59,8 @@ func (w *world) hurry() bool {
 	if !w.Keys || w.down {
 		return false
 	}
-	defer w.Gateway.PauseEvents()()
+	resume := w.Gateway.PauseEvents()
+	defer resume()
 	for range rapid.IntRange(1, 3).Draw(w.t, "changes") {
 		for _, c := range w.consumers {
 			_, api := w.Gateway.Do(http.MethodGet, "/rest-apis/"+c.api, nil)

@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
-const tokenHeader = "Subscription-Key" //nolint:gosec // The name of a header.
+const tokenHeader = "Subscription-Key"
 
 var slashes = regexp.MustCompile(`//+`)
 

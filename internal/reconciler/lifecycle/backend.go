@@ -40,8 +40,7 @@ func assessBackend[T any](state *T) (note string, problem *rules.Problem) {
 // checkBackend refuses a write that would leave an artifact without a usable backend.
 func checkBackend[D, O any](desired *D, observed *O) *rules.Problem {
 	if _, already := assessBackend(observed); already != nil {
-		// A refusal would save no call, and would hold back edits such as a new authentication policy.
-		return nil
+		return nil //nolint:nilerr // A refusal would save no call, and would hold back edits such as a new authentication policy.
 	}
 	_, problem := assessBackend(desired)
 	return problem
