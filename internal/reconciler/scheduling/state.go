@@ -1,0 +1,89 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduling
+
+import (
+	"context"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+)
+
+// A reconcileState carries the outcome of one reconcile from the external client, through the
+// runtime's reconciler, to the scheduling reconciler that wraps it.
+type reconcileState struct {
+	shims.State
+
+	err error
+
+	// version is the resource version that the reconcile was started for.
+	version string
+
+	// since is when the reconcile became due, if it is part of a burst, and otherwise zero.
+	since time.Time
+
+	// reconciled is the managed resource that the external client works on.
+	reconciled resource.Managed
+
+	// veto is the answer of the resource's APIProduct. It holds for the whole reconcile.
+	veto products.Veto
+
+	// leaked is true if the annotation has reported a leak that status did not have.
+	leaked bool
+
+	// due is the earliest time given to ReconcileAt, or zero.
+	due time.Time
+	// graceEnd is when the resource's problem makes it Stalled, or zero.
+	graceEnd time.Time
+	// settled is true if Observe found nothing to do.
+	settled bool
+	// keepPolling requests a requeue after the poll interval even if settled is true.
+	keepPolling bool
+	// gatewayWait measures how long the reconcile has been waiting for the gateway.
+	gatewayWait waitTimer
+}
+
+type stateKey struct{}
+
+func withState(ctx context.Context, state *reconcileState) context.Context {
+	return context.WithValue(shims.WithState(ctx, &state.State), stateKey{}, state)
+}
+
+// stateFrom returns the context's reconcileState, or a throwaway value if the context has none.
+func stateFrom(ctx context.Context) *reconcileState {
+	if state, ok := ctx.Value(stateKey{}).(*reconcileState); ok {
+		return state
+	}
+	return &reconcileState{}
+}
+
+// KeepPolling requeues the managed resource after the poll interval even if it is up to date.
+// Call it if a change at the gateway might not enqueue the resource.
+func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
+
+// Deleted is for a Delete that leaves nothing at the gateway, for certain. The managed resource
+// then goes at once, without a status update and without another read.
+func Deleted(ctx context.Context) { stateFrom(ctx).Deleted = true }
+
+func recordError(ctx context.Context, err error) {
+	if err != nil {
+		stateFrom(ctx).err = err
+	}
+}
