@@ -218,12 +218,13 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/internal/grant
             - github.com/crossplane-contrib/provider-apiplatform/internal/leak
             - github.com/crossplane-contrib/provider-apiplatform/internal/progress
+            - github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
             - github.com/crossplane-contrib/provider-apiplatform/test/release
         nothing-imports-the-function:
           list-mode: lax
-          files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**", "!**/internal/cli/diff/function.go"]
+          files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**", "!**/internal/cli/diff/function.go", "!**/test/life/agree_test.go"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/function
               desc: the function is a program of its own, which only diff calls as Crossplane does

@@ -185,7 +185,8 @@ schema:
           state:
             description: >-
               Status of the subscription on the gateway, or EXPIRED once status.expiresAt has
-              suspended it. The gateway accepts calls only while the state is ACTIVE.
+              suspended it. The gateway accepts calls while the state is ACTIVE, and may accept them
+              while it is UNKNOWN.
             type: string
           expiresAt:
             description: Time when access ends, by spec.expiresAt, the approval's expiry or the API's sunset.

@@ -214,7 +214,7 @@ func (c accessFacts) decideSubscription(t *target, sub *resource, accepted condi
 	// An access is not ready while any part of its spec is refused or still to be applied.
 	v.NotReady = refused != nil || len(unchanged) > 0 || cleared || p.Withheld != "" || isVetoed(sub) || !c.asksFor(*t)
 	// Crossplane watches the Subscription. Polling for the provider's report would only slow a burst of new accesses.
-	awaitsReport := sub != nil && isUnanswered(sub)
+	awaitsReport := sub != nil && sub.subscription().Status.AtProvider.ID == "" && sub.verdict(c.Now).State == grant.Unknown
 	v.Waiting = accepted.Status != isTrue && p.Withheld == "" || !ready && !awaitsReport || cleared
 	v.Soon = ready && published.Status != isTrue
 	c.setStatus(&v, *t, secret, token != nil, sub, accepted, applied)
@@ -234,11 +234,6 @@ func (c accessFacts) subscriptionState(desired map[string]any, sub *resource) (r
 		sub = &resource{Object: &unstructured.Unstructured{Object: desired}}
 	}
 	return managedState(desired, sub)
-}
-
-// isVetoed reports whether the provider keeps a Subscription or ApiKey suspended, whatever its spec says.
-func isVetoed(r *resource) bool {
-	return r != nil && text(r.Object.Object, "status", "grant", "withdrawn") != ""
 }
 
 // nameAccess annotates the Subscription or ApiKey with the name of its access, for the provider. Call it

@@ -34,23 +34,20 @@ func (c accessFacts) passLeaks(v *decision, granted *resource) {
 		v.Events = append(v.Events, event{Reason: "LeakIgnored", Message: "the annotation " + v1alpha1.AnnotationLeaked +
 			" has an entry that is not a SHA-256 in hex, so that entry is ignored and revokes nothing; remove it, and report the leak with kubectl apiplatform leaked"})
 	}
-	var observed struct {
-		Leaks leak.Record `json:"leaks"`
-	}
+	observed := leak.Record(slices.Concat(granted.subscription().Status.Leaks, granted.key().Status.Leaks))
 	var annotation string
 	if granted != nil {
-		_ = decode(fields(granted.Object.Object, "status"), &observed) // The API server has checked the types.
 		annotation = granted.Object.GetAnnotations()[v1alpha1.AnnotationLeaked]
 	}
 	// Add the access's own annotation last, so that its leaks are kept if there are more than leak.Max.
-	all, _ := c.Status.Leaks.With(leak.Join(observed.Leaks.Annotation(), annotation))
+	all, _ := c.Status.Leaks.With(leak.Join(observed.Annotation(), annotation))
 	if all, _ = all.With(c.Leaked); len(all) == 0 {
 		return
 	}
 	shown := make([]any, len(all))
 	for i, l := range all {
-		if j := slices.IndexFunc(observed.Leaks, func(o v1alpha1.Leak) bool { return o.SHA256 == l.SHA256 }); j >= 0 {
-			l.State = observed.Leaks[j].State
+		if j := slices.IndexFunc(observed, func(o v1alpha1.Leak) bool { return o.SHA256 == l.SHA256 }); j >= 0 {
+			l.State = observed[j].State
 		}
 		shown[i] = map[string]any{"sha256": l.SHA256, "state": string(l.State)}
 	}

@@ -20,8 +20,7 @@ import (
 	"cmp"
 	"fmt"
 	"strings"
-
-	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
@@ -68,7 +67,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 			applied.Reason = reasonSuspended
 			applied.Message = "suspended: the gateway refuses calls with this access's token; set spec.suspended to false to allow calls again" + c.productWarning(t)
 		}
-		if open := stillOpen(sub); open != "" {
+		if open := stillOpen(sub, c.Now); open != "" {
 			applied.Message += open
 		} else if detail != "" {
 			applied.Message += "; " + detail
@@ -78,7 +77,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 		// or it has not yet seen that the product grants the access again. Keep the provider's message.
 		applied.Status, applied.Reason = isFalse, reasonSuspended
 	case v1alpha1.ReasonExpired:
-		applied.Message = "expired: the gateway refuses calls with this access's token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub)
+		applied.Message = "expired: the gateway refuses calls with this access's token; " + c.howToRenew(p) + c.productWarning(t) + stillOpen(sub, c.Now)
 	case v1alpha1.ReasonReplacing:
 		applied.Message = "the token or plan is being replaced, which needs no action; keep using the token in the Secret"
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused:
@@ -111,7 +110,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	default:
 		applied.Message = detail
 	}
-	if (c.Spec.Suspended || p.Withheld != "") && sub != nil && text(sub.Object.Object, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) && applied.Status != isTrue {
+	if (c.Spec.Suspended || p.Withheld != "") && sub.works(c.Now) && applied.Status != isTrue {
 		applied.Message = "not suspended yet, the token is still accepted; " + applied.Message
 	}
 	return applied
@@ -128,12 +127,9 @@ func (c accessFacts) howToRenew(p grant.Permission) string {
 
 // stillOpen returns a warning if the Subscription is not active, but the application can still call the API
 // through an unowned subscription. Otherwise it returns "".
-func stillOpen(sub *resource) string {
-	if sub == nil || text(sub.Object.Object, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) {
-		return ""
-	}
-	ids, _, _ := unstructured.NestedStringSlice(sub.Object.Object, "status", "unownedIds")
-	if len(ids) == 0 {
+func stillOpen(sub *resource, now time.Time) string {
+	ids := sub.subscription().Status.UnownedIDs
+	if len(ids) == 0 || sub.works(now) {
 		return ""
 	}
 	return fmt.Sprintf(". But the API stays open to the application through an ACTIVE subscription that no resource owns (%s); the platform team has to delete that subscription at the gateway", strings.Join(ids, ", "))

@@ -61,7 +61,7 @@ func (c accessFacts) undoRefusedMove(t *target, sub *resource, accepted conditio
 	back := *t
 	back.Plan, back.PlanObject = applied.Name, applied.Object
 	if back.PlanID != "" {
-		back.PlanID = text(sub.Object.Object, "status", "atProvider", "subscriptionPlanId")
+		back.PlanID = sub.subscription().Status.AtProvider.SubscriptionPlanID
 	}
 	refused := notAccepted(asked.Withheld, asked.Cause)
 	if accepted.Status != isTrue {

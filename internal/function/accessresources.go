@@ -91,7 +91,7 @@ func resolveImmutable(field, asked string, sub *resource) (value string, d field
 	switch {
 	case asked == current:
 		return current, fieldSet
-	case asked == "" && current == observed && text(o, "status", "atProvider", "origin") == string(v1alpha1.OriginImported):
+	case asked == "" && current == observed && sub.subscription().Status.AtProvider.Origin == v1alpha1.OriginImported:
 		// The provider late-initialized the field.
 		return current, fieldSet
 	case !mismatch && (asked == "" || asked != observed):

@@ -21,8 +21,10 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
@@ -68,8 +70,8 @@ func (c accessFacts) appliedPlan(sub *resource) appliedPlan {
 	case !needsPlanLookup(sub):
 		return appliedPlan{Name: asked.Plan, Object: asked.PlanObject}
 	}
-	observed := fields(sub.Object.Object, "status", "atProvider")
-	id := text(observed, "subscriptionPlanId")
+	observed := sub.subscription().Status.AtProvider
+	id := observed.SubscriptionPlanID
 	i := slices.IndexFunc(c.Plans, func(p *unstructured.Unstructured) bool {
 		return id != "" && text(p.Object, "status", "atProvider", "id") == id
 	})
@@ -80,7 +82,7 @@ func (c accessFacts) appliedPlan(sub *resource) appliedPlan {
 		return appliedPlan{Name: asked.Plan, Object: asked.PlanObject}
 	}
 	// No SubscriptionPlan has the ID, as after a restore without status, or a change at the gateway.
-	name := text(observed, "subscriptionPlanName")
+	name := observed.SubscriptionPlanName
 	offered := c.offeredAs(*asked, func(p productPlan) bool {
 		return name == cmp.Or(text(p.ForProvider, "planName"), planObject(asked.Product.Name, p))
 	})
@@ -141,6 +143,16 @@ func (c accessFacts) appliedSecret(sub *resource, askedName string, askedOwn boo
 	return name, token
 }
 
+// shownState returns an access's status.state. ended is the word for a token or key that the gateway refuses.
+func (c accessFacts) shownState(granted *resource, ended string) string {
+	v := granted.verdict(c.Now)
+	if v.State == grant.Unknown && ended == "" {
+		// A new access has no state until the provider reports, which saves a write.
+		return ""
+	}
+	return v.Show(ended)
+}
+
 // setStatus reports what is applied at the gateway, and records an event if the token was replaced.
 func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedOwn bool, sub *resource, accepted, applied condition) {
 	name, token := c.appliedSecret(sub, askedSecret, askedOwn)
@@ -160,31 +172,32 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 		summary = plan + " on " + summary
 	}
 	if sub != nil {
-		o := sub.Object.Object
+		at := sub.subscription().Status.AtProvider
 		subscription := map[string]any{"name": sub.Object.GetName()}
-		if id := text(o, "status", "atProvider", "id"); id != "" {
-			subscription["id"] = id
+		if at.ID != "" {
+			subscription["id"] = at.ID
 		}
 		v.Status["subscription"] = subscription
-		state := text(o, "status", "atProvider", "status")
+		state := at.Status
 		if applied.Reason == reasonExpired {
 			state = stateExpired
 		}
+		state = c.shownState(sub, state)
 		for name, value := range map[string]string{
 			"state":          state,
 			"url":            sub.URL,
-			"nextRotationAt": text(o, "status", "atProvider", "nextRotationAt"),
-			"overlapEndsAt":  text(o, "status", "atProvider", "retiring", "until"),
+			"nextRotationAt": instant(at.NextRotationAt),
+			"overlapEndsAt":  instant(&cmp.Or(at.Retiring, &v1alpha1.Retiring{}).Until),
 		} {
 			if value != "" {
 				v.Status[name] = value
 			}
 		}
-		if uid := text(o, "status", "atProvider", "token", "uid"); generated && uid != "" {
+		if uid := cmp.Or(at.Token, &v1alpha1.TokenVersion{}).UID; generated && uid != "" {
 			secret["uid"] = uid
 			inAnotherSecret := c.Status.Secret.UID != "" && c.Status.Secret.UID != uid
 			// A restore also gives the Secret a new UID, but its token is then older than the restored access.
-			isRestored := grant.ParseInstant(text(o, "status", "atProvider", "tokenIssuedAt")).Time().Before(c.Created)
+			isRestored := cmp.Or(at.TokenIssuedAt, &metav1.Time{}).Time.Before(c.Created)
 			if inAnotherSecret && !isRestored {
 				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
 					"Secret %q has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token stops working: switch all clients to the new token", askedSecret)})

@@ -256,7 +256,7 @@ func (c accessFacts) currentTarget(sub *resource) (*target, bool) {
 
 // deployed reports whether a Subscription exists at the gateway.
 func deployed(sub *resource) bool {
-	return sub != nil && flag(sub.Object.Object, "status", "deployed")
+	return sub.subscription().Status.Deployed
 }
 
 // deployedAPIHandle returns the handle of the API that the gateway reports for a deployed
@@ -265,7 +265,7 @@ func deployedAPIHandle(sub *resource) string {
 	if !deployed(sub) {
 		return ""
 	}
-	return text(sub.Object.Object, "status", "atProvider", "apiId")
+	return sub.subscription().Status.AtProvider.APIID
 }
 
 func beforeLastDot(s string) string {

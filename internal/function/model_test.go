@@ -281,7 +281,7 @@ func TestModelAccess(t *testing.T) {
 			want: outcome{reasonAccepted, reasonSuspended, "off", true, false}},
 		"Resumed": {reason: "The key is not back yet.", key: []string{suspended}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonPending, Key: "on"}},
 		"StillAccepted": {reason: "A suspension is not done while the gateway has the key.", access: []string{`spec: {suspended: true}`},
-			key: []string{suspended, `status: {atProvider: {creationStamp: "` + past + `"}}`}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonPending, Key: "off"}},
+			key: []string{suspended, `status: {atProvider: {creationStamp: "2020-01-01T00:00:00.000000Z"}}`}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonPending, Key: "off"}},
 	}
 	handle := proxyName("platform", "chat", grant.Request{Namespace: "shop", Name: "web-shop"})
 	proxy := func(patches ...string) []testObject {

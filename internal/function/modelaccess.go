@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
-	"time"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/validation"
@@ -212,13 +211,13 @@ func (c accessFacts) keyState(desired map[string]any, t target, p grant.Permissi
 			return false, applied
 		}
 	}
-	if key != nil && flag(key.Object.Object, "spec", "suspended") && !flag(desired, "spec", "suspended") {
+	if key.key().Spec.Suspended && !flag(desired, "spec", "suspended") {
 		return false, condition{Type: TypeApplied, Status: isUnknown, Reason: reasonPending, Message: "the key is about to be restored"}
 	}
 	switch proxyReady, proxy := managedState(nil, c.Proxy); {
-	case (applied.Reason == reasonSuspended || applied.Reason == reasonExpired) && isTrueNow(key, string(v1alpha1.TypeStaleAtRouter)):
+	case (applied.Reason == reasonSuspended || applied.Reason == reasonExpired) && key.verdict(c.Now).State == grant.Unknown:
 		// Keep the ApiKey's message, which warns that the router may still accept the key.
-	case applied.Reason == reasonSuspended && keyWorks(key, c.Now):
+	case applied.Reason == reasonSuspended && key.works(c.Now):
 		applied.Reason, applied.Message = reasonPending, "not suspended yet, the key is still accepted"
 	case applied.Reason == reasonSuspended && p.Withheld != "":
 		applied.Status, applied.Message = isTrue, "suspended by the product: the gateway refuses calls with this access's key; the condition "+TypeAccepted+" says why"
@@ -231,19 +230,10 @@ func (c accessFacts) keyState(desired map[string]any, t target, p grant.Permissi
 		applied.Message = fmt.Sprintf("the proxy of this access is not ready; if this persists, the owner of APIProduct %s has to look at its condition %s", t.Product, TypeModelReady)
 	case applied.Status == isTrue:
 		applied.Message = fmt.Sprintf("this access has a key for the model of product %s under plan %q", t.Product, t.Plan)
-	case flag(desired, "spec", "suspended") && keyWorks(key, c.Now):
+	case flag(desired, "spec", "suspended") && key.works(c.Now):
 		applied.Message = "not suspended yet, the key is still accepted; " + applied.Message
 	}
 	return ready, applied
-}
-
-// keyWorks reports whether the gateway had a valid key when the provider last looked.
-func keyWorks(key *resource, now time.Time) bool {
-	if key == nil {
-		return false
-	}
-	at := fields(key.Object.Object, "status", "atProvider")
-	return text(at, "creationStamp") != "" && !grant.ParseInstant(text(at, "expiresAt")).HasPassed(now)
 }
 
 // keyStatus returns the fields of an access's status that come from its ApiKey.
@@ -251,16 +241,17 @@ func (c accessFacts) keyStatus(key *resource, applied condition) map[string]any 
 	if key == nil {
 		return map[string]any{}
 	}
-	at, state := fields(key.Object.Object, "status", "atProvider"), ""
+	at, state := key.key().Status.AtProvider, ""
 	switch {
 	case applied.Reason == reasonExpired:
 		state = stateExpired
-	case keyWorks(key, c.Now):
-		state = string(v1alpha1.SubscriptionActive)
-	case applied.Reason == reasonSuspended, applied.Reason == string(v1alpha1.ReasonCredentialLeaked):
-		state = string(v1alpha1.SubscriptionInactive)
+	case at.ID != "", applied.Reason == reasonSuspended, applied.Reason == string(v1alpha1.ReasonCredentialLeaked):
+		state = string(grant.Inactive)
 	}
-	return nonEmpty(map[string]string{"state": state, "url": key.URL, "nextRotationAt": text(at, "nextRotationAt"), "overlapEndsAt": text(at, "retiring", "until")})
+	return nonEmpty(map[string]string{
+		"state": c.shownState(key, state), "url": key.URL,
+		"nextRotationAt": instant(at.NextRotationAt), "overlapEndsAt": instant(&cmp.Or(at.Retiring, &v1alpha1.SecondAPIKey{}).Until),
+	})
 }
 
 // writtenByKey reports whether an ApiKey wrote the Secret that has this key name and parent. A team

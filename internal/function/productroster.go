@@ -22,13 +22,14 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // nameRoster is the composition name of the ConfigMap that lists a product's accesses.
@@ -115,22 +116,22 @@ func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.
 	listing := func(plan string, state grant.State) grant.Listing {
 		return grant.Listing{
 			Request: grant.Request{Namespace: access.Namespace, Name: access.Name, Plan: plan}, Claim: isOfClaim(o), API: access.API,
-			Application: cmp.Or(text(o.Object, "spec", "forProvider", "applicationId"), o.GetLabels()[labelApplication]),
+			Application: cmp.Or(ptr.Deref(r.subscription().Spec.ForProvider.ApplicationID, ""), o.GetLabels()[labelApplication]),
 			State:       state, Reason: c.holderReason(rules, access, plan, r),
-			ExpiresAt: grant.ParseInstant(cmp.Or(text(o.Object, "spec", "expiresAt"), text(o.Object, "spec", "forProvider", "expiresAt"))),
+			ExpiresAt: grant.Instant(instant(cmp.Or(r.subscription().Spec.ExpiresAt, r.key().Spec.ForProvider.ExpiresAt))),
 		}
 	}
 	if c.Spec.LLM != nil {
-		l := listing(asked, keyStateAtGateway(r, c.Now))
+		l := listing(asked, r.verdict(c.Now).State)
 		if proxy := v.Composed[prefixProxy+access.Namespace+"/"+access.Name]; l.Reason == "" && (!proxy.Ready || rules.IsSuperseded(l.Request)) {
 			// The proxy has the plan's budget.
 			l.Reason = reasonProductNotReady
 		}
 		return []grant.Listing{l}
 	}
-	l := listing(c.planAtGateway(rules, access, asked, o), tokenStateAtGateway(r))
+	l := listing(c.planAtGateway(rules, access, asked, r.subscription()), r.verdict(c.Now).State)
 	if l.State == grant.Inactive {
-		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r), ". But "), c.ignoredSuspension(access.API))
+		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r, c.Now), ". But "), c.ignoredSuspension(access.API))
 	}
 	if l.Plan == asked {
 		return []grant.Listing{l}
@@ -141,15 +142,15 @@ func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.
 }
 
 // planAtGateway returns the name under which the product judges the plan that a subscription has.
-func (c productFacts) planAtGateway(rules grant.Rules, access grant.Access, asked string, sub *unstructured.Unstructured) string {
-	id := text(sub.Object, "status", "atProvider", "subscriptionPlanId")
+func (c productFacts) planAtGateway(rules grant.Rules, access grant.Access, asked string, sub *v1alpha1.Subscription) string {
+	id := sub.Status.AtProvider.SubscriptionPlanID
 	var names []string
 	for _, p := range c.Status.Plans {
 		if id != "" && p.ID == id {
 			names = append(names, p.Name)
 		}
 	}
-	if len(names) == 0 || slices.Contains(names, asked) || id == text(sub.Object, "spec", "forProvider", "subscriptionPlanId") {
+	if len(names) == 0 || slices.Contains(names, asked) || id == ptr.Deref(sub.Spec.ForProvider.SubscriptionPlanID, "") {
 		return asked
 	}
 	return rules.NameFor(access, c.Now, names)
@@ -157,9 +158,9 @@ func (c productFacts) planAtGateway(rules grant.Rules, access grant.Access, aske
 
 // holderReason says why the gateway lacks what a holder asks for, or returns "".
 func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan string, r *resource) string {
-	o, recorded := r.Object.Object, grant.Recorded(r.Object.GetAnnotations())
+	recorded := grant.Recorded(r.Object.GetAnnotations())
 	// The product does not read Namespaces. The access and the provider do.
-	access.Excluded = recorded.Withheld == grant.ReasonNamespaceNotAllowed || access.IsExclusion(text(o, "status", "grant", "withdrawn"))
+	access.Excluded = recorded.Withheld == grant.ReasonNamespaceNotAllowed || withdrawal.IsExclusion(r.veto())
 	p := rules.Permit(access, recorded, c.Now, plan)
 	_, applied := managedState(nil, r)
 	switch {
@@ -170,52 +171,12 @@ func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan 
 	case recorded.Withheld != "", isVetoed(r), recorded.ApprovedUntil != p.ApprovedUntil:
 		// The access or the provider has yet to follow the owner's last decision.
 		return reasonPending
-	case flag(o, "spec", "suspended"), text(o, "spec", "forProvider", "status") == string(v1alpha1.SubscriptionInactive):
+	case r.verdict(c.Now).End.Reason == v1alpha1.ReasonSuspended:
 		return reasonSuspended
 	case applied.Status != isTrue, applied.Reason == reasonExpired:
 		return applied.Reason
 	}
 	return ""
-}
-
-// tokenStateAtGateway returns Inactive only if the gateway has shown it, because the plugin's deny reports
-// success on that. Package withdrawal applies the same rules to a typed Subscription.
-func tokenStateAtGateway(sub *resource) grant.State {
-	o := sub.Object.Object
-	switch {
-	case text(o, "status", "refusedId") != "":
-		// The subscription is another resource's.
-		return grant.Inactive
-	case text(o, "status", "atProvider", "status") == string(v1alpha1.SubscriptionActive) && !flag(o, "status", "atProvider", "missing"):
-		return grant.Active
-	case fields(o, "status", "createAttempt") != nil, isUnanswered(sub):
-		return grant.Unknown
-	case fields(o, "status", "replacement") != nil && !isTrueNow(sub, typeSynced):
-		// Status does not describe the second subscription, which a failed reconcile may have left active.
-		return grant.Unknown
-	}
-	return grant.Inactive
-}
-
-// keyStateAtGateway is tokenStateAtGateway for an ApiKey.
-func keyStateAtGateway(key *resource, now time.Time) grant.State {
-	switch {
-	case keyWorks(key, now):
-		return grant.Active
-	case isUnanswered(key), isTrueNow(key, string(v1alpha1.TypeStaleAtRouter)):
-		return grant.Unknown
-	}
-	return grant.Inactive
-}
-
-// isUnanswered reports whether a resource's status is empty only because the gateway has not answered about
-// the resource yet, as after its creation or a restore.
-func isUnanswered(r *resource) bool {
-	if text(r.Object.Object, "status", "atProvider", "id") != "" {
-		return false
-	}
-	applied, known := conditionOf(r.Object, TypeApplied)
-	return !known || applied.Status == isUnknown || applied.Reason == string(v1alpha1.ReasonGatewayChanged)
 }
 
 // ignoredSuspension returns a warning if one of the product's APIs admits calls without a token, or "".

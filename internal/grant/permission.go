@@ -19,7 +19,6 @@ package grant
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 )
 
@@ -31,19 +30,6 @@ type Access struct {
 	API string
 	// Excluded is true if the product does not allow the namespace.
 	Excluded bool
-}
-
-// Exclusion is the cause of a suspension for which Excluded is true.
-func (a Access) Exclusion() string {
-	return a.exclusionFault() + "it comes back with the same token once the administrator allows the namespace in spec.allowedNamespaces"
-}
-
-// IsExclusion reports whether a recorded cause is the access's Exclusion. It ignores the advice, which
-// another version of the provider may have worded differently.
-func (a Access) IsExclusion(cause string) bool { return strings.HasPrefix(cause, a.exclusionFault()) }
-
-func (a Access) exclusionFault() string {
-	return fmt.Sprintf("APIProduct %s no longer allows namespace %q; ", a.Product, a.Namespace)
 }
 
 // A Permission is a product's decision about an access.
@@ -74,7 +60,8 @@ func (p *Permission) withhold(reason, cause string) {
 func (s Rules) Permit(a Access, earlier Permission, now time.Time, plans ...string) Permission {
 	if a.Excluded {
 		earlier.Withheld = ""
-		earlier.withhold(ReasonNamespaceNotAllowed, a.Exclusion())
+		earlier.withhold(ReasonNamespaceNotAllowed, fmt.Sprintf("APIProduct %s no longer allows namespace %q; "+
+			"it comes back with the same token once the administrator allows the namespace in spec.allowedNamespaces", a.Product, a.Namespace))
 		return earlier
 	}
 

@@ -26,6 +26,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 const (
@@ -73,7 +75,7 @@ func countDeadlines(all iter.Seq[*v1alpha1.Subscription], now time.Time) deadlin
 			overlapEnd = &at.Retiring.Until
 		}
 		// An expiry changes nothing for a subscription that denies access already.
-		if at.Status == string(v1alpha1.SubscriptionActive) {
+		if withdrawal.Judge(s, "", now).State == grant.Active {
 			expiry = s.Spec.ExpiresAt
 		}
 		n.add(at.NextRotationAt, overlapEnd, expiry, now)
@@ -99,7 +101,7 @@ func countKeyDeadlines(all iter.Seq[*v1alpha1.ApiKey], now time.Time) deadlineCo
 // is overdue only if the spec's time did not reach the gateway.
 func keyExpiry(k *v1alpha1.ApiKey, now time.Time) *metav1.Time {
 	at, p := &k.Status.AtProvider, k.Spec.ForProvider
-	if at.CreationStamp == nil || at.IssuedAt == nil || at.ExpiresAt != nil && !at.ExpiresAt.After(now) {
+	if at.IssuedAt == nil || withdrawal.Judge(k, "", now).State != grant.Active {
 		return nil
 	}
 	desired := convert.APIKeyExpiry(p, at.IssuedAt.Time)

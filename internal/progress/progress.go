@@ -33,7 +33,7 @@ import (
 )
 
 // Decide returns the condition Reconciling or Stalled for a resource whose state stays as it is. It returns nil
-// if the provider has nothing left to do. withdrawal is the result of withdrawal.Pending.
+// if the provider has nothing left to do. withdrawal is withdrawal.Verdict.Pending.
 func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	if current(mg, xpv2.TypeSynced).Reason == xpv2.ReasonReconcilePaused {
 		return decidePaused(mg, withdrawal)

@@ -645,6 +645,11 @@ spec:
                     description: Time when the generated token was issued.
                     format: date-time
                     type: string
+                  unprotectedApi:
+                    description: True if the subscription is not ACTIVE, but its API
+                      lets some or all calls pass without a token. Known only for
+                      an API that has a RestApi.
+                    type: boolean
                   updatedAt:
                     description: Last update time of the subscription that the provider
                       observed on the gateway. The value does not advance while the
@@ -739,6 +744,10 @@ spec:
                 required:
                 - endpoint
                 type: object
+              deletedAtGateway:
+                description: True if the resource is being deleted, has nothing left
+                  at the gateway, and waits only for the removal of its finalizer.
+                type: boolean
               deployed:
                 description: True once the subscription exists on the gateway and
                   this resource owns it. From then on, externalRefId, the API, applicationId
@@ -763,6 +772,11 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  reason:
+                    description: 'The cause in withdrawn, as one word for programs:
+                      NamespaceNotAllowed, Denied, ApprovalWithdrawn, ApprovalExpired,
+                      Sunset or Removed.'
+                    type: string
                   sunset:
                     description: Sunset of the API. It still counts after the API
                       is removed from the product.
@@ -835,6 +849,10 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
+              pendingWithdrawal:
+                description: Why access should have ended, while the gateway may still
+                  allow it. Absent otherwise.
+                type: string
               refusedId:
                 description: ID of a subscription that this resource's annotations
                   name but another Subscription owns.
@@ -862,6 +880,10 @@ spec:
                     type: string
                   secondId:
                     description: ID of the second subscription.
+                    type: string
+                  secondStatus:
+                    description: Status of the second subscription at the gateway.
+                      Unset while it is unknown.
                     type: string
                   since:
                     description: Time when the phase began.

@@ -35,6 +35,9 @@ import (
 // judge lets the provider catch up, and checks the invariants by calls to the router.
 func (w *world) judge() {
 	if w.down {
+		for _, c := range w.consumers {
+			w.wantOneAnswer(c)
+		}
 		return
 	}
 	w.catchUp()
@@ -56,6 +59,7 @@ func (w *world) judge() {
 		w.wantGoodValuesKept(c)
 		w.wantNoTokenCheck(c)
 		w.wantRouterKeysListed(c)
+		w.wantStateOfRouter(c, w.wantOneAnswer(c))
 	}
 }
 
@@ -183,7 +187,10 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 	if !ok {
 		w.t.Fatalf("%T is none of our kinds", o)
 	}
-	pending := withdrawal.Pending(mg, false, w.Now())
+	pending := withdrawal.Judge(mg, "", w.Now()).Pending
+	if stored := mg.CommonStatus().Withdrawal.PendingWithdrawal; stored != pending {
+		w.fail(c, "status.pendingWithdrawal differs from the alert's cause: "+pending)
+	}
 	// A subscription or key that the resource does not own is not that resource's to end.
 	withdrawn := w.kind.view(o).closed && *mg.CommonStatus().Deployed && !w.hasForeignSecret(c) || c.reported[value] && stateOf(w.kind.view(o).leaks, value) != ""
 	if withdrawn && value != "" && w.passes(c, value) && !w.isTaken(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {

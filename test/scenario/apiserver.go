@@ -17,7 +17,9 @@ limitations under the License.
 package scenario
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"reflect"
 	"sync"
@@ -104,6 +106,16 @@ func (e *Env) ServeStale(o client.Object) (catchUp func()) {
 func (e *Env) Intercept(f interceptor.Funcs) (stop func()) {
 	e.provider.Client = interceptor.NewClient(e.provider.base, f)
 	return func() { e.provider.Client = e.provider.base }
+}
+
+// RefuseFinalizerRemoval acts as an admission rule that keeps the provider from removing its finalizer.
+func (e *Env) RefuseFinalizerRemoval() {
+	e.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+		if body, _ := p.Data(o); bytes.Contains(body, []byte(`"finalizers":[]`)) {
+			return errors.New("an admission rule refuses the patch")
+		}
+		return c.Patch(ctx, o, p, opts...)
+	}})
 }
 
 // A providerClient is the API server as the provider sees it. Kinds keep a pointer to it, so that

@@ -235,6 +235,7 @@ type AgentSpec struct {
 // An AgentStatus is the observed state of an Agent.
 type AgentStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the agent exists on the gateway and this resource owns it.
 	// +optional
@@ -302,7 +303,7 @@ func init() {
 // CommonStatus of this Agent.
 func (mg *Agent) CommonStatus() CommonStatus {
 	s := &mg.Status
-	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
+	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.WithdrawalStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
 }
 
 // GetLastHandledReconcileAt of this Agent.

@@ -323,6 +323,7 @@ type ApiKeySpec struct { //nolint:revive // Named as the gateway names it.
 // An ApiKeyStatus is the observed state of an ApiKey.
 type ApiKeyStatus struct { //nolint:revive // Named as the gateway names it.
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the key exists on the gateway and this resource owns it.
 	// +optional
@@ -405,7 +406,7 @@ func init() {
 func (mg *ApiKey) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: &s.WithdrawalStatus,
 		Deployed: &s.Deployed,
 		ID:       at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID,
 		CreationStamp: at.CreationStamp,

@@ -233,6 +233,7 @@ type CertificateSpec struct {
 // A CertificateStatus is the observed state of a Certificate.
 type CertificateStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once this resource has owned a bundle on the gateway.
 	// +optional
@@ -297,7 +298,7 @@ func init() {
 func (mg *Certificate) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: &s.WithdrawalStatus,
 		Deployed: &s.Deployed,
 		ID:       at.ID, Endpoint: at.Endpoint,
 		Origin: at.Origin,

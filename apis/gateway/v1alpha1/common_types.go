@@ -212,6 +212,11 @@ type ProductGrant struct {
 	// +optional
 	Withdrawn string `json:"withdrawn,omitempty"`
 
+	// The cause in withdrawn, as one word for programs: NamespaceNotAllowed, Denied,
+	// ApprovalWithdrawn, ApprovalExpired, Sunset or Removed.
+	// +optional
+	Reason string `json:"reason,omitempty"`
+
 	// Sunset of the API. It still counts after the API is removed from the product.
 	// +optional
 	Sunset string `json:"sunset,omitempty"`

@@ -145,6 +145,7 @@ type GraphQLApiSpec struct {
 // A GraphQLApiStatus is the observed state of a GraphQLApi.
 type GraphQLApiStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the API exists on the gateway and this resource owns it.
 	// +optional
@@ -212,7 +213,7 @@ func init() {
 // CommonStatus of this GraphQLApi.
 func (mg *GraphQLApi) CommonStatus() CommonStatus {
 	s := &mg.Status
-	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
+	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.WithdrawalStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
 }
 
 // GetLastHandledReconcileAt of this GraphQLApi.

@@ -128,6 +128,7 @@ type LlmProviderSpec struct {
 // An LlmProviderStatus is the observed state of an LlmProvider.
 type LlmProviderStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the LLM provider exists on the gateway and this resource owns it.
 	// +optional
@@ -195,7 +196,7 @@ func init() {
 // CommonStatus of this LlmProvider.
 func (mg *LlmProvider) CommonStatus() CommonStatus {
 	s := &mg.Status
-	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
+	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.WithdrawalStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
 }
 
 // GetLastHandledReconcileAt of this LlmProvider.

@@ -163,6 +163,7 @@ type LlmProxySpec struct {
 // An LlmProxyStatus is the observed state of an LlmProxy.
 type LlmProxyStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the LLM proxy exists on the gateway and this resource owns it.
 	// +optional
@@ -230,7 +231,7 @@ func init() {
 // CommonStatus of this LlmProxy.
 func (mg *LlmProxy) CommonStatus() CommonStatus {
 	s := &mg.Status
-	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
+	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.WithdrawalStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
 }
 
 // GetLastHandledReconcileAt of this LlmProxy.

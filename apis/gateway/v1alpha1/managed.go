@@ -54,6 +54,19 @@ type SecretUser interface {
 	SecretBackends() (Upstream, []UpstreamDefinition)
 }
 
+// WithdrawalStatus is in the status of each kind that grants access.
+type WithdrawalStatus struct {
+	// Why access should have ended, while the gateway may still allow it. Absent
+	// otherwise.
+	// +optional
+	PendingWithdrawal string `json:"pendingWithdrawal,omitempty"`
+
+	// True if the resource is being deleted, has nothing left at the gateway, and
+	// waits only for the removal of its finalizer.
+	// +optional
+	DeletedAtGateway bool `json:"deletedAtGateway,omitempty"`
+}
+
 // CommonStatus points at the fields of status that the kinds have in common, and has copies of
 // those of status.atProvider. A field that a kind lacks is nil or empty.
 // +kubebuilder:object:generate=false
@@ -63,6 +76,7 @@ type CommonStatus struct {
 	Deployed           *bool
 	CreateAttempt      **CreateAttempt
 	RefusedID          *string
+	Withdrawal         *WithdrawalStatus
 
 	ID, Endpoint, GatewayID string
 	// Name is the value beside the ID that no other object of the kind can have at the gateway,
@@ -75,9 +89,9 @@ type CommonStatus struct {
 	UndeployPending bool
 }
 
-func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, deployed *bool, attempt **CreateAttempt, desired *DeploymentState) CommonStatus {
+func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, withdrawal *WithdrawalStatus, deployed *bool, attempt **CreateAttempt, desired *DeploymentState) CommonStatus {
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: withdrawal,
 		Deployed: deployed, CreateAttempt: attempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,

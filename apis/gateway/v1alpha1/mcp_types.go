@@ -232,6 +232,7 @@ type McpSpec struct {
 // An McpStatus is the observed state of an Mcp.
 type McpStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the MCP proxy exists on the gateway and this resource owns it.
 	// +optional
@@ -299,7 +300,7 @@ func init() {
 // CommonStatus of this Mcp.
 func (mg *Mcp) CommonStatus() CommonStatus {
 	s := &mg.Status
-	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
+	return s.AtProvider.commonStatus(&s.ManagedResourceStatus, &s.WithdrawalStatus, &s.Deployed, &s.CreateAttempt, mg.Spec.ForProvider.DeploymentState)
 }
 
 // GetLastHandledReconcileAt of this Mcp.

@@ -582,6 +582,7 @@ type RestApiSpec struct { //nolint:revive // Named as the gateway names it.
 // A RestApiStatus is the observed state of a RestApi.
 type RestApiStatus struct { //nolint:revive // Named as the gateway names it.
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the API exists on the gateway and this resource owns it.
 	// atProvider.state shows whether the gateway serves the API.
@@ -652,7 +653,7 @@ func init() {
 func (mg *RestApi) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: &s.WithdrawalStatus,
 		Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,

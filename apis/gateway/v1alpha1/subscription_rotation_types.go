@@ -101,6 +101,10 @@ type Replacement struct {
 	// +optional
 	SecondCreationStamp *metav1.MicroTime `json:"secondCreationStamp,omitempty"`
 
+	// Status of the second subscription at the gateway. Unset while it is unknown.
+	// +optional
+	SecondStatus string `json:"secondStatus,omitempty"`
+
 	// Propagating, Retiring, Bridging or Rotating.
 	Phase ReplacementPhase `json:"phase"`
 

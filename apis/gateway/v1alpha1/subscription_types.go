@@ -250,6 +250,11 @@ type SubscriptionObservation struct {
 	// +optional
 	Missing bool `json:"missing,omitempty"`
 
+	// True if the subscription is not ACTIVE, but its API lets some or all calls pass
+	// without a token. Known only for an API that has a RestApi.
+	// +optional
+	UnprotectedAPI bool `json:"unprotectedApi,omitempty"`
+
 	// ID that the gateway reports for itself.
 	// +optional
 	GatewayID string `json:"gatewayId,omitempty"`
@@ -396,6 +401,7 @@ type SubscriptionSpec struct {
 // A SubscriptionStatus is the observed state of a Subscription.
 type SubscriptionStatus struct {
 	xpv2.ManagedResourceStatus `json:",inline"`
+	WithdrawalStatus           `json:",inline"`
 
 	// True once the subscription exists on the gateway and this resource owns it. From
 	// then on, externalRefId, the API, applicationId and the billing IDs cannot be
@@ -540,7 +546,7 @@ func init() {
 func (mg *Subscription) CommonStatus() CommonStatus {
 	s, at := &mg.Status, &mg.Status.AtProvider
 	return CommonStatus{
-		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration,
+		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: &s.WithdrawalStatus,
 		Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, RefusedID: &s.RefusedID,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: (*metav1.Time)(at.UpdatedAt),

@@ -21,6 +21,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -31,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // The two forms of an access.
@@ -119,19 +121,18 @@ func Describe(object client.Object) Owner {
 	case *v1alpha1.Subscription:
 		at := r.Status.AtProvider
 		kind, o.Leaks, o.Overlaps = v1alpha1.SubscriptionGroupVersionKind, r.Status.Leaks, at.Retiring != nil
-		o.API, o.Plan, o.State = at.APIID, cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID), at.Status
+		o.API, o.Plan, o.State = at.APIID, cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID), withdrawal.Judge(r, "", time.Now()).Show(at.Status)
 		if ref := r.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
 			o.OwnSecret, o.ownKey = ref.Name, cmp.Or(ref.Key, v1alpha1.DefaultTokenKey)
 		}
 	case *v1alpha1.ApiKey:
 		at := r.Status.AtProvider
 		kind, o.Leaks, o.Overlaps = v1alpha1.ApiKeyGroupVersionKind, r.Status.Leaks, at.Retiring != nil
-		o.API, o.State = at.ParentID, string(v1alpha1.SubscriptionInactive)
+		ended := string(grant.Inactive)
 		if r.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonExpired {
-			o.State = "EXPIRED"
-		} else if at.CreationStamp != nil {
-			o.State = string(v1alpha1.SubscriptionActive)
+			ended = "EXPIRED"
 		}
+		o.API, o.State = at.ParentID, withdrawal.Judge(r, "", time.Now()).Show(ended)
 		if ref := r.Spec.ForProvider.APIKeySecretRef; ref != nil {
 			o.OwnSecret, o.ownKey = ref.Name, cmp.Or(ref.Key, v1alpha1.DefaultAPIKeyKey)
 		}

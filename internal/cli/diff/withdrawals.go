@@ -45,10 +45,10 @@ func (it *item) refuseWithdrawalWithoutEffect(now time.Time) {
 	if !providerDoesNothing || it.stored == nil {
 		return
 	}
-	if wasPending := withdrawal.Pending(it.stored, false, now) != ""; wasPending {
+	if wasPending := withdrawal.Judge(it.stored, "", now).Pending != ""; wasPending {
 		return
 	}
-	if pending := withdrawal.Pending(it.mg, false, now); pending != "" {
+	if pending := withdrawal.Judge(it.mg, "", now).Pending; pending != "" {
 		it.Action = Refused
 		it.note(noEffect + ": " + pending)
 	}

@@ -65,6 +65,10 @@ type failure struct {
 const notSeen = "the provider has not reconciled the latest spec; " +
 	"if this lasts, check that the provider runs and holds its Lease, and that its --watch-namespaces includes the namespace"
 
+// unprotected is the cause for a Subscription whose API ignores its revocation.
+const unprotected = "the subscription is %s, but calls to API %q still pass; " +
+	"give the API's RestApi the policy subscription-validation in spec.forProvider.policies, without an executionCondition"
+
 // reasonUnowned and uncontrolled are the cause for a Subscription or ApiKey that has lost its access.
 const (
 	reasonUnowned = "Unowned"
@@ -136,27 +140,16 @@ func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Cond
 	if err != nil || !ok {
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonRefused, Message: "the plugin cannot read the resource; use the plugin of the provider's version"}, ""
 	}
-	if s, ok := mg.(*gatewayv1alpha1.Subscription); ok {
-		if warning := ignoredRevocation(s); warning != "" {
-			return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonApplied, Message: warning}, "its API checks no token on some or all calls"
-		}
+	if s, ok := mg.(*gatewayv1alpha1.Subscription); ok && withdrawal.IsIgnored(s) {
+		// A team may be unable to read the API, so only the Subscription can tell.
+		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonApplied, Message: fmt.Sprintf(unprotected, s.Status.AtProvider.Status, s.Status.AtProvider.APIID)}, "its API checks no token on some or all calls"
 	}
-	pending = cmp.Or(withdrawal.Pending(mg, false, now), withdrawal.Stored(mg))
+	pending = cmp.Or(withdrawal.Judge(mg, "", now).Pending, withdrawal.Stored(mg))
 	cause = progress.Decide(mg, pending)
 	if cause != nil && cause.Message == pending {
 		cause.Message = "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions"
 	}
 	return cause, pending
-}
-
-// ignoredRevocation returns the provider's warning that the gateway has a revocation, and that the API admits
-// callers all the same. A team may be unable to read the API, so only that warning can tell.
-func ignoredRevocation(s *gatewayv1alpha1.Subscription) string {
-	message := s.GetCondition(gatewayv1alpha1.TypeApplied).Message
-	if i := strings.Index(message, "the subscription is "+s.Status.AtProvider.Status+", but calls to API"); i >= 0 {
-		return message[i:]
-	}
-	return ""
 }
 
 // judgeComposite leaves out the accesses that their product refuses on purpose, or that await approval.

@@ -120,11 +120,14 @@ Not checked [access]: the gateway: you may not read the provider config or its c
 }
 
 func TestRevocationOnAnOpenAPI(t *testing.T) {
-	s := reporting("default", "reader", v1alpha1.ReasonApplied, `the subscription is REVOKED, but calls to API "news" still pass; add the policy`)
-	s.Status.AtProvider.Status = "REVOKED"
-	run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(s)})
-	if run.Code != 1 || !strings.Contains(run.Stdout, `access has not ended: Applied: the subscription is REVOKED, but calls to API "news" still pass`) {
-		t.Errorf("got %+v", run)
+	// v0.6.0 stored only the message.
+	for message, field := range map[string]bool{"": true, `the subscription is REVOKED, but calls to API "news" still pass; add the policy`: false} {
+		s := reporting("default", "reader", v1alpha1.ReasonApplied, message)
+		s.Status.AtProvider.Status, s.Status.AtProvider.APIID, s.Status.AtProvider.UnprotectedAPI = "REVOKED", "news", field
+		run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(s)})
+		if run.Code != 1 || !strings.Contains(run.Stdout, `access has not ended: Applied: the subscription is REVOKED, but calls to API "news" still pass`) {
+			t.Errorf("got %+v", run)
+		}
 	}
 }
 

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // An outcome is what one policy does with the call. Without a status, the call goes on.
@@ -222,8 +223,12 @@ func (g guard) judgeToken(m credential.Match, s *v1alpha1.Subscription) (o outco
 	published := m.Value.Secret == m.ConnectionSecret && inForce.Status != corev1.ConditionUnknown
 	switch {
 	case live.Status != string(v1alpha1.SubscriptionActive):
-		wanted := s.Spec.ForProvider.Status
-		o = g.closed(m, "the subscription is "+live.Status, s.Status.Grant, s.Spec.ExpiresAt != nil && g.hasPassed(&s.Spec.ExpiresAt.Time), wanted == nil || *wanted != v1alpha1.SubscriptionActive)
+		var found xpv2.ConditionReason
+		if s.Spec.ForProvider.Status == nil {
+			// An import without a status in its spec keeps the gateway's.
+			found = v1alpha1.ReasonSuspended
+		}
+		o = g.closed(m, s, "the subscription is "+live.Status, found)
 		if m.Value.Role == credential.Staged {
 			o = g.unless(o)
 		}
@@ -250,9 +255,9 @@ func (g guard) judgeKey(m credential.Match, k *v1alpha1.ApiKey) outcome {
 	i := slices.IndexFunc(g.keys, func(l gateway.APIKey) bool { return l.Name == name })
 	switch {
 	case i < 0:
-		return g.closed(m, "the gateway does not have the key", k.Status.Grant, k.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonExpired, k.Spec.Suspended)
+		return g.closed(m, k, "the gateway does not have the key", "")
 	case g.hasPassed(g.keys[i].ExpiresAt):
-		return g.closed(m, "the key is no longer valid", k.Status.Grant, true, false)
+		return g.closed(m, k, "the key is no longer valid", v1alpha1.ReasonExpired)
 	case convert.ReadAPIKeyRecord(&g.keys[i]).Owner == "" || m.Value.Secret != m.ConnectionSecret && !isTrue(k, v1alpha1.TypeApplied):
 		return unsure(fmt.Sprintf("the gateway never reveals a key, and %s does not show that this one is in force; see its condition Applied", m.Ref))
 	}
@@ -266,8 +271,8 @@ func productOf(m credential.Match) string {
 	return grant.KindProduct + " " + m.Product
 }
 
-// closed names the cause that the other fixes cannot overcome: the product, then the clock, then the spec.
-func (g guard) closed(m credential.Match, state string, granted *v1alpha1.ProductGrant, expired, suspended bool) outcome {
+// closed says why a resource's access has ended. found is the reason that counts if the resource itself gives none.
+func (g guard) closed(m credential.Match, mg v1alpha1.Managed, state string, found xpv2.ConditionReason) outcome {
 	target, expiry, resume := m.String(), "spec.expiresAt", "set spec.forProvider.status: ACTIVE"
 	if g.kind == gateway.KindAPIKey {
 		expiry, resume = "spec.forProvider.expiresAt or expiresIn", "set spec.suspended: false"
@@ -275,17 +280,18 @@ func (g guard) closed(m credential.Match, state string, granted *v1alpha1.Produc
 	if m.Access != nil {
 		target, expiry, resume = m.Access.String(), "spec.expiresAt", "set spec.suspended: false"
 	}
-	switch withdrawn := cmp.Or(cmp.Or(granted, &v1alpha1.ProductGrant{}).Withdrawn, m.Object.GetAnnotations()[grant.AnnotationWithheld]); {
-	case m.Object.GetDeletionTimestamp() != nil:
+	switch end := withdrawal.Judge(mg, mg.GetAnnotations()[grant.AnnotationWithheld], g.now).End; cmp.Or(end.Reason, found) {
+	case xpv2.ReasonDeleting:
 		return g.refuse(state+", because "+m.String()+" is being deleted", "create "+target+" again")
-	case withdrawn != "":
-		return g.refuse(state+", because its product does not grant the access: "+withdrawn, "grant it again in "+productOf(m))
-	case expired:
+	case v1alpha1.ReasonWithdrawn:
+		return g.refuse(state+", because its product does not grant the access: "+end.Cause, "grant it again in "+productOf(m))
+	case v1alpha1.ReasonExpired:
 		return g.refuse(state+", because it has expired", fmt.Sprintf("extend %s in %s", expiry, target))
-	case suspended:
+	case v1alpha1.ReasonSuspended:
 		return g.refuse(state, resume+" in "+target)
+	default:
+		return g.refuse(state+", although its spec asks otherwise", "wait for the provider, or see the conditions of "+m.String())
 	}
-	return g.refuse(state+", although its spec asks otherwise", "wait for the provider, or see the conditions of "+m.String())
 }
 
 func (f *facts) describePlan(id string) string {

@@ -86,7 +86,7 @@ func TestNewKeyEndsAtTheRouter(t *testing.T) {
 			w.ReconcileTimes(2, k)
 			catchUp()
 			w.wantCalls(false, first)
-			if pending := withdrawal.Pending(w.Get(k), false, w.Now()); pending != "" {
+			if pending := withdrawal.Judge(w.Get(k), "", w.Now()).Pending; pending != "" {
 				t.Error(pending)
 			}
 			w.wantRouterToEndWith(k, tc.left)
@@ -110,13 +110,13 @@ func TestWithdrawalIsPendingWithoutPlaceholder(t *testing.T) {
 			catchUp()
 			w.wantCalls(true, first)
 			w.wantEvents("Suspended", 0)
-			if got := w.Get(k); withdrawal.Pending(got, false, w.Now()) == "" || got.GetCondition(v1alpha1.TypeStaleAtRouter).Reason != v1alpha1.ReasonRepairing {
+			if got := w.Get(k); withdrawal.Judge(got, "", w.Now()).Pending == "" || got.GetCondition(v1alpha1.TypeStaleAtRouter).Reason != v1alpha1.ReasonRepairing {
 				t.Errorf("status hides that the key passes: %+v", got.Status)
 			}
 
 			stop()
 			w.wantRouterToEndWith(k, 0)
-			if pending := withdrawal.Pending(w.Get(k), false, w.Now()); pending != "" {
+			if pending := withdrawal.Judge(w.Get(k), "", w.Now()).Pending; pending != "" {
 				t.Error(pending)
 			}
 		})
@@ -198,4 +198,19 @@ func TestRefusedPlaceholderEndsInAWarning(t *testing.T) {
 	}
 	w.ReconcileUntilGone(k)
 	w.wantEvents("StaleAtRouter", 1)
+}
+
+// contract: A17
+func TestNoPendingWithdrawalBehindFinalizer(t *testing.T) {
+	k := newKey(own)
+	w, catchUp := startBusy(t, k)
+	catchUp()
+	w.Advance(time.Hour)
+	w.RefuseFinalizerRemoval()
+	w.Delete(k)
+	w.ReconcileTimes(3, k)
+	w.wantCalls(false, first)
+	if pending := withdrawal.Judge(w.Get(k), "", w.Now()).Pending; pending != "" {
+		t.Error(pending)
+	}
 }

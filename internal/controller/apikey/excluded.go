@@ -19,14 +19,10 @@ package apikey
 import (
 	"context"
 	"slices"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -41,17 +37,6 @@ func (m *memory) closeExcluded(ctx context.Context, cr apiKey, given scheduling.
 	}
 	e := &external{Env: env, memory: m, cr: cr}
 	return e.finish(e.closeAll(ctx))
-}
-
-func decideEnding(cr apiKey, now time.Time) *scheduling.Ending {
-	if cr.Spec.Suspended {
-		return &scheduling.Ending{Reason: v1alpha1.ReasonSuspended, Cause: "spec.suspended is set"}
-	}
-	issuedAt := ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.NewTime(now))
-	if expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, issuedAt.Time); expiry != nil && !expiry.After(now) {
-		return &scheduling.Ending{Reason: v1alpha1.ReasonExpired, Cause: "the key expired at " + expiry.UTC().Format(time.RFC3339)}
-	}
-	return nil
 }
 
 // closeAll deletes the resource's valid keys under the parent in status. It leaves their holders (see

@@ -128,7 +128,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			Observed: func(cr apiKey) products.Observed { return products.Observed{Grant: cr.Status.Grant} },
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 		},
-		Closable: &scheduling.Closable[apiKey]{Ending: decideEnding, Close: m.closeExcluded},
+		Close: m.closeExcluded,
 		Secrets: func(cr apiKey) []string {
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 				return []string{connectionsecret.Name(cr), ref.Name}

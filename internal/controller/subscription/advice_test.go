@@ -64,6 +64,9 @@ func TestEndedAccessToAnOpenAPI(t *testing.T) {
 			cr := w.settle("s")
 			wantApplied(t, cr)
 			wantNote(t, cr, `calls to API "books" still pass, because`)
+			if !cr.Status.AtProvider.UnprotectedAPI {
+				t.Error("status does not tell doctor that calls still pass")
+			}
 			if m := cr.GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(m, restAPI.Namespace) || strings.Contains(m, restAPI.Name) {
 				t.Errorf("another tenant is named: %s", m)
 			}
@@ -73,7 +76,7 @@ func TestEndedAccessToAnOpenAPI(t *testing.T) {
 				report(w.Endpoint(), v1alpha1.SubscriptionValidationEnforced),
 				report("https://elsewhere.example.org", v1alpha1.SubscriptionValidationMissing),
 			} {
-				if m := cr.GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(m, "still pass") {
+				if m := cr.GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(m, "still pass") || cr.Status.AtProvider.UnprotectedAPI {
 					t.Errorf("the warning stays: %s", m)
 				}
 			}

@@ -64,6 +64,7 @@ func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	}
 	err = e.setError(err, creating)
 	e.setLeak(ctx)
+	e.CR.Status.AtProvider.UnprotectedAPI = e.references.ExplainOpenAPI(ctx) != ""
 	return err
 }
 

@@ -19,7 +19,6 @@ package subscription
 import (
 	"context"
 	"strings"
-	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -32,28 +31,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// closable lets a Subscription be suspended or revoked while its provider config excludes its namespace.
-func (c *controller) closable() *scheduling.Closable[*v1alpha1.Subscription] {
-	return &scheduling.Closable[*v1alpha1.Subscription]{
-		Ending: decideEnding,
-		Close: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) error {
-			e, err := c.connect(ctx, cr, env)
-			if err != nil {
-				return err
-			}
-			return e.closeAll(ctx)
-		},
+// closeExcluded suspends or revokes a Subscription whose provider config excludes its namespace.
+func (c *controller) closeExcluded(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) error {
+	e, err := c.connect(ctx, cr, env)
+	if err != nil {
+		return err
 	}
-}
-
-func decideEnding(cr *v1alpha1.Subscription, now time.Time) *scheduling.Ending {
-	if spec.Expired(cr, now) {
-		return &scheduling.Ending{Reason: v1alpha1.ReasonExpired, Cause: "spec.expiresAt has passed"}
-	}
-	if status := spec.Value(cr.Spec.ForProvider.Status); (spec.Desired{Status: status}).Revokes() {
-		return &scheduling.Ending{Reason: v1alpha1.ReasonSuspended, Cause: "spec.forProvider.status is " + status}
-	}
-	return nil
+	return e.closeAll(ctx)
 }
 
 // closeAll closes the subscription in status, and the second subscription of a replacement.
@@ -68,7 +52,8 @@ func (e *external) closeAll(ctx context.Context) error {
 	}
 	if r := e.CR.Status.Replacement; r != nil {
 		// A failure for one subscription must not leave the other's token working.
-		if _, secondErr := e.closeOne(ctx, r.SecondID, r.SecondCreationStamp); err == nil {
+		var secondErr error
+		if r.SecondStatus, secondErr = e.closeOne(ctx, r.SecondID, r.SecondCreationStamp); err == nil {
 			err = secondErr
 		}
 	}

@@ -48,7 +48,7 @@ func newUnrecordedWorld(t *testing.T, changes ...change) *world {
 
 func (w *world) wantPending(want bool) {
 	w.t.Helper()
-	if got := withdrawal.Pending(w.stored("a"), false, w.h.Now()); (got != "") != want {
+	if got := withdrawal.Judge(w.stored("a"), "", w.h.Now()).Pending; (got != "") != want {
 		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, want)
 	}
 }
@@ -132,6 +132,47 @@ func TestNoPendingWithdrawalWithoutSubscription(t *testing.T) {
 	w.settle("a")
 	w.edit("a", status(v1alpha1.SubscriptionRevoked))
 	w.wantPending(true)
+}
+
+// contract: A17
+func TestPendingWithdrawalInOverlap(t *testing.T) {
+	for _, g := range []emulator.Generation{emulator.Legacy, emulator.InPlace} {
+		t.Run(string(g), func(t *testing.T) {
+			w, old := overlapping(t, g, tokenKinds()["Own"])
+			fail := func(m emulator.Match) func() {
+				return w.Inject(emulator.While(func() bool { return true }, m, emulator.Status(http.StatusInternalServerError, "oops")))
+			}
+			want := func(passes bool) {
+				t.Helper()
+				pending := withdrawal.Judge(w.h.Run(clientKey("s")).Stored, "", w.h.Now()).Pending
+				if got := w.LetThrough("books", old) || w.LetThrough("books", otherToken); got != passes || pending != "" != passes {
+					t.Fatalf("a token passes: %t, want %t; the pending withdrawal is %q", got, passes, pending)
+				}
+			}
+			mend := fail(emulator.Match{Method: http.MethodPut, ID: secondID(w.stored("s"))})
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			want(true)
+			mend()
+			want(false)
+			fail(emulator.Match{})
+			w.restart()
+			want(false)
+		})
+	}
+}
+
+// contract: A17
+func TestNoPendingWithdrawalBehindFinalizer(t *testing.T) {
+	w := newUnrecordedWorld(t)
+	w.settle("a")
+	w.h.RefuseFinalizerRemoval()
+	w.remove("a")
+	for range 2 {
+		w.h.Run(clientKey("a"))
+		w.wantWorking(false, secretToken)
+		w.wantPending(false)
+		w.restart()
+	}
 }
 
 func noPolicies(cr *v1alpha1.Subscription) { cr.Spec.ManagementPolicies = xpv2.ManagementPolicies{} }

@@ -72,7 +72,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Due:              dueTimes,
 		Leaks:            func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable:       composable(),
-		Closable:         c.closable(),
+		Close:            c.closeExcluded,
 		Shown:            shown,
 		BeforeRemoval:    passSecretOn,
 		Forget:           c.forget,

@@ -259,3 +259,14 @@ func TestLeavingPlanWithTwoNames(t *testing.T) {
 		})
 	}
 }
+
+// doctor advises to remove the label from a Subscription that is to stay without its access.
+func TestVetoEndsWithTheProductLabel(t *testing.T) {
+	w := newProductWorld(t, emulator.InPlace, "gold")
+	w.product(deniesGold)
+	w.wantAfterReconcile(false)
+	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Labels = nil })
+	if cr := w.wantAfterReconcile(true); cr.Status.Grant != nil {
+		t.Errorf("status keeps the veto, which raises the alert: %+v", cr.Status.Grant)
+	}
+}

@@ -210,7 +210,7 @@ llmProvider:
 settled:
   status:
     deployed: true
-    atProvider: {creationStamp: "2020-01-01T00:00:00Z"}
+    atProvider: {creationStamp: "2020-01-01T00:00:00.000000Z"}
     conditions:
     - {type: Ready, status: "True", reason: Available}
     - {type: Applied, status: "True", reason: Applied}

@@ -186,7 +186,11 @@ func (p *Products) AwaitList(ctx context.Context, o metav1.Object) {
 // Judge returns the veto on a managed resource. It reads only caches.
 func (p *Products) Judge(ctx context.Context, o metav1.Object, at Observed) Veto {
 	access, plan, composed := grant.AccessOf(o)
-	if !composed || p == nil {
+	if !composed {
+		// A resource that has left its product drops the product's last answer.
+		return Veto{Outdated: at.Grant != nil}
+	}
+	if p == nil {
 		return Veto{}
 	}
 	f := facts{Observed: at, Access: access, Plan: plan, Recorded: grant.Recorded(o.GetAnnotations()), Now: p.clock.Now()}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // Observed is what a Subscription or ApiKey says, beyond its labels and annotations.
@@ -80,7 +81,7 @@ func decideVeto(f facts) Veto {
 	}
 	if f.LabelsUnknown {
 		// A namespace that was closed stays closed, and the product's other rules still count.
-		f.Access.Excluded = f.Access.IsExclusion(last.Withdrawn)
+		f.Access.Excluded = withdrawal.IsExclusion(last)
 	}
 	if a, ok := f.Product.Spec.ModelApproval(f.Access.Namespace, f.Access.Name); ok {
 		// The proxy has the budget of the approved plan, whichever plan the access asks for.
@@ -91,13 +92,14 @@ func decideVeto(f facts) Veto {
 	f.Recorded.ManualPlans = slices.Compact(slices.Sorted(slices.Values(slices.Concat(last.ManualPlans, f.Recorded.ManualPlans))))
 
 	applied := f.planWithID(f.PlanID)
-	v, both := Veto{Cause: f.permit(applied).Cause, of: &f}, f.permit(applied, f.Plan)
+	held, both := f.permit(applied), f.permit(applied, f.Plan)
+	v := Veto{Cause: held.Cause, of: &f}
 	if applied != f.Plan && !f.Access.Excluded {
 		if asked := f.permit(f.Plan); asked.Withheld != grant.ReasonSunset {
 			v.PlanCause = asked.Cause
 		}
 	}
-	if g := (v1alpha1.ProductGrant{Withdrawn: v.Cause, Sunset: string(both.Sunset), ManualPlans: both.ManualPlans}); !reflect.ValueOf(g).IsZero() {
+	if g := (v1alpha1.ProductGrant{Withdrawn: held.Cause, Reason: held.Withheld, Sunset: string(both.Sunset), ManualPlans: both.ManualPlans}); !reflect.ValueOf(g).IsZero() {
 		v.Grant = &g
 	}
 	v.Outdated, v.Changed = !reflect.DeepEqual(v.Grant, f.Grant), (v.Cause == "") != (last.Withdrawn == "")

@@ -23,6 +23,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -30,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
@@ -46,13 +48,18 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 	status := ours.CommonStatus()
 	*status.ObservedGeneration = mg.GetGeneration()
 
-	withdrawing := c.kind.pendingWithdrawal(ctx, c.options, mg)
-	state := stateFrom(ctx)
+	state, withdrawing := stateFrom(ctx), ""
+	if w := status.Withdrawal; w != nil {
+		// The runtime writes status after it has begun to remove the finalizer only if that has failed.
+		w.DeletedAtGateway = meta.WasDeleted(mg) && (w.DeletedAtGateway || state.Finalizing && c.policiesOf(mg).ShouldDelete())
+		withdrawing = c.kind.pendingWithdrawal(ctx, c.options, mg)
+		w.PendingWithdrawal = withdrawing
+	}
 	cause, retryAt := progress.Conclude(mg, withdrawing, state.outlook(), c.options.Clock.Now())
 	state.graceEnd = retryAt
 	ReconcileAt(ctx, retryAt)
 	if cause != nil && !strings.HasSuffix(cause.Message, withdrawing) {
-		// Helm and Flux print this message, and doctor reads it.
+		// Helm and Flux print this message.
 		cause.Message = strings.TrimPrefix(cause.Message+"; "+withdrawing, "; ")
 	}
 	for _, t := range []xpv2.ConditionType{v1alpha1.TypeReconciling, v1alpha1.TypeStalled} {
@@ -83,13 +90,14 @@ func (s *reconcileState) outlook() progress.Outlook {
 	return progress.Unsure
 }
 
+func verdictOn(mg resource.Managed, veto products.Veto, now time.Time) withdrawal.Verdict {
+	ours, _ := mg.(v1alpha1.Managed)
+	return withdrawal.Judge(ours, veto.Cause, now)
+}
+
 // pendingWithdrawal describes a withdrawal that the gateway does not have yet, or returns "".
 func (k *Kind[T]) pendingWithdrawal(ctx context.Context, o Options, mg T) string {
-	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
-	if !ok {
-		return ""
-	}
-	pending := withdrawal.Pending(ours, k.judge(ctx, o, mg).Cause != "", o.Clock.Now())
+	pending := verdictOn(mg, k.judge(ctx, o, mg), o.Clock.Now()).Pending
 	// A reconcile that succeeds has recorded all that it has read in status.
 	recorded := mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue && mg.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionTrue
 	if pending == "" && !recorded && k.Withdrawal != nil {

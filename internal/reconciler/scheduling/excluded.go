@@ -19,10 +19,8 @@ package scheduling
 import (
 	"context"
 	"fmt"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
@@ -30,28 +28,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // A ClusterProviderConfig gives no external client to a namespace that it excludes. But the tokens and keys
 // that the namespace got earlier must still be able to end: one label often opens both a provider config and
 // an APIProduct, so its removal withdraws an access and excludes the namespace at once.
-
-// A Closable ends the access of a managed resource whose provider config excludes its namespace.
-type Closable[T any] struct {
-	// Ending returns why the resource's spec ends its access now, or nil.
-	Ending func(mg T, now time.Time) *Ending
-
-	// Close has the gateway refuse the resource's tokens or keys, and returns nil once it does. It must
-	// read and write only what status names, and only at the gateway in status: a tenant can write the spec
-	// and the annotations, and could reach other namespaces' objects through them.
-	Close func(ctx context.Context, mg T, env Environment) error
-}
-
-// An Ending says why access ends. Reason is for the condition Applied, and Cause follows "because".
-type Ending struct {
-	Reason xpv2.ConditionReason
-	Cause  string
-}
 
 // Unproven is the error of a Close that cannot tell from status what the resource owns.
 func Unproven() error {
@@ -60,24 +42,25 @@ func Unproven() error {
 
 // endingDespite returns why a resource's access has to end, if err says that its namespace is excluded.
 // The exclusion itself ends nothing, so that a mistyped selector causes no outage.
-func (c *Connector[T]) endingDespite(ctx context.Context, mg T, err error) *Ending {
+func (c *Connector[T]) endingDespite(ctx context.Context, mg T, err error) *withdrawal.End {
 	excluded := connection.ProblemOf(err) == connection.ProblemNotAllowed && ConfigOf(mg).Kind == v1alpha1.ClusterProviderConfigKind
-	if !excluded || c.kind.Closable == nil || !c.kind.MayOwn(mg) || !c.policiesOf(mg).ShouldUpdate() {
+	if !excluded || c.kind.Close == nil || !c.kind.MayOwn(mg) || !c.policiesOf(mg).ShouldUpdate() {
 		return nil
 	}
-	if meta.WasDeleted(mg) {
-		// No product judges a deleted resource, so a team could otherwise keep its token by deleting its access.
-		return &Ending{gatewayv1alpha1.ReasonSuspended, "this resource is being deleted"}
+	end := verdictOn(mg, stateFrom(ctx).veto, c.options.Clock.Now()).End
+	if end.Reason == "" {
+		return nil
 	}
-	if cause := stateFrom(ctx).veto.Cause; cause != "" {
-		return &Ending{gatewayv1alpha1.ReasonWithdrawn, cause}
+	if end.Reason == xpv2.ReasonDeleting {
+		// The deletion itself waits for the namespace. Without a suspension, a team could keep its token by deleting its access.
+		end.Reason = gatewayv1alpha1.ReasonSuspended
 	}
-	return c.kind.Closable.Ending(mg, c.options.Clock.Now())
+	return &end
 }
 
 // closeExcluded ends a resource's access, and sets the conditions. It always returns an error, which
 // includes the exclusion, because the rest of the spec is not applied.
-func (c *Connector[T]) closeExcluded(ctx context.Context, mg T, end Ending, exclusion error) error {
+func (c *Connector[T]) closeExcluded(ctx context.Context, mg T, end withdrawal.End, exclusion error) error {
 	if err := c.close(ctx, mg); err != nil {
 		// Only err decides about the back-off, so that a failed request is retried soon.
 		err = fmt.Errorf("the token or key may still work, although %s: %w; %s", end.Cause, err, exclusion.Error())
@@ -100,5 +83,5 @@ func (c *Connector[T]) close(ctx context.Context, mg T) error {
 	if err != nil {
 		return err
 	}
-	return c.kind.Closable.Close(connection.ForRevocation(ctx), mg, c.environmentAt(ctx, mg, gw))
+	return c.kind.Close(connection.ForRevocation(ctx), mg, c.environmentAt(ctx, mg, gw))
 }

@@ -90,7 +90,7 @@ const (
 	// no gateway object yet.
 	toCreate
 	toChange
-	// toClose ends an access that its product has withdrawn, or a credential that has leaked.
+	// toClose sends a pending withdrawal other than a deletion.
 	toClose
 )
 
@@ -137,7 +137,7 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 	if !waited || due.version != p.version {
 		due = queuedRequest{at: now, version: p.version}
 	}
-	if fq.freeSlots(part, now) > 0 || to >= toChange && fq.mayPassCreates(part, now) {
+	if fq.freeSlots(part, to == toClose, now) > 0 || to >= toChange && fq.mayPassCreates(part, now) {
 		part.running[p] = to
 		fq.running++
 		delete(part.waiting, req)
@@ -162,7 +162,7 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 // freeSlots returns how many more reconciles a partition can start. A partition gets at most half
 // of the workers that the others leave, so that many slow gateways cannot take them all. Its
 // share is at least one worker.
-func (fq *fairQueue) freeSlots(part *partition, now time.Time) int {
+func (fq *fairQueue) freeSlots(part *partition, forWithdrawal bool, now time.Time) int {
 	if fq.isSlow(part, now) {
 		return 0
 	}
@@ -172,8 +172,9 @@ func (fq *fairQueue) freeSlots(part *partition, now time.Time) int {
 		}
 	}
 	share := (fq.workers - (fq.running - len(part.running))) / 2
-	// A withdrawal also makes Crossplane rewrite the accesses, so each reconcile waits long for the API server.
-	if !slices.Contains(slices.Collect(maps.Values(part.running)), toClose) {
+	// A withdrawal does not wait for a slot that edits hold. Many withdrawals need more slots too: Crossplane
+	// rewrites their accesses meanwhile, so each reconcile waits long for the API server.
+	if !forWithdrawal && !slices.Contains(slices.Collect(maps.Values(part.running)), toClose) {
 		share = min(share, fq.perPartition)
 	}
 	return max(1, share) - len(part.running) - len(part.admitted)
@@ -234,7 +235,7 @@ func (fq *fairQueue) forget(req reconcile.Request, now time.Time) (next []reconc
 
 // admit reserves the free slots of a partition for waiting requests, and returns these requests.
 func (fq *fairQueue) admit(name string, part *partition, now time.Time) (next []reconcile.Request) {
-	for free := fq.freeSlots(part, now); len(next) < free; {
+	for free := fq.freeSlots(part, false, now); len(next) < free; {
 		req, ok := part.next()
 		if !ok {
 			break

@@ -212,8 +212,11 @@ type Kind[T resource.ModernManaged] struct {
 	// Composable is set if APIAccesses compose this kind. Its external client has to obey Environment.Veto.
 	Composable *Composable[T]
 
-	// Closable is set if this kind has a token or key, which an excluded namespace can still end.
-	Closable *Closable[T]
+	// Close has the gateway refuse the tokens or keys of a resource whose provider config excludes its namespace,
+	// and returns nil once it does. It must read and write only what status names, and only at the gateway in
+	// status: a tenant can write the spec and the annotations, and could reach other namespaces' objects through
+	// them. Optional.
+	Close func(ctx context.Context, mg T, env Environment) error
 
 	// Withdrawal describes a pending withdrawal that the resource's own fields cannot show, or returns "".
 	// It is called only for a resource that is not Synced, or has drifted. Optional.

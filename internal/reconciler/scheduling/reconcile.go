@@ -118,7 +118,8 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 	if d > 0 {
 		return requeueLowPriority(d), nil
 	}
-	if state.leaked || state.veto.Changed && state.veto.Cause != "" {
+	// A namespace's deletion can be thousands of deletions, behind which the other withdrawals would wait.
+	if state.leaked || !meta.WasDeleted(mg) && verdictOn(mg, state.veto, r.clock.Now()).Pending != "" {
 		to = toClose
 	}
 	uid, part := mg.GetUID(), partitionOf(mg)

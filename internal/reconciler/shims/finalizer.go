@@ -52,6 +52,7 @@ func (f *finalizer) AddFinalizer(ctx context.Context, o resource.Object) error {
 
 // RemoveFinalizer removes the finalizer if it is present.
 func (f *finalizer) RemoveFinalizer(ctx context.Context, o resource.Object) error {
+	stateFrom(ctx).Finalizing = true
 	if !meta.FinalizerExists(o, managed.FinalizerName) {
 		return nil
 	}
@@ -67,6 +68,7 @@ func BeforeRemoval[T resource.Object](kube client.Client, call func(context.Cont
 	return managed.WithFinalizer(resource.FinalizerFns{
 		AddFinalizerFn: f.AddFinalizer,
 		RemoveFinalizerFn: func(ctx context.Context, o resource.Object) error {
+			stateFrom(ctx).Finalizing = true
 			if mg, ok := o.(T); ok {
 				if err := call(ctx, kube, mg); err != nil {
 					return err

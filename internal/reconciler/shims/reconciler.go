@@ -35,6 +35,8 @@ type State struct {
 	Created bool
 	// Deleted is true if Delete left nothing at the gateway, for certain.
 	Deleted bool
+	// Finalizing is true if the runtime is done with the gateway, and has begun to remove its finalizer.
+	Finalizing bool
 
 	// read is the managed resource as the runtime read it.
 	read resource.Managed

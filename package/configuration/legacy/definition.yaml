@@ -330,7 +330,7 @@ spec:
               state:
                 description: Status of the subscription on the gateway, or EXPIRED
                   once status.expiresAt has suspended it. The gateway accepts calls
-                  only while the state is ACTIVE.
+                  while the state is ACTIVE, and may accept them while it is UNKNOWN.
                 type: string
               subscription:
                 description: The Subscription that this APIAccess composes.

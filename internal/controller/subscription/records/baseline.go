@@ -155,11 +155,11 @@ func OperatorAnnotations() []string {
 }
 
 // replacementForBaseline returns the copy of status.replacement that the baseline keeps. It has no
-// creation time, which proves ownership only in status.
+// creation time, which proves ownership only in status, and no status, which a restore would outdate.
 func replacementForBaseline(cr *v1alpha1.Subscription) *v1alpha1.Replacement {
 	state := cr.Status.Replacement.DeepCopy()
 	if state != nil {
-		state.SecondCreationStamp = nil
+		state.SecondCreationStamp, state.SecondStatus = nil, ""
 	}
 	return state
 }

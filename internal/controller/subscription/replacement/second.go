@@ -20,8 +20,6 @@ import (
 	"cmp"
 	"context"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
@@ -46,13 +44,16 @@ func (r *Replacer) ReadSecond(ctx context.Context, b *record.Baseline, urgent bo
 	case gateway.IsAbsent(err) && state.SecondCreationStamp == nil && !r.APIWentSince(state.Since.Time):
 		// No read has shown the subscription yet, so the 404 may be read lag.
 		return nil, rules.AwaitFirstRead(state.Since.Time, r.Now())
+	case gateway.IsAbsent(err):
+		state.SecondStatus = ""
+		return nil, nil
 	case err != nil:
-		return nil, resource.Ignore(gateway.IsAbsent, err)
+		return nil, err
 	}
 	if fits, err := r.owners.FitsBaseline(ctx, b, s); err != nil || !fits {
 		return nil, err
 	}
-	state.SecondCreationStamp = conditions.Microseconds(s.CreatedAt)
+	state.SecondCreationStamp, state.SecondStatus = conditions.Microseconds(s.CreatedAt), s.Status
 	return s, nil
 }
 

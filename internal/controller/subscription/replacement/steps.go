@@ -88,7 +88,10 @@ func (r *Replacer) putStatuses(ctx context.Context, step Step) error {
 		}
 	}
 	if step.second != nil && step.second.Status != step.secondStatus {
-		_, secondErr = r.updater.Put(ctx, step.second.ID, gateway.SubscriptionUpdate{Status: step.secondStatus})
+		var after *gateway.Subscription
+		after, secondErr = r.updater.Put(ctx, step.second.ID, gateway.SubscriptionUpdate{Status: step.secondStatus})
+		// A request without a response may have been applied, so a failure makes the status unknown.
+		r.CR.Status.Replacement.SecondStatus = cmp.Or(after, &gateway.Subscription{}).Status
 	}
 	return cmp.Or(ownedErr, resource.Ignore(gateway.IsNotFound, secondErr), step.secondErr)
 }

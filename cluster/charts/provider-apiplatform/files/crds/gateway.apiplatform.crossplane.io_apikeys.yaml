@@ -586,6 +586,10 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              deletedAtGateway:
+                description: True if the resource is being deleted, has nothing left
+                  at the gateway, and waits only for the removal of its finalizer.
+                type: boolean
               deployed:
                 description: True once the key exists on the gateway and this resource
                   owns it.
@@ -601,6 +605,11 @@ spec:
                       type: string
                     type: array
                     x-kubernetes-list-type: atomic
+                  reason:
+                    description: 'The cause in withdrawn, as one word for programs:
+                      NamespaceNotAllowed, Denied, ApprovalWithdrawn, ApprovalExpired,
+                      Sunset or Removed.'
+                    type: string
                   sunset:
                     description: Sunset of the API. It still counts after the API
                       is removed from the product.
@@ -673,6 +682,10 @@ spec:
                   type: string
                 type: array
                 x-kubernetes-list-type: atomic
+              pendingWithdrawal:
+                description: Why access should have ended, while the gateway may still
+                  allow it. Absent otherwise.
+                type: string
             type: object
         required:
         - spec

@@ -439,6 +439,10 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              deletedAtGateway:
+                description: True if the resource is being deleted, has nothing left
+                  at the gateway, and waits only for the removal of its finalizer.
+                type: boolean
               deployed:
                 description: True once this resource has owned a bundle on the gateway.
                 type: boolean
@@ -454,6 +458,10 @@ spec:
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
+              pendingWithdrawal:
+                description: Why access should have ended, while the gateway may still
+                  allow it. Absent otherwise.
+                type: string
             type: object
         required:
         - spec

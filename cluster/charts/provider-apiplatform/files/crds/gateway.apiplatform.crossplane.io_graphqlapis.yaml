@@ -504,6 +504,10 @@ spec:
                 required:
                 - endpoint
                 type: object
+              deletedAtGateway:
+                description: True if the resource is being deleted, has nothing left
+                  at the gateway, and waits only for the removal of its finalizer.
+                type: boolean
               deployed:
                 description: True once the API exists on the gateway and this resource
                   owns it.
@@ -520,6 +524,10 @@ spec:
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
+              pendingWithdrawal:
+                description: Why access should have ended, while the gateway may still
+                  allow it. Absent otherwise.
+                type: string
             type: object
         required:
         - spec

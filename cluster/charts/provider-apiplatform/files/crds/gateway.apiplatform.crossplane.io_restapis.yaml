@@ -1001,6 +1001,10 @@ spec:
                 required:
                 - endpoint
                 type: object
+              deletedAtGateway:
+                description: True if the resource is being deleted, has nothing left
+                  at the gateway, and waits only for the removal of its finalizer.
+                type: boolean
               deployed:
                 description: True once the API exists on the gateway and this resource
                   owns it. atProvider.state shows whether the gateway serves the API.
@@ -1017,6 +1021,10 @@ spec:
                   it can not recover from without human intervention.
                 format: int64
                 type: integer
+              pendingWithdrawal:
+                description: Why access should have ended, while the gateway may still
+                  allow it. Absent otherwise.
+                type: string
             type: object
         required:
         - spec
