@@ -90,11 +90,11 @@ func (c *config) shrink() {
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, steady, router, hang, restapis; * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis; * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
-	f.IntVar(&c.n, "n", c.n, "number of subscriptions")
+	f.IntVar(&c.n, "n", c.n, "number of subscriptions or keys")
 	f.IntVar(&c.nBcrypt, "n-bcrypt", c.nBcrypt, "number of subscriptions in the bursts with bcrypt")
 	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis")
 	f.BoolVar(&c.noFloor, "no-floor", false, "do not measure the floor")

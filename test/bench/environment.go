@@ -118,7 +118,7 @@ func (e *environment) close(ctx context.Context) error {
 // empty deletes the objects of a namespace, so that the next measurement does not find them.
 func (e *environment) empty(ctx context.Context, namespace string) error {
 	in := client.InNamespace(namespace)
-	for _, list := range []client.ObjectList{&gatewayv1alpha1.SubscriptionList{}, &gatewayv1alpha1.RestApiList{}, &v1alpha1.ProviderConfigList{}} {
+	for _, list := range []client.ObjectList{&gatewayv1alpha1.SubscriptionList{}, &gatewayv1alpha1.ApiKeyList{}, &gatewayv1alpha1.RestApiList{}, &v1alpha1.ProviderConfigList{}} {
 		if err := e.kube.List(ctx, list, in); err != nil {
 			return err
 		}

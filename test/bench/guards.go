@@ -44,6 +44,8 @@ const (
 	guardEditP99         = 50   // ms
 	guardRestartRequests = 6
 	guardFirstEdit       = 5 // s
+	// guardBeforeWithdrawal is how many gateway requests may precede a withdrawal during a backlog of edits.
+	guardBeforeWithdrawal = 50
 	// guardDriftSlack is the time allowed for a correction beyond the poll interval.
 	guardDriftSlack = 5 * time.Second
 )

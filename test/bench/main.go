@@ -49,6 +49,8 @@ limitations under the License.
 //   - lone: single revocations with bcrypt, from sending the edit until the PUT is answered.
 //   - busy: 5% of N subscriptions are edited during their creation. Once all are applied, five
 //     older subscriptions are suspended.
+//   - backlog/KIND: 16 users edit N keys or subscriptions, and then another is suspended or revoked.
+//     Counts the gateway requests from the API server's response until that withdrawal arrives.
 //   - steady: with N subscriptions, the latency of edits, idle cost, memory, a restart, and the
 //     correction of drift that happens just after a poll, which is the worst case.
 //   - router: the time from a revocation until the router refuses the token, at an idle gateway.

@@ -63,6 +63,8 @@ func allScenarios(c config) []scenario {
 		{"rebuild", c.n, gatewayOptions{generation: emulator.Legacy}, runRebuild},
 		{"lone", c.nLone, legacyBcrypt, runLone},
 		{"busy", c.n, inPlace, runBusy},
+		{"backlog/keys", c.n, inPlace, runBacklog((*environment).keyBacklog)},
+		{"backlog/subscriptions", c.n, inPlace, runBacklog((*environment).subscriptionBacklog)},
 		{"steady", c.n, inPlace, runSteady},
 		{"router", c.nRouter, gatewayOptions{generation: emulator.Legacy, eventPoll: c.eventPoll}, runRouter},
 		{"hang", c.n, inPlace, runHang},

@@ -161,16 +161,10 @@ func newGatewayClient(address, user, password string) (*gateway.Client, error) {
 
 // populate creates the APIs and the two plans that subscriptions need.
 func (t *tenant) populate(ctx context.Context) error {
-	for i := range apisPerGateway {
-		handle := fmt.Sprintf("%s-api-%d", t.namespace, i)
-		if _, err := t.admin.CreateRestAPI(ctx, gateway.RestAPIWrite{Name: handle, Spec: gateway.RestAPISpec{
-			DisplayName: handle, Version: "v1.0", Context: "/" + handle,
-			Upstream:   gateway.Upstreams{Main: gateway.Upstream{URL: backendURL}},
-			Operations: []gateway.Operation{{Method: http.MethodGet, Path: "/"}},
-		}}); err != nil {
-			return errors.Wrapf(err, "cannot create the API %s", handle)
+	for range apisPerGateway {
+		if err := t.addAPI(ctx); err != nil {
+			return err
 		}
-		t.apis = append(t.apis, handle)
 	}
 	for _, name := range []string{"-gold", "-silver"} {
 		plan, err := t.admin.CreateSubscriptionPlan(ctx, gateway.SubscriptionPlanWrite{PlanName: t.namespace + name})
@@ -179,6 +173,20 @@ func (t *tenant) populate(ctx context.Context) error {
 		}
 		t.plans = append(t.plans, plan.ID)
 	}
+	return nil
+}
+
+// addAPI creates an API that no resource manages.
+func (t *tenant) addAPI(ctx context.Context, policies ...gateway.Policy) error {
+	handle := fmt.Sprintf("%s-api-%d", t.namespace, len(t.apis))
+	if _, err := t.admin.CreateRestAPI(ctx, gateway.RestAPIWrite{Name: handle, Spec: gateway.RestAPISpec{
+		DisplayName: handle, Version: "v1.0", Context: "/" + handle, Policies: policies,
+		Upstream:   gateway.Upstreams{Main: gateway.Upstream{URL: backendURL}},
+		Operations: []gateway.Operation{{Method: http.MethodGet, Path: "/"}},
+	}}); err != nil {
+		return errors.Wrapf(err, "cannot create the API %s", handle)
+	}
+	t.apis = append(t.apis, handle)
 	return nil
 }
 

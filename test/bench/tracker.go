@@ -50,7 +50,7 @@ type objectState struct {
 	state state
 }
 
-// A tracker records when a watch first shows a Subscription or RestApi in each state.
+// A tracker records when a watch first shows a Subscription, ApiKey or RestApi in each state.
 type tracker struct {
 	mu    sync.Mutex
 	first map[objectState]time.Time
@@ -65,7 +65,7 @@ func newTracker(ctx context.Context, cfg *rest.Config, scheme *runtime.Scheme) (
 		return nil, errors.Wrap(err, "cannot create a cache")
 	}
 	t := &tracker{first: map[objectState]time.Time{}, conditions: map[string]string{}}
-	for _, kind := range []client.Object{&v1alpha1.Subscription{}, &v1alpha1.RestApi{}} {
+	for _, kind := range []client.Object{&v1alpha1.Subscription{}, &v1alpha1.ApiKey{}, &v1alpha1.RestApi{}} {
 		informer, err := c.GetInformer(ctx, kind)
 		if err == nil {
 			_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
