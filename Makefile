@@ -10,7 +10,8 @@ MAKEFLAGS += --no-print-directory
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 LDFLAGS := -s -w -X main.version=$(VERSION)
 # The compiler is faster when it collects less garbage.
-GOBUILD := GOGC=400 go build -ldflags '$(LDFLAGS)'
+# The other settings are those of hack/xpkg.sh, so that the demo, the plugin and the packages share Go's build cache.
+GOBUILD := GOGC=400 CGO_ENABLED=0 hack/gobuild.sh -trimpath -ldflags '$(LDFLAGS)'
 TOOL    := hack/tools/build.sh
 ARGS    ?=
 CHART   := cluster/charts/provider-apiplatform
@@ -64,7 +65,7 @@ tools-lint:
 .PHONY: build
 build: ## Build the provider, the function, the kubectl plugin and the sandbox into bin/
 	@mkdir -p bin
-	CGO_ENABLED=0 $(GOBUILD) -trimpath -o bin/ ./cmd/...
+	@$(GOBUILD) -o bin/ ./cmd/...
 
 .PHONY: bin/sandbox
 bin/sandbox:

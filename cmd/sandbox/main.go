@@ -163,9 +163,10 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 	var o sandbox.Options
 	if s.Core {
 		o.Packages = s.Packages
-	} else if _, err := binaries.Find(ctx, binaries.ControllerManager); err != nil && ctx.Err() == nil {
-		// A release archive on a machine without Go or micromamba.
-		_, _ = fmt.Fprintf(out, "%v.\nRunning without it: Kubernetes will not remove deleted namespaces, or the Secrets of deleted Subscriptions.\n", err)
+	} else if _, err := binaries.FindBuilt(ctx, binaries.ControllerManager); err != nil && ctx.Err() == nil {
+		// Its build would take longer than all the rest, and the tutorial does not need it.
+		_, _ = fmt.Fprintf(out, "Running without kube-controller-manager, which the tutorial does not need. "+
+			"Kubernetes will not remove deleted namespaces, or the Secrets of deleted Subscriptions.\n  (%v)\n", err)
 		o.NoControllers = true
 	}
 	box, err := s.start(ctx, out, o)

@@ -89,7 +89,7 @@ if [[ ! -x $binary ]]; then
     echo "building $name from source into $cache (once)" >&2
     started=$SECONDS
     # Nobody debugs these, and the compiler is the faster the less garbage it collects.
-    GOGC=400 go build -gcflags=all=-dwarf=false -buildvcs=false -trimpath -ldflags "$ldflags" -o "$binary.$$" "$package" >&2 9>&- || { rm -f "$binary.$$"; exit 1; }
+    GOGC=400 "$here/../gobuild.sh" -gcflags=all=-dwarf=false -buildvcs=false -trimpath -ldflags "$ldflags" -o "$binary.$$" "$package" >&2 9>&- || { rm -f "$binary.$$"; exit 1; }
     case "$name" in
       crossplane-core)              copy_beside cluster ;; # CRDs, webhooks and the chart.
       function-patch-and-transform) copy_beside package ;; # Metadata and the schema of its input.

@@ -28,6 +28,7 @@ import (
 	"runtime"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
@@ -56,7 +57,12 @@ type source struct {
 }
 
 // Find returns the path of one of Names. It says on standard error when it fetches or builds.
-func Find(ctx context.Context, name string) (string, error) {
+func Find(ctx context.Context, name string) (string, error) { return lookUp(ctx, name, true) }
+
+// FindBuilt is Find for a binary that is not worth a build from source. It still finds an earlier build.
+func FindBuilt(ctx context.Context, name string) (string, error) { return lookUp(ctx, name, false) }
+
+func lookUp(ctx context.Context, name string, mayBuild bool) (string, error) {
 	if !slices.Contains(Names, name) {
 		return "", errors.Errorf("%q is none of %s", name, strings.Join(Names, ", "))
 	}
@@ -76,6 +82,9 @@ func Find(ctx context.Context, name string) (string, error) {
 	built, err := fromSource(name)
 	if err != nil {
 		return "", err
+	}
+	if !mayBuild {
+		built.unavailable = "it has not been built, which make tools-integration does in a clone"
 	}
 	sources = append(sources, built)
 	if assets != "" {
@@ -118,7 +127,7 @@ func find(ctx context.Context, name, cache string, sources []source, log io.Writ
 			continue
 		}
 		_, _ = fmt.Fprintf(log, "%s into %s (once)\n", s.action, cache)
-		err := install(ctx, s, cache, name)
+		err := withProgress(log, func() error { return install(ctx, s, cache, name) })
 		if err == nil {
 			return path(s), nil
 		}
@@ -129,6 +138,20 @@ func find(ctx context.Context, name, cache string, sources []source, log io.Writ
 		reasons = append(reasons, s.action+" failed")
 	}
 	return "", errors.Errorf("cannot get %s: %s. Set KUBEBUILDER_ASSETS to a folder that has it", name, strings.Join(reasons, "; "))
+}
+
+// withProgress shows that a silent download or build is still running.
+func withProgress(log io.Writer, work func() error) error {
+	done, began, ticks := make(chan error), time.Now(), time.Tick(30*time.Second)
+	go func() { done <- work() }()
+	for {
+		select {
+		case err := <-done:
+			return err
+		case <-ticks:
+			_, _ = fmt.Fprintf(log, "  still working after %s\n", time.Since(began).Round(time.Second))
+		}
+	}
 }
 
 // install renames a finished folder into place, so that neither an interrupted run nor a

@@ -32,6 +32,7 @@ import (
 	"sync"
 	"sync/atomic"
 	"testing"
+	"testing/synctest"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -179,6 +180,30 @@ func TestNoSource(t *testing.T) {
 			t.Errorf("want %q in the error, got: %v", want, err)
 		}
 	}
+}
+
+func TestFindBuiltDoesNotBuild(t *testing.T) {
+	onPath(t, map[string]string{"go": goWorks})
+	t.Setenv("KUBEBUILDER_ASSETS", "")
+	t.Setenv("TOOLS_CACHE", t.TempDir())
+	if path, err := FindBuilt(t.Context(), ControllerManager); err == nil {
+		t.Fatalf("built %s", path)
+	}
+	built, err := Find(t.Context(), ControllerManager)
+	must(t, err)
+	if path, err := FindBuilt(t.Context(), ControllerManager); path != built {
+		t.Errorf("want the earlier build %s, got %q, %v", built, path, err)
+	}
+}
+
+func TestProgress(t *testing.T) {
+	synctest.Test(t, func(t *testing.T) {
+		var log strings.Builder
+		must(t, withProgress(&log, func() error { time.Sleep(70 * time.Second); return nil }))
+		if want := "  still working after 30s\n  still working after 1m0s\n"; log.String() != want {
+			t.Errorf("want %q, got %q", want, &log)
+		}
+	})
 }
 
 func TestAssetsComeFirst(t *testing.T) {
