@@ -17,7 +17,6 @@ limitations under the License.
 package scheduling
 
 import (
-	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -172,10 +171,10 @@ func (fq *fairQueue) freeSlots(part *partition, forWithdrawal bool, now time.Tim
 		}
 	}
 	share := (fq.workers - (fq.running - len(part.running))) / 2
-	// A withdrawal does not wait for a slot that edits hold. Many withdrawals need more slots too: Crossplane
-	// rewrites their accesses meanwhile, so each reconcile waits long for the API server.
-	if !forWithdrawal && !slices.Contains(slices.Collect(maps.Values(part.running)), toClose) {
-		share = min(share, fq.perPartition)
+	// Withdrawals do not count against perPartition, so that they wait for no edit. They also hold their slots
+	// long, because Crossplane rewrites their accesses meanwhile, which slows the API server.
+	if !forWithdrawal {
+		share = min(share, fq.perPartition+part.count(toClose))
 	}
 	return max(1, share) - len(part.running) - len(part.admitted)
 }
@@ -183,11 +182,17 @@ func (fq *fairQueue) freeSlots(part *partition, forWithdrawal bool, now time.Tim
 // mayPassCreates reports whether a partition that is full of creates starts a change all the same.
 // The writes of a create take long enough to delay a revocation.
 func (fq *fairQueue) mayPassCreates(part *partition, now time.Time) bool {
-	running := map[purpose]int{}
+	return part.count(toCreate) > 0 && part.count(toChange)+part.count(toClose) < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
+}
+
+// count returns how many of a partition's running reconciles have a purpose.
+func (part *partition) count(of purpose) (n int) {
 	for _, to := range part.running {
-		running[to]++
+		if to == of {
+			n++
+		}
 	}
-	return running[toCreate] > 0 && running[toChange]+running[toClose] < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
+	return n
 }
 
 func (fq *fairQueue) isSlow(part *partition, now time.Time) bool {

@@ -56,3 +56,15 @@ func TestWithdrawalsPassEdits(t *testing.T) {
 		})
 	}
 }
+
+// More edits would queue their requests before those of the withdrawal.
+func TestWithdrawalAdmitsNoMoreEdits(t *testing.T) {
+	fq, edits := newFairQueue(48), 0
+	fq.enter("a", &reconcileState{}, request("revoked"), toClose, start)
+	for fq.enter("a", &reconcileState{}, request("edited"), toChange, start) {
+		edits++
+	}
+	if edits != fq.perPartition {
+		t.Errorf("want %d edits beside the withdrawal, got %d", fq.perPartition, edits)
+	}
+}
