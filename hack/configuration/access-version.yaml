@@ -159,7 +159,7 @@ schema:
             description: >-
               Reason of the first of the conditions Accepted, Applied and SecretPublished that
               is not True. If all are True, it is ApiDeprecated for an API that is being retired,
-              and otherwise unset.
+              Withdrawn for an API or plan that the product no longer offers, and otherwise unset.
             type: string
           message:
             description: Message of that condition, which says who has to do what.

@@ -95,7 +95,7 @@ spec:
                 !has(self.llm) || !has(oldSelf.llm) || self.llm.context == oldSelf.llm.context ||
                 !has(self.approvals) || size(self.approvals) == 0 || !has(oldSelf.approvals) || size(oldSelf.approvals) == 0
               fieldPath: .llm.context
-              message: context cannot change while there are approvals, because it is in the teams' URLs; remove the approvals, or create another product
+              message: context cannot change while there are approvals, because it is in the teams' URLs; create another product, or remove the approvals, which ends every key
             properties:
               description:
                 description: What the product offers, in one line. The catalogue shows it.
@@ -175,7 +175,7 @@ spec:
                       description: >-
                         Retires the API. It takes no new access, its accesses get the condition Deprecated,
                         and its responses get the headers Deprecation, Sunset and Link. In a rebuild from Git
-                        every access is new, so remove this field until they are Ready.
+                        every access is new, so remove this field until they are Ready, unless the sunset has passed.
                       type: object
                       properties:
                         sunset:
@@ -574,7 +574,7 @@ spec:
                 type: string
                 format: date-time
               unmatchedApprovals:
-                description: The first 20 entries of spec.approvals that no access has or waits for.
+                description: The first 20 entries of spec.approvals that no access has or waits for. Expired entries, and those whose access has left, do not count.
                 type: array
                 maxItems: 20
                 items:
@@ -590,7 +590,7 @@ spec:
                       description: Plan in the approval.
                       type: string
               unmatchedDenials:
-                description: The first 20 entries of spec.denials whose plan no access of that name has or asks for.
+                description: The first 20 entries of spec.denials whose plan no access of that name has or asks for. Expired entries, and those whose access has left, do not count.
                 type: array
                 maxItems: 20
                 items:

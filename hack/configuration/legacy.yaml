@@ -21,3 +21,35 @@ spec:
     name: xapiaccesses.legacy.apiplatform.crossplane.io
   versions:
   - $file: access-version.yaml
+    # Crossplane copies a claim by server-side apply, which fails on these characters before the function
+    # can repair them. No later edit of the claim would arrive, not even a suspension. See grant.BreaksApply.
+    specRules:
+    - rule: >-
+        !has(self.purpose) || !self.purpose.matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]')
+      fieldPath: .purpose
+      message: &retype the text has an invisible character that Crossplane cannot apply, such as U+0092 for an apostrophe from Windows; type the text again
+    - rule: >-
+        !has(self.application) || !self.application.matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]')
+      fieldPath: .application
+      message: *retype
+    - rule: >-
+        !has(self.api) || !self.api.matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]')
+      fieldPath: .api
+      message: *retype
+    - rule: >-
+        !has(self.plan) || !self.plan.matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]')
+      fieldPath: .plan
+      message: *retype
+    - rule: >-
+        !has(self.billingCustomerId) || !self.billingCustomerId.matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]')
+      fieldPath: .billingCustomerId
+      message: *retype
+    - rule: >-
+        !has(self.billingSubscriptionId) || !self.billingSubscriptionId.matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]')
+      fieldPath: .billingSubscriptionId
+      message: *retype
+    - rule: >-
+        !has(self.secretMetadata) || !has(self.secretMetadata.annotations) ||
+        self.secretMetadata.annotations.all(k, !self.secretMetadata.annotations[k].matches(r'[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'))
+      fieldPath: .secretMetadata.annotations
+      message: *retype

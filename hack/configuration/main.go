@@ -28,6 +28,7 @@ limitations under the License.
 //	  merge: {…}          with these keywords,
 //	  rename: {from: to}  and with a name in texts and rules replaced.
 //	$file: name           replaced by the content of that file
+//	specRules: […]        beside a $file with a version: further rules for its spec
 //
 // usage: go run ./hack/configuration (from the root of the repository)
 package main
@@ -161,7 +162,11 @@ func (g *generator) fill(v any) (any, error) {
 			return g.schemaOf(of)
 		}
 		if name, ok := t["$file"].(string); ok {
-			return g.load(name)
+			content, err := g.load(name)
+			if rules, ok := t["specRules"].([]any); ok && err == nil {
+				err = addSpecRules(content, rules)
+			}
+			return content, err
 		}
 		for k := range t {
 			var err error
@@ -173,6 +178,19 @@ func (g *generator) fill(v any) (any, error) {
 	default:
 		return v, nil
 	}
+}
+
+func addSpecRules(version any, rules []any) error {
+	schema, _ := version.(map[string]any)
+	for _, name := range []string{"schema", "openAPIV3Schema", "properties", "spec"} {
+		schema, _ = schema[name].(map[string]any)
+	}
+	if schema == nil {
+		return errors.New("specRules needs a $file with the schema of a spec")
+	}
+	own, _ := schema["x-kubernetes-validations"].([]any)
+	schema["x-kubernetes-validations"] = append(own, rules...)
+	return nil
 }
 
 // A gap in a template.

@@ -47,6 +47,17 @@ func (c accessFacts) warnOfExpiry(v *decision, t target, p grant.Permission) {
 	v.Events = append(v.Events, event{Reason: eventExpiresSoon, Message: message})
 }
 
+// removalIn returns the condition Accepted if the access keeps an API or plan that its product no longer offers,
+// and otherwise the zero value.
+func removalIn(conditions []condition) condition {
+	for _, c := range conditions {
+		if c.Type == TypeAccepted && c.Reason == reasonWithdrawn {
+			return c
+		}
+	}
+	return condition{}
+}
+
 // namesOwner matches the messages that send a team to the owner of its product.
 var namesOwner = regexp.MustCompile(`the product's owner|the owner of APIProduct`)
 

@@ -78,6 +78,10 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		return respond(req, rsp, decideProduct(facts))
 	case apiVersion == compositeAPIVersion && kind == grant.KindAccess,
 		apiVersion == legacyGroup+"/"+grant.Version && kind == kindLegacyAccess:
+		// Repair the team's words first, so that they compare equal to those in the composed resources.
+		repairTexts(xr["spec"])
+		metadata, _ := xr["metadata"].(map[string]any)
+		repairTexts(metadata["annotations"])
 		facts, err := lookup{req, rsp}.accessFacts(xr)
 		if err != nil {
 			return err
@@ -116,6 +120,9 @@ func respond(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse, v deci
 	composite := &unstructured.Unstructured{Object: req.GetObserved().GetComposite().GetResource().AsMap()}
 	now := time.Now()
 	showProgress(&v, composite, observed(req), now)
+	if err := repairDecision(&v); err != nil {
+		return err
+	}
 	if rsp.GetDesired() == nil {
 		rsp.Desired = &fnv1.State{}
 	}

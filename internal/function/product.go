@@ -105,9 +105,10 @@ func decideProduct(c productFacts) decision {
 	c.protectWhileInUse(&v)
 	c.showWaiting(&v)
 	listings := c.listings(v)
-	c.showCounts(&v, listings)
+	unmatched := c.findUnmatched(listings)
+	c.showCounts(&v, unmatched)
 	c.showOpenDenial(&v, listings)
-	c.composeRoster(&v, listings)
+	c.composeRoster(&v, listings, unmatched.former)
 	c.warnOfEmptySelector(&v)
 	avoidInvalidNames(c.Name, v.Composed)
 	return v

@@ -36,9 +36,6 @@ const (
 	countsEvery = 30 * time.Second
 )
 
-// maxUnmatched bounds status.unmatchedApprovals and status.unmatchedDenials.
-const maxUnmatched = 20
-
 // Reasons of the conditions ApprovalsMatched and SubscriptionsOwned.
 const (
 	reasonMatched   = "Matched"
@@ -52,7 +49,7 @@ type accessCounts struct {
 	// total, apis and plans count the accesses that the product does not suspend.
 	total       int
 	apis, plans map[string]int
-	// These are the first approvals and denials for which there is neither an access nor a request.
+	// These are the first approvals and denials that may be mistyped.
 	unmatchedApprovals, unmatchedDenials []grant.Request
 	// unowned counts, by API, the ACTIVE subscriptions that no Subscription owns.
 	unowned map[string]int
@@ -75,15 +72,8 @@ func (c productFacts) granted() []*unstructured.Unstructured {
 }
 
 // countAccesses counts the accesses. listed has the APIs and plans that the status will show.
-func (c productFacts) countAccesses(listed map[string]any, listings []grant.Listing) accessCounts {
-	apis, plans, total, known := map[string]int{}, map[string]int{}, 0, map[grant.Request]bool{}
-	for _, usage := range c.Requests {
-		// A Usage that is being deleted counts too, because the Subscription that follows it may not be here yet.
-		known[requestIn(usage)] = true
-	}
-	for _, l := range listings {
-		known[l.Request] = true
-	}
+func (c productFacts) countAccesses(listed map[string]any, unmatched unmatchedEntries) accessCounts {
+	apis, plans, total := map[string]int{}, map[string]int{}, 0
 	for _, o := range c.granted() {
 		if o.GetDeletionTimestamp() != nil {
 			continue
@@ -95,24 +85,11 @@ func (c productFacts) countAccesses(listed map[string]any, listings []grant.List
 			plans[plan]++
 		}
 	}
-	n := accessCounts{
+	return accessCounts{
 		total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans")),
 		unowned: onlyListed(c.countUnowned(), objects(listed, "apis")), unlisted: max(len(c.waiting())-maxWaiting, 0),
+		unmatchedApprovals: unmatched.approvals, unmatchedDenials: unmatched.denials,
 	}
-	rules := c.Spec.rules()
-	for _, a := range c.Spec.Approvals {
-		// An access to a model takes its plan from the approval, even a mistyped one.
-		_, offered := c.Spec.plan(a.Plan)
-		if (!known[a.Request] || c.Spec.LLM != nil && (!offered || rules.IsSuperseded(a.Request))) && len(n.unmatchedApprovals) < maxUnmatched {
-			n.unmatchedApprovals = append(n.unmatchedApprovals, a.Request)
-		}
-	}
-	for _, d := range c.Spec.Denials {
-		if !known[d.Request] && len(n.unmatchedDenials) < maxUnmatched {
-			n.unmatchedDenials = append(n.unmatchedDenials, d.Request)
-		}
-	}
-	return n
 }
 
 func (c productFacts) countUnowned() map[string]int {
@@ -174,9 +151,9 @@ func (c productFacts) countsDue() grant.Instant {
 }
 
 // showCounts adds the counts and the unmatched approvals and denials to a product's status.
-func (c productFacts) showCounts(v *decision, listings []grant.Listing) {
+func (c productFacts) showCounts(v *decision, unmatched unmatchedEntries) {
 	n, countedAt := c.publishedCounts(), grant.ParseInstant(c.Status.CountedAt)
-	if fresh := c.countAccesses(v.Status, listings); c.LookedUp && !fresh.equal(n) {
+	if fresh := c.countAccesses(v.Status, unmatched); c.LookedUp && !fresh.equal(n) {
 		if v.Until = c.countsDue(); v.Until.HasPassed(c.Now) {
 			n, countedAt = fresh, grant.InstantOf(c.Now)
 		}
@@ -230,35 +207,5 @@ func (c productFacts) showUnowned(v *decision, n accessCounts) {
 				"Once all manifests are applied, list these subscriptions with kubectl apiplatform doctor, and import each with a Subscription or delete it at the gateway", list(apis))})
 	case c.Status.Conditions.has(TypeSubscriptionsOwned):
 		v.Conditions = append(v.Conditions, condition{Type: TypeSubscriptionsOwned, Status: isTrue, Reason: reasonOwned})
-	}
-}
-
-// showUnmatched names the denials and approvals that match no access. The denials come first, because a
-// mistyped one leaves a token working.
-func (c productFacts) showUnmatched(v *decision, n accessCounts) {
-	var problems []string
-	for _, of := range []struct {
-		field, format string
-		requests      []grant.Request
-	}{
-		{"unmatchedDenials", "no access has or asks for the plan in these denials, so they end nothing: %s; " +
-			"compare them with kubectl apiplatform access list, and correct or remove them", n.unmatchedDenials},
-		{"unmatchedApprovals", "no access uses or awaits these approvals: %s; compare them with status.waiting and spec.plans, and check whether the access is refused for another reason; " +
-			"remove an entry that is not needed, since it admits any later access of that name", n.unmatchedApprovals},
-	} {
-		var entries []any
-		var names []string
-		for _, r := range of.requests {
-			entries, names = append(entries, requestFields(r)), append(names, r.String())
-		}
-		if len(entries) > 0 {
-			v.Status[of.field], problems = entries, append(problems, fmt.Sprintf(of.format, list(names)))
-		}
-	}
-	switch {
-	case len(problems) > 0:
-		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isFalse, Reason: reasonUnmatched, Message: strings.Join(problems, "; also, ")})
-	case len(c.Spec.Approvals)+len(c.Spec.Denials) > 0 || c.Status.Conditions.has(TypeApprovalsMatched):
-		v.Conditions = append(v.Conditions, condition{Type: TypeApprovalsMatched, Status: isTrue, Reason: reasonMatched})
 	}
 }

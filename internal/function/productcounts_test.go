@@ -99,7 +99,7 @@ func TestMistypedDenial(t *testing.T) {
 		Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {composedBy(t, teamCase{})}},
 	})
 	unmatched := objects(statusIn(rsp), "unmatchedDenials")
-	if c := conditionIn(rsp, TypeApprovalsMatched); len(unmatched) != 1 || !strings.Contains(c.GetMessage(), "end nothing: {namespace: shop, name: web-shpo, plan: bronze}") {
+	if c := conditionIn(rsp, TypeApprovalsMatched); len(unmatched) != 1 || !strings.Contains(c.GetMessage(), "in these denials: {namespace: shop, name: web-shpo, plan: bronze}") {
 		t.Errorf("the product lists %v, and says %v", unmatched, c)
 	}
 	if rsp.GetRequirements().GetResources()[requireRequests] == nil {

@@ -40,11 +40,11 @@ const maxRosterSize = 900 << 10
 
 // composeRoster lists the accesses in a ConfigMap. The product's status cannot have the list, because each
 // change of that status reconciles all accesses.
-func (c productFacts) composeRoster(v *decision, listings []grant.Listing) {
+func (c productFacts) composeRoster(v *decision, listings []grant.Listing, former grant.Former) {
 	var data map[string]any
 	switch observed := c.Observed[nameRoster]; {
 	case c.LookedUp:
-		data = map[string]any{grant.RosterKey: encodeRoster(c.Generation, listings)}
+		data = map[string]any{grant.RosterKey: encodeRoster(c.Generation, listings, former)}
 	case observed != nil:
 		data = fields(observed.Object.Object, "data")
 	default:
@@ -58,12 +58,17 @@ func (c productFacts) composeRoster(v *decision, listings []grant.Listing) {
 	}}
 }
 
-func encodeRoster(generation int64, listings []grant.Listing) string {
-	roster := grant.Roster{Generation: generation, Accesses: listings}
+func encodeRoster(generation int64, listings []grant.Listing, former grant.Former) string {
+	roster := grant.Roster{Generation: generation, Accesses: listings, Former: former}
 	for {
 		text, _ := json.Marshal(roster) // Strings and numbers always have an encoding.
 		if len(text) <= maxRosterSize {
 			return string(text)
+		}
+		// The owner needs the accesses more than the history.
+		if len(roster.Former.Approvals)+len(roster.Former.Denials) > 0 {
+			roster.Former = grant.Former{}
+			continue
 		}
 		fitting := len(roster.Accesses) * maxRosterSize / len(text)
 		roster.Accesses, roster.Omitted = listings[:fitting], len(listings)-fitting

@@ -160,7 +160,7 @@ func TestRosterIsBounded(t *testing.T) {
 		}
 	}
 	for n, complete := range map[int]bool{1000: true, 5000: false} {
-		encoded, roster := encodeRoster(1, listings[:n]), grant.Roster{}
+		encoded, roster := encodeRoster(1, listings[:n], grant.Former{}), grant.Roster{}
 		if err := json.Unmarshal([]byte(encoded), &roster); err != nil {
 			t.Fatal(err)
 		}

@@ -42,7 +42,7 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 	if v.Status == nil {
 		v.Status = map[string]any{}
 	}
-	if shown := cmp.Or(pending, deprecationIn(v.Conditions)); shown.Type != "" && v.Status["reason"] == nil {
+	if shown := cmp.Or(pending, deprecationIn(v.Conditions), removalIn(v.Conditions)); shown.Type != "" && v.Status["reason"] == nil {
 		// These two are columns of kubectl get.
 		v.Status["reason"], v.Status["message"] = shown.Reason, shown.Message
 	}

@@ -167,7 +167,7 @@ func TestReleasedRosters(t *testing.T) {
 			if err := json.Unmarshal([]byte(stored.Data[grant.RosterKey]), &roster); err != nil {
 				t.Fatal(err)
 			}
-			if diff := cmp.Diff(stored.Data[grant.RosterKey], encodeRoster(roster.Generation, roster.Accesses)); diff != "" {
+			if diff := cmp.Diff(stored.Data[grant.RosterKey], encodeRoster(roster.Generation, roster.Accesses, roster.Former)); diff != "" {
 				t.Errorf("-released, +read:\n%s", diff)
 			}
 		}

@@ -23,5 +23,5 @@ limitations under the License.
 // product.go has the part of an APIProduct that counts, answer.go the answer to a request for a plan,
 // permission.go the rule for an access that exists, and composed.go what a composed resource says
 // about its access. roster.go has the list of a product's accesses, which the function writes and the
-// plugin reads.
+// plugin reads, and text.go repairs the words of teams and owners for both.
 package grant

@@ -23,13 +23,21 @@ const RosterKey = "accesses.json"
 func RosterName(product string) string { return "apiplatform-accesses-" + product }
 
 // A Roster lists a product's accesses for its owner, who may not read the teams' namespaces. It is
-// output, and decides nothing.
+// output, and decides nothing about access.
 type Roster struct {
 	// Generation is the product's metadata.generation that the list describes.
 	Generation int64     `json:"generation"`
 	Accesses   []Listing `json:"accesses"`
 	// Omitted counts the listings that do not fit into the ConfigMap.
 	Omitted int `json:"omitted,omitempty"`
+	// Former tells the entries of teams that have left from mistyped entries.
+	Former Former `json:"former,omitzero"`
+}
+
+// Former has the approvals and denials whose access was once listed, and is now deleted or has another plan.
+type Former struct {
+	Approvals []Request `json:"approvals,omitempty"`
+	Denials   []Request `json:"denials,omitempty"`
 }
 
 // A Listing is an access with one plan. An access that has one plan and asks for another has two listings.

@@ -189,7 +189,7 @@ func ownerRunsProduct(w *world) {
 	w.then("Retire", func(w *world) {
 		owner := w.asOwner()
 		// The denial of the request matches it, and the mistyped one matches nothing.
-		owner.tells(product, "ApprovalsMatched", "Unmatched", "they end nothing: {namespace: shop, name: jukbox, plan: bronze};")
+		owner.tells(product, "ApprovalsMatched", "Unmatched", "in these denials: {namespace: shop, name: jukbox, plan: bronze};")
 		owner.lists("music", "mobile/player gold ACTIVE", "mobile/radio gold ACTIVE", "shop/jukebox bronze ACTIVE", "shop/kiosk gold REQUESTED Denied")
 		w.as("mobile").delete(radio)
 		w.as("shop").delete(kiosk)

@@ -293,7 +293,8 @@ spec:
               reason:
                 description: Reason of the first of the conditions Accepted, Applied
                   and SecretPublished that is not True. If all are True, it is ApiDeprecated
-                  for an API that is being retired, and otherwise unset.
+                  for an API that is being retired, Withdrawn for an API or plan that
+                  the product no longer offers, and otherwise unset.
                 type: string
               requestedApi:
                 description: Name of the API that the access asks for. Set only while

@@ -147,7 +147,8 @@ spec:
                       description: Retires the API. It takes no new access, its accesses
                         get the condition Deprecated, and its responses get the headers
                         Deprecation, Sunset and Link. In a rebuild from Git every
-                        access is new, so remove this field until they are Ready.
+                        access is new, so remove this field until they are Ready,
+                        unless the sunset has passed.
                       properties:
                         link:
                           description: URL of a page about the deprecation. Needs
@@ -1427,7 +1428,8 @@ spec:
               rule: '!has(self.llm) || !has(self.ownTokens) || self.ownTokens == ''Deny'''
             - fieldPath: .llm.context
               message: context cannot change while there are approvals, because it
-                is in the teams' URLs; remove the approvals, or create another product
+                is in the teams' URLs; create another product, or remove the approvals,
+                which ends every key
               rule: '!has(self.llm) || !has(oldSelf.llm) || self.llm.context == oldSelf.llm.context
                 || !has(self.approvals) || size(self.approvals) == 0 || !has(oldSelf.approvals)
                 || size(oldSelf.approvals) == 0'
@@ -1549,7 +1551,8 @@ spec:
                 type: string
               unmatchedApprovals:
                 description: The first 20 entries of spec.approvals that no access
-                  has or waits for.
+                  has or waits for. Expired entries, and those whose access has left,
+                  do not count.
                 items:
                   properties:
                     name:
@@ -1566,7 +1569,8 @@ spec:
                 type: array
               unmatchedDenials:
                 description: The first 20 entries of spec.denials whose plan no access
-                  of that name has or asks for.
+                  of that name has or asks for. Expired entries, and those whose access
+                  has left, do not count.
                 items:
                   properties:
                     name:

@@ -244,6 +244,42 @@ spec:
                 token, subscription ID and URL are written to it'
               rule: '!has(self.tokenSecretRef) || !has(self.secretName) || self.tokenSecretRef.name
                 != self.secretName'
+            - fieldPath: .purpose
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.purpose) || !self.purpose.matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'')'
+            - fieldPath: .application
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.application) || !self.application.matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'')'
+            - fieldPath: .api
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.api) || !self.api.matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'')'
+            - fieldPath: .plan
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.plan) || !self.plan.matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'')'
+            - fieldPath: .billingCustomerId
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.billingCustomerId) || !self.billingCustomerId.matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'')'
+            - fieldPath: .billingSubscriptionId
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.billingSubscriptionId) || !self.billingSubscriptionId.matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]'')'
+            - fieldPath: .secretMetadata.annotations
+              message: the text has an invisible character that Crossplane cannot
+                apply, such as U+0092 for an apostrophe from Windows; type the text
+                again
+              rule: '!has(self.secretMetadata) || !has(self.secretMetadata.annotations)
+                || self.secretMetadata.annotations.all(k, !self.secretMetadata.annotations[k].matches(r''[\x7f-\x84\x86-\x9f\x{fffe}\x{ffff}]''))'
           status:
             description: Observed state of the access.
             properties:
@@ -296,7 +332,8 @@ spec:
               reason:
                 description: Reason of the first of the conditions Accepted, Applied
                   and SecretPublished that is not True. If all are True, it is ApiDeprecated
-                  for an API that is being retired, and otherwise unset.
+                  for an API that is being retired, Withdrawn for an API or plan that
+                  the product no longer offers, and otherwise unset.
                 type: string
               requestedApi:
                 description: Name of the API that the access asks for. Set only while

@@ -53,8 +53,12 @@ want:
         kind: APIAccess
         status:
           api: v1
+          message: the APIProduct "books" no longer has plan "bronze" (it offers gold);
+            the removal does not suspend this access; to follow the product, set spec.plan
+            to an offered plan, or create a new APIAccess for an offered API
           observedGeneration: 0
           plan: bronze
+          reason: Withdrawn
           secret:
             name: web-shop
             token: Generated
