@@ -20,9 +20,13 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
 // test/crossplane runs the remedy, on the managed fields of a real API server.
@@ -74,5 +78,31 @@ func TestApprovals(t *testing.T) {
 				}
 			}
 		})
+	}
+}
+
+func TestEffectOfRemoval(t *testing.T) {
+	const entry, expired = "{namespace: a, name: b, plan: gold", ", expiresAt: '2020-01-01T00:00:00Z'"
+	const open, manual = "plans: [{name: gold}], ", "plans: [{name: gold, approval: Manual}], "
+	for _, tc := range []struct{ spec, list, want string }{
+		{manual + "approvals: [" + entry + "}]", "approvals", "stops working"},
+		{manual + "approvals: [" + entry + expired + "}]", "approvals", "still refused"},
+		{open + "approvals: [" + entry + "}]", "approvals", "keeps the plan"},
+		{open + "approvals: [" + entry + expired + "}]", "approvals", "works again"},
+		{open + "approvals: [" + entry + ", expiresAt: '2200-01-01T00:00:00Z'}]", "approvals", "beyond 2200"},
+		{"approvals: [" + entry + "}]", "approvals", "removed plan"},
+		{manual + "llm: {}, approvals: [" + entry + "}, " + entry + "en}]", "approvals", `plan "golden" counts`},
+		{open + "denials: [" + entry + "}]", "denials", "works again"},
+		{open + "denials: [" + entry + expired + "}]", "denials", "keeps the plan"},
+		{manual + "denials: [" + entry + "}]", "denials", "still refused"},
+	} {
+		var rules grant.Rules
+		if err := yaml.Unmarshal([]byte("{"+tc.spec+"}"), &rules); err != nil {
+			t.Fatal(err)
+		}
+		r, without := removeEntry(rules, tc.list, 0)
+		if got := effectOfRemoval(rules, without, r, time.Now()); !strings.Contains(got, tc.want) {
+			t.Errorf("%s: want %q, got %q", tc.spec, tc.want, got)
+		}
 	}
 }

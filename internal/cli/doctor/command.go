@@ -28,6 +28,7 @@ import (
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -100,6 +101,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	case isTeamRun && readCluster:
 		// A team has no gateway login, and still gets the report on its own resources.
 		findings{r, "access"}.skip("the gateway", "you may not read the provider config or its credentials", nil)
+		c.checkOwnProducts(ctx, env, r)
 	case isTeamRun && env.Namespace == "":
 		return fmt.Errorf("%w; to check only your team's resources, name their namespace with -n", noGateway)
 	case len(r.Findings) > 0:
@@ -138,6 +140,21 @@ func (c *Command) checkCluster(ctx context.Context, env *command.Env, gw *connec
 		out.skip("the cluster's resources", err.Error(), nil)
 	}
 	return err == nil && state.listed
+}
+
+// checkOwnProducts runs the check approvals for a product's owner, who has no gateway login either.
+func (c *Command) checkOwnProducts(ctx context.Context, env *command.Env, r *Report) {
+	reader, err := connect.Cluster(env)
+	if err != nil || slices.Contains(c.Skip, "approvals") {
+		return
+	}
+	f := &facts{now: time.Now()}
+	err = each(ctx, reader, productKind(), connect.Namespace(env), func(o *unstructured.Unstructured) { f.products = append(f.products, *o) })
+	// The check resources has already said if the user may not list products.
+	if !kerrors.IsForbidden(err) && !meta.IsNoMatchError(err) {
+		f.productsErr = err
+	}
+	checkApprovals(findings{r, "approvals"}, f)
 }
 
 func (c *Command) checkGateway(ctx context.Context, env *command.Env, gw *connect.Gateway, r *Report) {

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"fmt"
+	"slices"
 	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -32,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
@@ -68,6 +70,7 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 	for _, kind := range []string{grant.KindProduct, grant.KindAccess} {
 		kinds = append(kinds, schema.GroupVersionKind{Group: grant.Group, Version: grant.Version, Kind: kind})
 	}
+	kinds = append(kinds, credential.ClaimKind)
 
 	var state clusterState
 	note := func(o *unstructured.Unstructured) {
@@ -86,13 +89,37 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 		switch {
 		case err == nil:
 			state.listed = true
+		case kerrors.IsForbidden(err) && kind == credential.ClaimKind:
+			state.unreadable = append(state.unreadable, kind.Kind+" (claim)")
 		case kerrors.IsForbidden(err):
 			state.unreadable = append(state.unreadable, kind.Kind)
 		case !meta.IsNoMatchError(err):
 			return state, fmt.Errorf("cannot list the cluster's resources of kind %s: %w", kind.Kind, err)
 		}
 	}
-	return state, nil
+	if in.config != "" || in.isAt != nil {
+		return state, nil
+	}
+	return state, state.addUnsyncedClaims(ctx, reader, env.Namespace, now)
+}
+
+// addUnsyncedClaims adds the claims whose composite resource Crossplane cannot reconcile. Crossplane does not
+// copy that condition to the claim, and a team may not read it.
+func (s *clusterState) addUnsyncedClaims(ctx context.Context, reader client.Reader, namespace string, now time.Time) error {
+	err := each(ctx, reader, credential.ClaimKind.GroupVersion().WithKind("XAPIAccess"), "", func(o *unstructured.Unstructured) {
+		f, failing := judge(o, now)
+		if claim, _, _ := unstructured.NestedStringMap(o.Object, "spec", "claimRef"); claim != nil {
+			f.object = Object{Kind: grant.KindAccess, Namespace: claim["namespace"], Name: claim["name"], Claim: true}
+		}
+		isKnown := func(other failure) bool { return other.object == f.object && other.reason == f.reason }
+		if failing && (namespace == "" || namespace == f.object.Namespace) && !slices.ContainsFunc(s.failures, isKnown) {
+			s.failures = append(s.failures, f)
+		}
+	})
+	if err == nil || kerrors.IsForbidden(err) || meta.IsNoMatchError(err) {
+		return nil
+	}
+	return fmt.Errorf("cannot list the cluster's resources of kind XAPIAccess: %w", err)
 }
 
 // each lists page by page, so that a large cluster needs little memory.

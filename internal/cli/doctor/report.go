@@ -81,6 +81,8 @@ type Object struct {
 	Kind      gateway.Kind `json:"kind"`
 	Namespace string       `json:"namespace,omitempty"`
 	Name      string       `json:"name"`
+	// Claim is true for an APIAccess of the legacy group.
+	Claim bool `json:"claim,omitempty"`
 	// Parent groups objects: it is their API, their shared context, or the object that they miss.
 	Parent string `json:"group,omitempty"`
 	Detail string `json:"detail,omitempty"`
@@ -193,6 +195,10 @@ func writeObjects(w io.Writer, objects []Object) {
 		var names []string
 		for _, o := range objects[:min(n, maxNames)] {
 			name := string(o.Kind) + "/" + o.Name
+			if o.Claim {
+				// kubectl finds a claim only under this name.
+				name = string(o.Kind) + ".legacy/" + o.Name
+			}
 			if o.Namespace != "" {
 				name += " in " + o.Namespace
 			}

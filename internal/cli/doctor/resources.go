@@ -33,6 +33,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
@@ -106,7 +107,8 @@ func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool
 		if f.rank = gatewayUnusable; ready.Status == corev1.ConditionFalse {
 			cause = &ready
 		}
-	case grant.Group:
+	case grant.Group, credential.ClaimKind.Group:
+		f.object.Claim = o.GroupVersionKind() == credential.ClaimKind
 		cause = judgeComposite(&status.ConditionedStatus)
 	default:
 		if cause, f.object.Detail = judgeManaged(o, now); f.object.Detail != "" {

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package fieldmanager reads an object's managed fields, to say what a server-side apply leaves behind.
+// Package fieldmanager reads an object's managed fields, to say what an apply leaves behind, and what it undoes.
 //
 // An apply removes a field or a list entry only if no other field manager owns it. So an approval that
 // kubectl patch added outlasts its removal from Git:
@@ -35,6 +35,13 @@ import (
 const (
 	argoCD = "argocd-controller"
 	flux   = "kustomize-controller"
+)
+
+const (
+	// Kubectl is the field manager of kubectl apply --server-side.
+	Kubectl = "kubectl"
+	// Plugin is that of access approve and deny. It must not begin with kubectl, or Flux would undo a denial.
+	Plugin = "apiplatform-access"
 )
 
 // Prefixes of the keys in a set. The key self says that the manager owns the parent itself.
@@ -66,6 +73,7 @@ type manager struct {
 	name   string
 	role   role
 	fields set
+	entry  *metav1.ManagedFieldsEntry
 }
 
 // managers are the managers of one field, each with what it owns below that field.
@@ -82,40 +90,53 @@ type Managers struct {
 // Of returns an object's managers, or nil if no tool deploys it by server-side apply. Required is the
 // path of a field that every whole manifest has, which tells the deployer from Crossplane.
 func Of(o metav1.Object, required ...string) *Managers {
-	var all managers
+	all := managersOf(o)
 	var chosen *metav1.ManagedFieldsEntry
 	chosenIndex := 0
-	for _, entry := range o.GetManagedFields() {
-		m := manager{name: entry.Manager}
-		if entry.Subresource != "" || entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &m.fields) != nil {
+	for i, m := range all {
+		if m.role != contributor || len(managers{m}.at(required)) == 0 {
 			continue
 		}
-		m.fields = m.fields.normalized()
-		switch {
-		case entry.Operation != metav1.ManagedFieldsOperationApply:
-		case len(managers{m}.at(required)) == 0:
-			m.role = contributor
-		case chosen == nil || deploysNow(entry, *chosen):
-			chosen, chosenIndex = &entry, len(all)
+		// Of several managers with a whole manifest, only one deploys the object today.
+		all[i].role = editor
+		if chosen == nil || deploysNow(*m.entry, *chosen) {
+			chosen, chosenIndex = m.entry, i
 		}
-		all = append(all, m)
 	}
 	if chosen == nil {
 		return nil
 	}
 	// After a client-side apply, an unknown manager has more likely applied a single label or field.
-	if _, clientSide := o.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; clientSide && chosen.Manager != argoCD && chosen.Manager != flux && chosen.Manager != "kubectl" {
+	if _, clientSide := o.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; clientSide && chosen.Manager != argoCD && chosen.Manager != flux && chosen.Manager != Kubectl {
 		return nil
 	}
 	all[chosenIndex].role = deployer
+	const fluxPolicy = "kustomize.toolkit.fluxcd.io/ssa"
+	merges := strings.EqualFold(o.GetAnnotations()[fluxPolicy], "merge") || strings.EqualFold(o.GetLabels()[fluxPolicy], "merge")
 	for i, m := range all {
 		// Flux undoes what kubectl wrote:
 		// https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go
-		if chosen.Manager == flux && (strings.HasPrefix(m.name, "kubectl") || m.name == "before-first-apply") {
+		if chosen.Manager == flux && !merges && (strings.HasPrefix(m.name, Kubectl) || m.name == "before-first-apply") {
 			all[i].role = absorbed
 		}
 	}
 	return &Managers{Deployer: chosen.Manager, all: all}
+}
+
+// managersOf returns an object's managers. Those that apply on the server side have the role contributor.
+func managersOf(o metav1.Object) (all managers) {
+	for _, entry := range o.GetManagedFields() {
+		m := manager{name: entry.Manager, entry: &entry}
+		if entry.Subresource != "" || entry.FieldsV1 == nil || json.Unmarshal(entry.FieldsV1.GetRawBytes(), &m.fields) != nil {
+			continue
+		}
+		m.fields = m.fields.normalized()
+		if entry.Operation == metav1.ManagedFieldsOperationApply {
+			m.role = contributor
+		}
+		all = append(all, m)
+	}
+	return all
 }
 
 // deploysNow chooses between two managers that have applied a whole manifest: a GitOps tool, or else the later one.
@@ -147,7 +168,7 @@ func encode(value any) string {
 func (ms managers) below(key string) (out managers) {
 	for _, m := range ms {
 		if fields, ok := m.fields[key]; ok {
-			out = append(out, manager{m.name, m.role, fields})
+			out = append(out, manager{m.name, m.role, fields, m.entry})
 		}
 	}
 	return out

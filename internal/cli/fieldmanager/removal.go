@@ -38,6 +38,11 @@ func Removal(product metav1.Object, list string, index int, entry grant.Request)
 	patch, _ := json.Marshal([]operation{ // Strings always have an encoding.
 		{"test", path + "/namespace", entry.Namespace}, {"test", path + "/name", entry.Name}, {"test", path + "/plan", entry.Plan}, {Op: "remove", Path: path},
 	})
+	return PatchCommand(product, patch)
+}
+
+// PatchCommand returns the shell command that sends a JSON patch to a product.
+func PatchCommand(product metav1.Object, patch []byte) string {
 	// The schema allows any character in an entry, and a single quote would end the shell's string.
 	return fmt.Sprintf("kubectl -n %s patch apiproduct %s --type json -p '%s'", product.GetNamespace(), product.GetName(), strings.ReplaceAll(string(patch), "'", `\u0027`))
 }
