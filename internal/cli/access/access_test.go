@@ -21,6 +21,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -96,7 +97,7 @@ func (w *world) setRoster(roster grant.Roster) {
 
 func (w *world) run(args ...string) clitest.Result {
 	w.Helper()
-	if args = append(args, "-n", music.Namespace); args[0] != "list" {
+	if args = append(args, "-n", music.Namespace); args[0] != "list" && !slices.Contains(args, "--timeout") {
 		args = append(args, "--timeout", "1ms")
 	}
 	return clitest.Run[Command](w, clitest.Options{Cluster: interceptor.NewClient(w.kube, w.intercept)}, args...)
@@ -149,6 +150,13 @@ func TestDecisions(t *testing.T) {
 			want: lines{"approval shop/jukebox gold ada"}},
 		"ModelHasOneApproval": {spec: "llm: {}, approvals: [" + bronze + "}, {namespace: a, name: b, plan: gold}, {namespace: shop, name: jukebox, plan: tin}]", roster: lines{works},
 			args: "approve shop/jukebox", says: "accepts its key", want: lines{"approval a/b gold", "approval shop/jukebox gold ada"}},
+		"LegacyGateway": {roster: lines{"shop/jukebox bronze ACTIVE LegacyGateway", "shop/jukebox gold REQUESTED LegacyGateway"}, args: "approve shop/jukebox --plan gold --timeout 1h",
+			code: 2, says: "to AllowDowntime. The change then follows by itself", want: lines{"approval shop/jukebox gold ada"}},
+		"ReplacementJustAllowed": {spec: "replacementPolicy: AllowDowntime", roster: lines{"shop/jukebox gold REQUESTED LegacyGateway"}, args: "approve shop/jukebox",
+			code: 2, says: "To check again", want: lines{"approval shop/jukebox gold ada"}},
+		"PastedNote":       {roster: lines{works}, args: "approve shop/jukebox --note it\u0092s", want: lines{"approval shop/jukebox gold ada it’s"}},
+		"Minutes":          {metadata: byFlux, roster: lines{works}, args: "approve shop/jukebox --expires 6m", code: 1, says: "counts minutes. For months, run this command again with --expires 6mo."},
+		"RenamedPlan":      {roster: lines{"shop/jukebox tin ACTIVE"}, args: "list", says: "ACTIVE   Withdrawn"},
 		"TeamHasSuspended": {roster: lines{"shop/jukebox gold INACTIVE Suspended"}, args: "approve shop/jukebox", code: 1, says: "for the reason Suspended", want: lines{"approval shop/jukebox gold ada"}},
 
 		"Deny":        {roster: lines{refused}, args: "deny shop/jukebox --reason abuse --expires " + later, says: "The gateway refuses its token,", want: lines{"denial shop/jukebox bronze ada " + later + " abuse"}},
@@ -208,19 +216,6 @@ func TestOldRosterIsNoProof(t *testing.T) {
 	w.setRoster(grant.Roster{Accesses: []grant.Listing{{Request: grant.Request{Namespace: "shop", Name: "jukebox", Plan: "gold"}, State: grant.Requested}}})
 	if got := w.run("deny", "shop/jukebox"); got.Code != 2 || !strings.Contains(got.Stderr, "Crossplane has not reconciled the product") {
 		t.Errorf("got %+v", got)
-	}
-}
-
-// contract: G10
-func TestGuessFromAnOldRoster(t *testing.T) {
-	w := newWorld(t, "", "", "shop/jukebox gold ACTIVE")
-	w.intercept.Patch = func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
-		// The team has changed its plan before the denial.
-		w.setRoster(grant.Roster{Generation: 2, Accesses: []grant.Listing{{Request: grant.Request{Namespace: "shop", Name: "jukebox", Plan: "bronze"}, State: grant.Active}}})
-		return c.Patch(ctx, o, p, opts...)
-	}
-	if got := w.run("deny", "shop/jukebox"); got.Code != 1 || !strings.Contains(got.Stderr, "again with --plan bronze, and undo this denial with access approve --plan gold") {
-		t.Errorf("want exit code 1 and a warning of the working token, got %+v", got)
 	}
 }
 
@@ -355,8 +350,12 @@ func TestListOfAThousand(t *testing.T) {
 
 func TestParseExpiry(t *testing.T) {
 	now := time.Date(2027, 1, 1, 12, 0, 0, 0, time.UTC)
+	if got, _ := parseExpiry("1mo", now.AddDate(0, 0, 30)); got != "2027-02-28T12:00:00Z" {
+		t.Errorf("a month after 31 January is %s", got)
+	}
 	for text, want := range map[string]string{
 		"30d": "2027-01-31T12:00:00Z", "90m": "2027-01-01T13:30:00Z", "2027-06-30": "2027-06-30T00:00:00Z", "2027-06-30T02:00:00+02:00": "2027-06-30T00:00:00Z", never: never,
+		"6m": "2027-01-01T12:06:00Z", "2w": "2027-01-15T12:00:00Z", "6mo": "2027-07-01T12:00:00Z", "1y": "2028-01-01T12:00:00Z", "6M": "", "y": "",
 		"0d": "", "-1h": "", "30": "", "1.5d": "", "99999999d": "", "2027-02-30": "", "30.06.2027": "",
 	} {
 		if got, err := parseExpiry(text, now); got != want || (err != nil) != (want == "") {

@@ -65,7 +65,8 @@ func (d *decision) leaveToGit() error {
 	}
 	for _, at := range d.edit.remove {
 		r := p.entries[at.in][at.index].Request
-		log.Infof("Also remove %s from spec.%s in Git. If Git lacks the entry, or it stays after the sync, run: %s", r, at.in, fieldmanager.Removal(&p, string(at.in), at.index, r))
+		// Before the sync, the removal would end the key of a model, or let a team in without the approval's expiry.
+		log.Infof("In the same commit, remove %s from spec.%s. Wait for the sync. If the product then still has the entry, run: %s", r, at.in, fieldmanager.Removal(&p, string(at.in), at.index, r))
 	}
 	return command.ErrFindings
 }

@@ -52,7 +52,7 @@ type DecisionFlags struct {
 	Access  string        `arg:"" help:"The access, as access list shows it." name:"NAMESPACE/NAME"`
 	Product string        `help:"The APIProduct. Default: the one in the namespace that has the access." placeholder:"NAME"`
 	Plan    string        `help:"The plan. Required if the access has one plan and asks for another." placeholder:"NAME"`
-	Expires string        `help:"When the decision ends: a date (at 00:00 UTC), a time as in RFC 3339, a duration such as 12h or 30d, or never." placeholder:"TIME"`
+	Expires string        `help:"When the decision ends: a date (at 00:00 UTC), a time as in RFC 3339, a duration such as 90m, 12h, 30d, 2w, 6mo or 1y, or never." placeholder:"TIME"`
 	Note    string        `help:"A remark to keep with the decision. Anyone who may read the product can read it." placeholder:"TEXT"`
 	Timeout time.Duration `default:"3m" help:"How long to wait for the gateway."`
 }
@@ -84,6 +84,9 @@ func (f DecisionFlags) prepare(ctx context.Context, env *command.Env, in list, r
 	if err != nil {
 		return nil, err
 	}
+	if n, inMinutes := countOf(f.Expires, "m"); inMinutes {
+		env.Log.Infof("--expires %s counts minutes. For months, run this command again with --expires %dmo.", f.Expires, n)
+	}
 	cluster, err := connect.Patcher(env)
 	if err != nil {
 		return nil, err
@@ -107,18 +110,23 @@ func (f DecisionFlags) prepare(ctx context.Context, env *command.Env, in list, r
 		// A denial must not wait for a name.
 		env.Log.Warnf("the entry does not say who decided, because the API server does not tell your name: %v", err)
 	}
-	wanted := entry{Request: request, ExpiresAt: expiry, Reason: reason, Note: f.Note, By: fmt.Sprintf("%.*s", maxName, by), At: string(grant.InstantOf(now))}
-	return &decision{env: env, cluster: cluster, product: p, wanted: wanted, edit: decideEdit(p, in, wanted, now), gitOps: fieldmanager.GitOpsTool(&p), planIsGuessed: f.Plan == ""}, nil
+	wanted := entry{Request: request, ExpiresAt: expiry, Reason: grant.RepairText(reason), Note: grant.RepairText(f.Note), By: fmt.Sprintf("%.*s", maxName, by), At: string(grant.InstantOf(now))}
+	e := decideEdit(p, in, wanted, now)
+	if err := e.checkRoom(p, now); err != nil {
+		return nil, err
+	}
+	return &decision{env: env, cluster: cluster, product: p, wanted: wanted, edit: e, gitOps: fieldmanager.GitOpsTool(&p), planIsGuessed: f.Plan == ""}, nil
 }
 
 // record writes the decision into the product, and returns the generation that has it.
 func (d *decision) record(ctx context.Context) (generation int64, err error) {
 	seen := d.edit.removed(d.product)
+	var after product
 	err = retry.RetryOnConflict(onConflict, func() (err error) {
-		if generation = d.product.Generation; !d.edit.isNew {
+		if after = d.product; !d.edit.isNew {
 			return nil
 		}
-		if generation, err = patch(ctx, d.cluster, d.product, d.edit); !kerrors.IsConflict(err) {
+		if after, err = patch(ctx, d.cluster, d.product, d.edit.patch(d.product)); !kerrors.IsConflict(err) {
 			return err
 		}
 		p, readErr := readProduct(ctx, d.cluster, d.product.key())
@@ -147,7 +155,10 @@ func (d *decision) record(ctx context.Context) (generation int64, err error) {
 			d.say("Removed the %s.", describeDenial(d.product.entries[denials][at.index]))
 		}
 	}
-	return generation, nil
+	if d.edit.isUndoneByApply(d.product, after) {
+		d.warn("the next apply of the manifest of %s may undo this %s; add the entry to the manifest now, in place of any entry that it replaces", d.product, d.edit.in.noun())
+	}
+	return after.Generation, nil
 }
 
 func describeDenial(e entry) string {
@@ -189,10 +200,14 @@ func (d *decision) printEntry() error {
 
 // await waits until the gateway has the result, and prints the outcome.
 func (d *decision) await(ctx context.Context, generation int64, timeout time.Duration) error {
-	if d.product.isUndoneByApply(d.edit) {
-		d.warn("the manifest of %s has spec.%s without this entry, and its next client-side apply replaces that list; add the entry to the manifest now", d.product, d.edit.in)
-	}
 	var last outcome
+	// current is the latest product whose roster has the decision. The first roster may have been old, because
+	// Crossplane throttles a busy product.
+	var current product
+	isAmbiguous := func() bool { return d.planIsGuessed && len(current.otherPlans(d.wanted.Request)) > 0 }
+	// An approval of a plan that the access had anyway can be taken back without harm. Its expiry, if it was meant
+	// for another plan, would end a good token.
+	mayTakeBack := d.edit.in == approvals && d.edit.isNew && d.product.isInForce(approvals, d.wanted.Request, time.Now())
 	progress := d.env.Log.Progress("Waiting for the gateway", 0)
 	// Requests do not get the deadline, so that even the shortest timeout looks once.
 	_ = wait.PollUntilContextTimeout(ctx, pollInterval, timeout, true, func(context.Context) (bool, error) { // last has the outcome.
@@ -200,16 +215,32 @@ func (d *decision) await(ctx context.Context, generation int64, timeout time.Dur
 			last = outcome{missing: err.Error()}
 		} else {
 			last = decideOutcome(p, d.edit.in, d.wanted.Request, generation, time.Now())
-			if d.planIsGuessed {
-				// The first roster may have been old, because Crossplane throttles a busy product.
-				last.doubts = append(last.doubts, doubtsOfGuess(p, d.edit.in, d.wanted.Request)...)
+			if p.roster != nil && p.roster.Generation >= generation {
+				current = p
 			}
 		}
-		return last.missing == "", nil
+		return last.missing == "" || last.isBlocked || mayTakeBack && isAmbiguous(), nil
 	})
 	progress.End()
+	switch {
+	case isAmbiguous():
+		other := current.otherPlans(d.wanted.Request)[0]
+		doubt := fmt.Sprintf("the list was old, and %s has or asks for plan %q (%s)", nameOf(other.Request), other.Plan, other.State)
+		if mayTakeBack && d.takeBack(ctx) {
+			d.warn("%s, so the approval of plan %q is taken back; run this command again with --plan", doubt, d.wanted.Plan)
+			return command.ErrFindings
+		}
+		d.warn("%s, which this %s does not cover; to cover it, run this command again with --plan %s", doubt, d.edit.in.noun(), other.Plan)
+		d.offerUndo()
+	case d.planIsGuessed && current.roster == nil:
+		d.offerUndo()
+	}
 	if last.missing != "" {
-		return fmt.Errorf("the %s for %s is recorded, but not confirmed: %s. To wait longer, run this command again", d.edit.in.noun(), nameOf(d.wanted.Request), last.missing)
+		advice := "To check again, repeat this command with --plan " + d.wanted.Plan
+		if last.isBlocked {
+			advice = "The change then follows by itself"
+		}
+		return fmt.Errorf("the %s for %s is recorded, but not confirmed: %s. %s", d.edit.in.noun(), nameOf(d.wanted.Request), last.missing, advice)
 	}
 	if last.result != "" {
 		d.say("%s", last.result)
@@ -221,4 +252,22 @@ func (d *decision) await(ctx context.Context, generation int64, timeout time.Dur
 		return command.ErrFindings
 	}
 	return nil
+}
+
+// takeBack undoes the edit, and reports whether that worked.
+func (d *decision) takeBack(ctx context.Context) bool {
+	_, err := patch(ctx, d.cluster, d.product, d.edit.inverse(d.product))
+	if err != nil {
+		d.warn("cannot take the %s back: %v", d.edit.in.noun(), err)
+	}
+	return err == nil
+}
+
+// offerUndo prints the command that restores the product's entries. The opposite decision would not do that: deny
+// ends a token that worked before the approval, and approve grants a request that only waited before the denial.
+func (d *decision) offerUndo() {
+	if d.edit.isNew {
+		d.env.Log.Infof("If you did not mean plan %q, first undo this %s: %s --field-manager %s",
+			d.wanted.Plan, d.edit.in.noun(), fieldmanager.PatchCommand(&d.product, d.edit.inverse(d.product)), fieldmanager.Plugin)
+	}
 }

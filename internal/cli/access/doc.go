@@ -22,7 +22,8 @@ limitations under the License.
 //
 // list.go, approve.go and deny.go are the commands, decision.go has the steps that the last two share, and
 // product.go reads and patches the cluster. The rest does no I/O: choose.go finds the access that the user means,
-// edit.go turns a decision into a patch, and outcome.go says whether the gateway has the result.
+// expiry.go reads --expires, edit.go turns a decision into a patch, outcome.go says whether the gateway has the
+// result, and unused.go finds the entries that can go.
 package access
 
 // Command is kubectl apiplatform access.

@@ -21,50 +21,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
-	"strconv"
 	"strings"
 	"time"
 
-	corev1 "k8s.io/api/core/v1"
-
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// never is the value of --expires that removes an expiry.
-const never = "never"
-
 func (l list) noun() string { return strings.TrimSuffix(string(l), "s") }
-
-// parseExpiry returns the value of --expires as in RFC 3339. It returns "" and never unchanged.
-func parseExpiry(text string, now time.Time) (string, error) {
-	if text == "" || text == never {
-		return text, nil
-	}
-	at, ok := parseTime(text, now)
-	if !ok {
-		return "", fmt.Errorf("--expires %q is no time; write a date such as 2027-06-30, a time such as 2027-06-30T12:00:00Z, a duration such as 12h or 30d, or never", text)
-	}
-	end := grant.InstantOf(at)
-	if end.HasPassed(now) {
-		return "", fmt.Errorf("--expires %q is not in the future; pass a later time", text)
-	}
-	return cmp.Or(string(end), never), nil
-}
-
-func parseTime(text string, now time.Time) (time.Time, bool) {
-	for _, layout := range []string{time.RFC3339, time.DateOnly} {
-		if at, err := time.Parse(layout, text); err == nil {
-			return at, true
-		}
-	}
-	if number, inDays := strings.CutSuffix(text, "d"); inDays {
-		days, err := strconv.ParseInt(number, 10, 16)
-		return now.UTC().AddDate(0, 0, int(days)), err == nil
-	}
-	duration, err := time.ParseDuration(text)
-	return now.Add(duration), err == nil
-}
 
 // An edit records a decision in a product.
 type edit struct {
@@ -81,6 +46,8 @@ type place struct {
 	in    list
 	index int
 }
+
+func (at place) path() string { return fmt.Sprintf("/spec/%s/%d", at.in, at.index) }
 
 // decideEdit returns the edit for a decision. An entry that is in force keeps the fields that the user has
 // not given, so that a second run changes nothing, and cannot turn a trial into a lasting approval.
@@ -120,14 +87,16 @@ func (e edit) removed(p product) (entries []entry) {
 	return entries
 }
 
+// An operation is a step of a JSON patch.
+type operation[V any] struct {
+	Op    string `json:"op"`
+	Path  string `json:"path"`
+	Value V      `json:"value,omitempty"`
+}
+
 // patch returns the edit as a JSON patch. The API server answers with a conflict if the product has changed
 // since it was read, so that the patch cannot hit another owner's entry.
 func (e edit) patch(p product) []byte {
-	type operation[V any] struct {
-		Op    string `json:"op"`
-		Path  string `json:"path"`
-		Value V      `json:"value,omitempty"`
-	}
 	var operations []json.RawMessage
 	add := func(raw []byte, _ error) { operations = append(operations, raw) } // Strings always have an encoding.
 	add(json.Marshal(operation[string]{"replace", "/metadata/resourceVersion", p.ResourceVersion}))
@@ -140,7 +109,7 @@ func (e edit) patch(p product) []byte {
 		add(json.Marshal(operation[entry]{"add", path + "/-", e.entry}))
 	}
 	for _, at := range e.remove {
-		add(json.Marshal(operation[string]{Op: "remove", Path: fmt.Sprintf("/spec/%s/%d", at.in, at.index)}))
+		add(json.Marshal(operation[string]{Op: "remove", Path: at.path()}))
 	}
 	raw, _ := json.Marshal(operations)
 	return raw
@@ -156,18 +125,52 @@ func (e edit) yaml() (string, error) {
 	return manifest.Encode(node)
 }
 
-// isUndoneByApply reports whether the product's manifest is applied on the client side, and has the list without
-// the edit's entry, or with another expiry. Such an apply replaces the whole list, whoever added its entries.
-func (p product) isUndoneByApply(e edit) bool {
-	var applied struct {
-		Spec map[list]json.RawMessage `json:"spec"`
+// isUndoneByApply reports whether the next apply of the product's manifest undoes the edit. before and after are
+// the product without and with the edit.
+func (e edit) isUndoneByApply(before, after product) bool {
+	for _, r := range fieldmanager.Reverts(&after, after.rules) {
+		isWritten := r.List == string(e.in) && r.Entry == e.entry.Request
+		isRemoved := slices.ContainsFunc(e.remove, func(at place) bool {
+			return r.List == string(at.in) && r.Entry == before.entries[at.in][at.index].Request
+		})
+		// A denial that a manifest puts back also undoes the second run of approve, which removes nothing.
+		isOverridden := r.List == string(denials) && r.Entry == e.entry.Request
+		if isWritten || isRemoved || isOverridden {
+			return true
+		}
 	}
-	if json.Unmarshal([]byte(p.Annotations[corev1.LastAppliedConfigAnnotation]), &applied) != nil || applied.Spec[e.in] == nil {
-		return false
+	// After the edit, the managed fields no longer show what a server-side apply had set.
+	i := before.find(e.in, e.entry.Request)
+	if i >= 0 && before.entries[e.in][i].ExpiresAt != e.entry.ExpiresAt && fieldmanager.IsApplied(&before, string(e.in), e.entry.Request, "expiresAt") {
+		return true
 	}
-	var entries []entry
-	_ = json.Unmarshal(applied.Spec[e.in], &entries) // A list that cannot be read lacks the entry.
-	return !slices.ContainsFunc(entries, func(other entry) bool {
-		return other.Request == e.entry.Request && grant.ParseInstant(other.ExpiresAt) == grant.ParseInstant(e.entry.ExpiresAt)
+	return slices.ContainsFunc(e.remove, func(at place) bool {
+		return fieldmanager.IsApplied(&before, string(at.in), before.entries[at.in][at.index].Request, "")
 	})
+}
+
+// inverse returns the JSON patch that takes the edit back. p is the product before the edit. The patch fails if
+// the edit's entry has moved, or somebody has decided again.
+func (e edit) inverse(p product) []byte {
+	var operations []json.RawMessage
+	add := func(raw []byte, _ error) { operations = append(operations, raw) } // Strings always have an encoding.
+	for _, at := range slices.Backward(e.remove) {
+		add(json.Marshal(operation[entry]{"add", at.path(), p.entries[at.in][at.index]}))
+	}
+	at := place{e.in, p.find(e.in, e.entry.Request)}
+	wasAppended := at.index < 0
+	if wasAppended {
+		at.index = len(p.entries[e.in])
+	}
+	// A test of the whole entry could fail on the escapes in a note.
+	for _, field := range [][2]string{{"namespace", e.entry.Namespace}, {"name", e.entry.Name}, {"plan", e.entry.Plan}, {"at", e.entry.At}} {
+		add(json.Marshal(operation[string]{"test", at.path() + "/" + field[0], field[1]}))
+	}
+	if wasAppended {
+		add(json.Marshal(operation[string]{Op: "remove", Path: at.path()}))
+	} else {
+		add(json.Marshal(operation[entry]{"replace", at.path(), p.entries[at.in][at.index]}))
+	}
+	raw, _ := json.Marshal(operations)
+	return raw
 }

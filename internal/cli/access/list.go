@@ -27,6 +27,7 @@ import (
 	"text/tabwriter"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
@@ -37,7 +38,7 @@ import (
 type List struct {
 	Product string `help:"List only this APIProduct. Default: all in the namespace." placeholder:"NAME"`
 	API     string `help:"List only the accesses to this API, such as v1." name:"api" placeholder:"NAME"`
-	Output  string `default:"text" enum:"text,wide,json" help:"Format: text, json, or wide, which adds each request's purpose and each decision's note." short:"o"`
+	Output  string `default:"text" enum:"text,wide,json" help:"Format: text, json, or wide, which adds each request's purpose, each decision's note, and the unused entries." short:"o"`
 }
 
 // Help has the details for --help.
@@ -108,19 +109,34 @@ func (c *List) Run(ctx context.Context, env *command.Env) error {
 		} else if p.roster.Generation < p.Generation {
 			env.Log.Warnf("the states do not show the last edit of %s yet; if this lasts, check that Crossplane runs", p)
 		} else {
-			for _, e := range p.unmatchedDenials(time.Now()) {
-				env.Log.Warnf("the denial of plan %q for %s in %s matches no access, and ends nothing; correct or remove it", e.Plan, nameOf(e.Request), p)
-			}
+			c.noteEntries(env, p, time.Now())
 		}
 	}
 	return err
 }
 
-// unmatchedDenials returns the denials in force for which the roster has no listing.
-func (p product) unmatchedDenials(now time.Time) []entry {
-	return slices.DeleteFunc(slices.Clone(p.entries[denials]), func(e entry) bool {
-		return !p.isInForce(denials, e.Request, now) || slices.Contains(p.listedPlans(e.Request), e.Plan)
-	})
+// noteEntries names the denials that may be mistyped and, for -o wide, the entries that the owner can remove.
+func (c *List) noteEntries(env *command.Env, p product, now time.Time) {
+	for _, e := range p.unmatchedDenials(now) {
+		env.Log.Warnf("the denial of plan %q for %s in %s matches no access; correct it if it is mistyped, and otherwise keep it while a later access of that name must stay out",
+			e.Plan, nameOf(e.Request), p)
+	}
+	if c.Output != "wide" {
+		return
+	}
+	for _, in := range []list{approvals, denials} {
+		for _, e := range p.entries[in] {
+			if p.isUnused(in, e, now) {
+				env.Log.Infof("Unused: the %s of plan %q for %s in %s.", in.noun(), e.Plan, nameOf(e.Request), p)
+			}
+		}
+	}
+}
+
+// offers reports whether the product still has a listing's API and plan.
+func (p product) offers(l grant.Listing) bool {
+	_, hasAPI := p.rules.API(l.API)
+	return (hasAPI || l.API == "") && slices.ContainsFunc(p.rules.Plans, func(plan grant.Plan) bool { return plan.Name == l.Plan })
 }
 
 // rowsOf returns the rows for an API or, without one, all rows.
@@ -131,6 +147,9 @@ func rowsOf(products []product, api string, now time.Time) []Row {
 			continue
 		}
 		for _, l := range p.roster.Accesses {
+			if l.Reason == "" && !p.offers(l) {
+				l.Reason = string(v1alpha1.ReasonWithdrawn)
+			}
 			row := Row{Product: p.Name, Listing: l, Decision: p.decisionOn(l.Request, now)}
 			switch {
 			case api != "" && l.API != api:

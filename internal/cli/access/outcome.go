@@ -29,6 +29,8 @@ import (
 type outcome struct {
 	// missing says what the gateway does not have yet. It is empty once there is nothing to wait for.
 	missing string
+	// isBlocked is true if no wait brings what is missing.
+	isBlocked bool
 	// result says what the gateway has, and doubts why that may not be what the owner expects.
 	result string
 	doubts []string
@@ -68,23 +70,21 @@ func decideOutcome(p product, in list, r grant.Request, generation int64, now ti
 	if p.rules.LLM != nil {
 		credential = "key"
 	}
-	if in == approvals {
-		return outcomeOfApproval(listings, credential)
+	if in == denials {
+		return outcomeOfDenial(listings, credential)
 	}
-	return outcomeOfDenial(listings, credential)
+	// With AllowDowntime, the reason may be left from before the administrator set that policy.
+	needsReplacement := func(l grant.Listing) bool { return l.Reason == string(v1alpha1.ReasonLegacyGateway) }
+	if slices.ContainsFunc(listings, needsReplacement) && p.replacementPolicy != v1alpha1.ReplaceAllowDowntime {
+		return outcome{isBlocked: true, missing: fmt.Sprintf("this legacy gateway can change a plan or token only by replacing the subscription, so the access keeps its old ones; "+
+			"ask the administrator to set spec.replacementPolicy of %s to %s", p, v1alpha1.ReplaceAllowDowntime)}
+	}
+	return outcomeOfApproval(listings, credential)
 }
 
-// doubtsOfGuess names the other plans of an access, for a decision whose plan the user did not name.
-func doubtsOfGuess(p product, in list, r grant.Request) (doubts []string) {
-	undo := map[list]string{approvals: "deny", denials: "approve"}[in]
-	for _, l := range p.listings(r) {
-		if l.Plan != r.Plan {
-			doubts = append(doubts, fmt.Sprintf("%s also has or asks for plan %q (%s), which this %s does not cover; "+
-				"if you meant that plan, run this command again with --plan %[2]s, and undo this %[4]s with access %[5]s --plan %[6]s",
-				nameOf(r), l.Plan, l.State, in.noun(), undo, r.Plan))
-		}
-	}
-	return doubts
+// otherPlans returns the listings of an access that a decision on this request does not cover.
+func (p product) otherPlans(r grant.Request) []grant.Listing {
+	return slices.DeleteFunc(p.listings(r), func(l grant.Listing) bool { return l.Plan == r.Plan })
 }
 
 func outcomeOfApproval(listings []grant.Listing, credential string) outcome {

@@ -30,12 +30,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
-
-// fieldManager must not begin with kubectl, or Flux would undo a denial at its next sync:
-// https://github.com/fluxcd/kustomize-controller/blob/main/internal/controller/kustomization_controller.go
-const fieldManager = "apiplatform-access"
 
 var productKind = schema.GroupVersionKind{Group: grant.Group, Version: grant.Version, Kind: grant.KindProduct}
 
@@ -45,6 +43,8 @@ type product struct {
 
 	rules   grant.Rules
 	entries map[list][]entry
+	// replacementPolicy says whether a legacy gateway can change a plan.
+	replacementPolicy v1alpha1.ReplacementPolicy
 	// roster is nil until Crossplane has composed it.
 	roster *grant.Roster
 }
@@ -164,6 +164,8 @@ func decodeProduct(o *unstructured.Unstructured) (product, error) {
 		Spec     struct {
 			Approvals []entry `json:"approvals"`
 			Denials   []entry `json:"denials"`
+
+			ReplacementPolicy v1alpha1.ReplacementPolicy `json:"replacementPolicy"`
 		} `json:"spec"`
 	}
 	var deciding struct {
@@ -176,16 +178,19 @@ func decodeProduct(o *unstructured.Unstructured) (product, error) {
 	if err == nil {
 		err = json.Unmarshal(raw, &deciding)
 	}
-	return product{ObjectMeta: decoded.Metadata, rules: deciding.Spec, entries: map[list][]entry{approvals: decoded.Spec.Approvals, denials: decoded.Spec.Denials}}, err
+	return product{
+		ObjectMeta: decoded.Metadata, rules: deciding.Spec, replacementPolicy: decoded.Spec.ReplacementPolicy,
+		entries: map[list][]entry{approvals: decoded.Spec.Approvals, denials: decoded.Spec.Denials},
+	}, err
 }
 
-// patch sends an edit, and returns the product's new generation.
-func patch(ctx context.Context, cluster client.Writer, p product, e edit) (int64, error) {
+// patch sends a JSON patch, and returns the patched product without its roster.
+func patch(ctx context.Context, cluster client.Writer, p product, operations []byte) (product, error) {
 	o := emptyProduct(p.key())
-	if err := cluster.Patch(ctx, o, client.RawPatch(types.JSONPatchType, e.patch(p)), client.FieldOwner(fieldManager)); err != nil {
-		return 0, withRemedy(fmt.Errorf("cannot edit %s: %w", p, err))
+	if err := cluster.Patch(ctx, o, client.RawPatch(types.JSONPatchType, operations), client.FieldOwner(fieldmanager.Plugin)); err != nil {
+		return product{}, withRemedy(fmt.Errorf("cannot edit %s: %w", p, err))
 	}
-	return o.GetGeneration(), nil
+	return decodeProduct(o)
 }
 
 func (p product) key() client.ObjectKey {
