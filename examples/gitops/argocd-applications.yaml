@@ -43,6 +43,8 @@ spec:
     # In the foreground, a pruned Subscription loses its token before its new name inherits it.
     - PrunePropagationPolicy=background
     - ServerSideApply=true
+    # Argo CD 3.2 migrates with a client-side apply, which drops the decisions of a product's owner.
+    - ClientSideApplyMigration=false
 ---
 apiVersion: argoproj.io/v1alpha1
 kind: Application

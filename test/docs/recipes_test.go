@@ -189,7 +189,12 @@ func TestArgoCDDoesNotDelayRevocations(t *testing.T) {
 		if options := app.Metadata.Annotations["argocd.argoproj.io/compare-options"]; options != "" {
 			t.Errorf("%s has the compare options %q; with ServerSideDiff, one refused edit stops all later commits", name, options)
 		}
-		if want := []string{"PrunePropagationPolicy=background", "ServerSideApply=true"}; !slices.Equal(policy.Options, want) {
+		want := []string{"PrunePropagationPolicy=background", "ServerSideApply=true"}
+		if name == "apis" {
+			// Under Argo CD 3.2, the migration undid a product's sunset.
+			want = append(want, "ClientSideApplyMigration=false")
+		}
+		if !slices.Equal(policy.Options, want) {
 			t.Errorf("%s has the sync options %v, want %v", name, policy.Options, want)
 		}
 		if longest := policy.Retry.Backoff.MaxDuration.Duration; !policy.Retry.Refresh || longest == 0 || longest > 20*time.Second {
