@@ -64,6 +64,16 @@ func read(repository fs.FS) ([]*kind, error) {
 	return kindsOf(all)
 }
 
+// withoutSpecRules leaves out the rules of a spec, of which a claim has more than its composite kind.
+func withoutSpecRules(schema *apiextensionsv1.JSONSchemaProps) *apiextensionsv1.JSONSchemaProps {
+	schema = schema.DeepCopy()
+	if spec, ok := schema.Properties["spec"]; ok {
+		spec.XValidations = nil
+		schema.Properties["spec"] = spec
+	}
+	return schema
+}
+
 // kindsOf returns the kinds of the definitions. A claim gets no page of its own, so it
 // must have the same fields as the composite kind of its name.
 func kindsOf(all []definition) ([]*kind, error) {
@@ -89,7 +99,7 @@ func kindsOf(all []definition) ([]*kind, error) {
 	}
 	for _, claim := range claims {
 		k := find(kinds, claim.name)
-		if k == nil || !reflect.DeepEqual(k.schema, claim.schema) {
+		if k == nil || !reflect.DeepEqual(withoutSpecRules(k.schema), withoutSpecRules(claim.schema)) {
 			return nil, errors.Errorf("no composite kind has the name and the fields of the claim %s", claim.name)
 		}
 		k.claimAPIVersion = claim.apiVersion

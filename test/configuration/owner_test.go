@@ -131,7 +131,6 @@ func nextApply(t *testing.T, in func(*testing.T) cluster) {
 			def taken: .manager | test("^kubectl|^kustomize-controller");
 			map(select(taken | not)) + [reduce (.[] | select(taken)) as $m ({}; . * $m) + {manager: "kustomize-controller", operation: "Apply"}])' | kubectl replace -f -
 			` + fluxApply
-		forget  = "kubectl -n platform annotate apiproduct music kubectl.kubernetes.io/last-applied-configuration-\n"
 		restore = "backup=$(kubectl -n platform get apiproduct music -o json)\n" + deleteProduct + `kubectl create --field-manager restore -f - <<< "$backup"`
 		edit    = `KUBE_EDITOR="sed -i -e 's/^    name: bronze/&\n    approval: Manual/' -e 's/^    name: v1/&\n    deprecation: {sunset: \"2020-01-01T00:00:00Z\"}/'" ` +
 			"kubectl edit apiproduct music " + asOwner + " --field-manager "
@@ -147,7 +146,7 @@ func nextApply(t *testing.T, in func(*testing.T) cluster) {
 		"SwitchToServerSide":  {first: clientSide, editor: "kubectl-edit", then: serverSide, next: serverSide},
 		"BackToClientSide":    {first: serverSide + clientSide, editor: "owner", next: clientSide, warned: 2, lost: 2},
 		"Restored":            {first: serverSide, editor: "owner", then: restore, next: serverSide},
-		"SwitchedAndRestored": {first: clientSide, editor: "owner", then: serverSide + forget + restore, next: serverSide},
+		"RestoredByTheManual": {first: clientSide, editor: "owner", then: strings.Replace(restore, "-o json", "-o json | jq -f examples/backup/without-status.jq", 1), next: serverSide},
 		"RestoredAnnotation":  {first: clientSide, editor: "owner", then: restore, next: serverSide, warned: 4, lost: 3},
 		"RestoredAndMended":   {first: clientSide, editor: "owner", then: restore, followsRemedy: true, next: serverSide, warned: 4},
 		"ArgoCD":              {first: argo, editor: "kubectl-edit", next: argo},

@@ -78,6 +78,7 @@ func entriesLeaveGit(w *world) {
 		}
 	}
 	ownerWorksWithGit(w, product, ask, call)
+	w.then("ByHand", decisionsHold)
 }
 
 // ownerWorksWithGit has the access shop/arcade approved through Git, and denied past it. A sync is a server-side

@@ -172,7 +172,7 @@ func TestGettingStarted(t *testing.T) {
 	w.play("docs/getting-started.md")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)
 	t.Run("Further", func(t *testing.T) {
-		for name, story := range map[string]func(*world){"Owner": ownerRunsProduct, "Entries": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit, "Decisions": decisionsHold, "Denied": deniedRequestLetsProductGo} {
+		for name, story := range map[string]func(*world){"Owner": ownerRunsProduct, "Entries": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit, "Denied": deniedRequestLetsProductGo} {
 			t.Run(name, func(t *testing.T) {
 				t.Parallel()
 				story(&world{t: t, core: w.core, kube: kube, gw: w.gw, kubeconfig: w.kubeconfig})
