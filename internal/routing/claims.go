@@ -94,8 +94,8 @@ func (t *Table[W]) endReservations(changed changes, ends func(*reservation) bool
 
 func (t *Table[W]) check(watcher W, desired gateway.Routed, added []gateway.Route) Verdict {
 	w := &watch{id: IDOf(desired), added: added}
-	t.watches[watcher] = w
-	found := Conflicts(w.id, added, t.all(true))
+	t.setWatch(watcher, w)
+	found := t.conflicts(w.id, added, t.reserved)
 	if len(found) == 0 {
 		return Verdict{}
 	}
@@ -122,7 +122,7 @@ func (t *Table[W]) isSwap(start *watch) (inCycle bool) {
 	}
 	waiting[start.id] = start
 	for queue, seen := []*watch{start}, map[ID]bool{start.id: true}; len(queue) > 0; queue = queue[1:] {
-		for _, c := range Conflicts(queue[0].id, queue[0].added, t.all(true)) {
+		for _, c := range t.conflicts(queue[0].id, queue[0].added, t.reserved) {
 			holder := waiting[IDOf(c.With)]
 			if holder == nil || holder.desired[c.Route] {
 				return false
@@ -141,8 +141,8 @@ func (t *Table[W]) Overlap(watcher W, id ID) *Conflict {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	w := &watch{id: id}
-	t.watches[watcher] = w
-	found := Conflicts(id, t.artifacts[id].Routes, t.all(false))
+	t.setWatch(watcher, w)
+	found := t.conflicts(id, t.artifacts[id].Routes, nil)
 	if len(found) == 0 {
 		return nil
 	}
@@ -171,7 +171,20 @@ func (t *Table[W]) StopWaiting(watcher W) {
 func (t *Table[W]) Forget(watcher W) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	delete(t.watches, watcher)
+	t.forget(watcher)
+}
+
+func (t *Table[W]) forget(watcher W) {
+	if w := t.watches[watcher]; w != nil {
+		t.claimants.move(w, w.added, nil)
+		delete(t.watches, watcher)
+	}
+}
+
+func (t *Table[W]) setWatch(watcher W, w *watch) {
+	t.forget(watcher)
+	t.watches[watcher] = w
+	t.claimants.move(w, nil, w.added)
 }
 
 // Demand reports whether any of some watchers exists, and returns the kinds that they conflict with.

@@ -17,7 +17,7 @@ limitations under the License.
 package routing
 
 import (
-	"iter"
+	"maps"
 	"slices"
 	"sync"
 	"time"
@@ -38,11 +38,17 @@ type Table[W comparable] struct {
 	lists     map[gateway.Kind]Mark
 	reserved  []*reservation
 	watches   map[W]*watch
+	// holders indexes the routes of artifacts, and claimants the added routes of watches.
+	holders   index[ID]
+	claimants index[*watch]
 }
 
 // NewTable returns an empty table.
 func NewTable[W comparable](notify func(W)) *Table[W] {
-	return &Table[W]{notify: notify, artifacts: map[ID]entry{}, lists: map[gateway.Kind]Mark{}, watches: map[W]*watch{}}
+	return &Table[W]{
+		notify: notify, artifacts: map[ID]entry{}, lists: map[gateway.Kind]Mark{}, watches: map[W]*watch{},
+		holders: newIndex[ID](), claimants: newIndex[*watch](),
+	}
 }
 
 // An entry without routes is a deleted artifact, which an older list must not bring back.
@@ -76,6 +82,15 @@ func (t *Table[W]) Listed(kind gateway.Kind) Mark {
 	return t.lists[kind]
 }
 
+// Lacks reports whether the last list lacked an artifact, no request has shown it since, and no write
+// of it is under way or unanswered.
+func (t *Table[W]) Lacks(id ID) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	_, shown := t.artifacts[id]
+	return !shown && !slices.ContainsFunc(t.reserved, func(r *reservation) bool { return IDOf(r.Routed) == id })
+}
+
 // StoreList records all artifacts of a kind, from a request that began at a mark.
 func (t *Table[W]) StoreList(kind gateway.Kind, began Mark, listed []gateway.Routed) {
 	t.change(func(changed changes) {
@@ -89,6 +104,7 @@ func (t *Table[W]) StoreList(kind gateway.Kind, began Mark, listed []gateway.Rou
 		for id, e := range t.artifacts {
 			if id.Kind == kind && e.seq < began.seq {
 				changed.add(id, e.Routes, nil)
+				t.holders.move(id, e.Routes, nil)
 				delete(t.artifacts, id)
 			}
 		}
@@ -109,6 +125,7 @@ func (t *Table[W]) Store(at Mark, a gateway.Routed) {
 func (t *Table[W]) store(changed changes, id ID, e entry) {
 	if was := t.artifacts[id]; was.seq < e.seq {
 		changed.add(id, was.Routes, e.Routes)
+		t.holders.move(id, was.Routes, e.Routes)
 		t.artifacts[id] = e
 	}
 }
@@ -133,10 +150,15 @@ func (t *Table[W]) change(do func(changes)) {
 	t.mu.Lock()
 	changed := changes{}
 	do(changed)
+	routes := slices.Collect(maps.Keys(changed))
+	holders, claimants := t.holders.candidates(routes), t.claimants.candidates(routes)
 	var affected []W
 	for watcher, w := range t.watches {
 		if len(changed) == 0 {
 			break
+		}
+		if !holders[w.id] && !claimants[w] {
+			continue
 		}
 		byOther := func(r gateway.Route) bool {
 			return slices.ContainsFunc(changed[r], func(id ID) bool { return id != w.id })
@@ -151,18 +173,14 @@ func (t *Table[W]) change(do func(changes)) {
 	}
 }
 
-// all yields the artifacts, and optionally the writes that are under way.
-func (t *Table[W]) all(reserved bool) iter.Seq[gateway.Routed] {
-	return func(yield func(gateway.Routed) bool) {
-		for _, e := range t.artifacts {
-			if !yield(e.Routed) {
-				return
-			}
-		}
-		for _, r := range t.reserved {
-			if !reserved || !yield(r.Routed) {
-				return
-			}
-		}
+// conflicts returns the conflicts with the artifacts, and with some writes that are under way.
+func (t *Table[W]) conflicts(self ID, routes []gateway.Route, reserved []*reservation) []Conflict {
+	var others []gateway.Routed
+	for id := range t.holders.candidates(routes) {
+		others = append(others, t.artifacts[id].Routed)
 	}
+	for _, r := range reserved {
+		others = append(others, r.Routed)
+	}
+	return Conflicts(self, routes, slices.Values(others))
 }
