@@ -177,6 +177,9 @@ func (c *collection[T]) newCache(client *gateway.Client, o gatewaycache.Options,
 // get returns an object and subscribes the managed resource to its changes. A collection that
 // has no cache is read live.
 func (c *collection[T]) get(ctx context.Context, g *Gateway, l ReadOptions, key string) (*T, error) {
+	if c.subscriber.IsRouted() {
+		ctx = gateway.WithAbsenceProof(ctx, g.absenceProof(l.Since))
+	}
 	shared := c.cacheAt(g)
 	if shared == nil {
 		return c.getLive(ctx, g.Client, key)
@@ -310,6 +313,7 @@ func (o *cacheSet) refresh(ctx context.Context) {
 	}
 	wg.Wait()
 	o.routes.refresh(ctx)
+	o.notify.gate.dropOldSearch()
 }
 
 // ages returns the age of each kind's cache, if the cache has subscribers.

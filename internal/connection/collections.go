@@ -17,6 +17,7 @@ limitations under the License.
 package connection
 
 import (
+	"cmp"
 	"context"
 	"reflect"
 	"slices"
@@ -186,7 +187,8 @@ type ObservedRestAPI struct {
 }
 
 // ReadRestAPI reads an API live. The gateway answers its own 404 for an API on any failure of
-// its database, so a 404 counts only beside a later list that succeeds and lacks the handle.
+// its database, so a 404 counts only beside a list that succeeds and lacks the handle: a later
+// list, or that of absenceProof.
 func ReadRestAPI(ctx context.Context, c *gateway.Client, handle string) (*ObservedRestAPI, error) {
 	got, err := c.GetRestAPI(ctx, handle)
 	if err == nil {
@@ -194,6 +196,9 @@ func ReadRestAPI(ctx context.Context, c *gateway.Client, handle string) (*Observ
 	}
 	if !gateway.IsNotFound(err) {
 		return nil, err
+	}
+	if absent, listErr := gateway.ProvenAbsent(ctx, gateway.KindRestAPI, handle); absent || listErr != nil {
+		return nil, cmp.Or(listErr, err)
 	}
 	listed, listErr := c.ListRestAPIs(ctx)
 	if listErr != nil {

@@ -176,6 +176,7 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 		limit:     newRequestLimit(m.maxConcurrent, timeout),
 		transport: transportFor(config),
 		routes:    newRouteReader(state.routes, &p.o),
+		search:    secretSearch{turn: make(chan struct{}, 1)},
 	}
 	if m.source == v1alpha1.CredentialsOAuth2ClientCredentials {
 		l.tokens = newTokenSource(m, tokenTransport(m, config), timeout, p.o.Now, p.o.Random)

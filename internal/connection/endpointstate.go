@@ -53,9 +53,10 @@ type endpointState struct {
 	now    func() time.Time
 	routes *routing.Table[routeWatcher]
 
-	requests dispatcher
-	events   eventLog
-	clock    gatewayClock
+	requests  dispatcher
+	events    eventLog
+	clock     gatewayClock
+	documents documentLog
 
 	mu         sync.Mutex
 	until      time.Time

@@ -150,7 +150,9 @@ type gate struct {
 	apiIDs    apiIDs
 	census    census
 	apiCensus apiCensus
-	// listed has the lists of subscriptions by filter, if Options.Snapshot is true.
+	search    secretSearch
+	// listed has the lists of subscriptions by filter and the handles of artifacts by kind, if
+	// Options.Snapshot is true.
 	listed sync.Map
 	// succeeded is true once any call has succeeded.
 	succeeded atomic.Bool
@@ -194,6 +196,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		endWrite()
 		l.noteGone(c, o.Err)
 		l.endpoint.events.record(c, o.Err, l.pool.o.Now())
+		l.endpoint.documents.record(c, o.Err, l.pool.o.Now())
 		storeRoutes(o)
 		e := gateway.AsError(o.Err)
 		v, message := livenessOf(e)

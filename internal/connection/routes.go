@@ -122,6 +122,14 @@ func (r *routeReader) list(ctx context.Context, due func(gateway.Kind) bool) err
 	return nil
 }
 
+// isFresh reports whether a kind's last list began after a caller arrived or, in a burst, after the
+// caller's reconcile became due.
+func (r *routeReader) isFresh(kind gateway.Kind, since time.Time, arrived routing.Mark) bool {
+	last := r.table.Listed(kind)
+	shared := !since.IsZero() && last.Time.After(since) && arrived.Time.Sub(last.Time) <= r.o.DriftInterval
+	return shared || last.After(arrived)
+}
+
 // older reports whether a kind was last listed at least so long ago, and may be listed again.
 func (r *routeReader) older(kind gateway.Kind, age time.Duration) bool {
 	return !r.paused(kind) && r.o.Now().Sub(r.table.Listed(kind).Time) >= age
@@ -178,9 +186,7 @@ func (x Routes) Check(ctx context.Context, desired gateway.Routed, added []gatew
 			if kind != x.watcher.Kind && r.lacks(kind) {
 				return false // Otherwise every write would cost an older gateway a failing list.
 			}
-			last := r.table.Listed(kind)
-			shared := !x.since.IsZero() && last.Time.After(x.since) && arrived.Time.Sub(last.Time) <= r.o.DriftInterval
-			return !shared && !last.After(arrived)
+			return !r.isFresh(kind, x.since, arrived)
 		}); err != nil {
 			return routing.Verdict{}, err
 		}

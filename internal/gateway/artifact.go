@@ -254,6 +254,9 @@ func (a Artifacts[S]) Get(ctx context.Context, handle string) (*Artifact[S], err
 	if !IsNotFound(err) || !a.Kind().traits().notFoundOnFailure {
 		return got, err
 	}
+	if absent, listErr := ProvenAbsent(ctx, a.Kind(), handle); absent || listErr != nil {
+		return nil, cmp.Or(listErr, err)
+	}
 	listed, listErr := a.List(ctx)
 	if i := slices.IndexFunc(listed, func(l Artifact[S]) bool { return l.Metadata.Name == handle }); i >= 0 {
 		return &listed[i], nil

@@ -26,6 +26,23 @@ type Document struct {
 	Spec     Params   `json:"spec"`
 }
 
+// CanUseSecrets reports whether the objects of a managed kind are documents.
+func (k Kind) CanUseSecrets() bool { return k.IsRouted() || k == KindLLMProviderTemplate }
+
+// GetDocument returns one object of a managed kind that can use secrets. Its 404 does not prove absence.
+func (c *Client) GetDocument(ctx context.Context, kind Kind, handle string) (*Document, error) {
+	d, err := getOne(ctx, c, resource[Document]{
+		kind: kind, path: kind.Path(),
+		id:          func(d *Document) string { return d.Metadata.Name },
+		gatewayInfo: func(*Document) Outcome { return Outcome{} },
+	}, handle)
+	if err != nil {
+		return nil, err
+	}
+	d.Kind = kind
+	return d, nil
+}
+
 // ListDocuments returns the objects of all kinds that can use secrets, or an error if any list fails.
 func (c *Client) ListDocuments(ctx context.Context) ([]Document, error) {
 	var routes []artifactRoute

@@ -37,7 +37,8 @@ type Removal struct {
 }
 
 // DecideRemoval returns an error that names the users of a secret, if it is known to have any.
-// Documents must come from a live list. Deleting says whether the owning resource is being deleted.
+// Documents must come from a live list or from PossibleSecretUsers. Deleting says whether the owning
+// resource is being deleted.
 func DecideRemoval(handle string, documents []gateway.Document, deleting bool) (Removal, error) {
 	known, possible := convert.SecretUsers(handle, documents)
 	if len(known) == 0 {

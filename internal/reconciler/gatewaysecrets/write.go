@@ -128,19 +128,15 @@ func Remove(ctx context.Context, env lifecycle.Env, mg resource.Managed) error {
 
 // removeUnused finds the secrets by their prefix, since users can edit the annotation.
 func (s *Set) removeUnused(ctx context.Context) error {
-	all, err := s.env.Gateway.ListManagedSecrets(ctx)
+	prefix := s.prefix()
+	former, err := s.env.Gateway.SecretsByHandle(ctx, s.env.Read, func(handle string) bool {
+		return strings.HasPrefix(handle, prefix) && s.own[handle] == nil
+	})
 	if err != nil {
 		return err
 	}
 	var unused []string
-	for i := range all {
-		if !strings.HasPrefix(all[i].Name, s.prefix()) || s.own[all[i].Name] != nil {
-			continue
-		}
-		secret, err := s.env.Gateway.DetailManagedSecret(ctx, &all[i])
-		if err != nil {
-			return err
-		}
+	for _, secret := range former {
 		if s.mayWrite(secret) && !convert.IsRetiredSecret(secret) {
 			unused = append(unused, secret.Name)
 		}
@@ -148,7 +144,7 @@ func (s *Set) removeUnused(ctx context.Context) error {
 	if len(unused) == 0 {
 		return nil
 	}
-	documents, err := s.env.Gateway.ListDocuments(ctx)
+	documents, err := s.env.Gateway.PossibleSecretUsers(ctx, s.env.Read, unused)
 	if err != nil {
 		return err
 	}

@@ -1,0 +1,204 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package connection
+
+import (
+	"context"
+	"maps"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+)
+
+const (
+	// maxSearchAge limits, whatever the poll interval, for how long a shared search can miss that another
+	// client has begun to use a resource's own secret.
+	maxSearchAge = 30 * time.Second
+	// maxRereads is how many written documents are read singly. Beyond that, lists are quicker.
+	maxRereads = 32
+)
+
+// A secretSearch has the lists that the resources of a burst share while they remove their own secrets.
+// Each resource would otherwise list all secrets and all artifacts.
+type secretSearch struct {
+	// turn guards the other fields. It is held during requests, so that waiting reconciles share them.
+	turn chan struct{}
+
+	secrets   []gateway.ManagedSecret
+	secretsAt time.Time
+
+	// users come from lists that began at usersAt, and from the endpoint's documentLog up to position.
+	users    map[routing.ID]secretUser
+	usersAt  time.Time
+	position int
+}
+
+// A secretUser is a document that uses the secrets with some handles, and maybe others.
+type secretUser struct {
+	document  gateway.Document
+	handles   []string
+	mayUseAny bool
+}
+
+// SecretsByHandle returns the detailed secrets whose handles match. In a burst, it misses those
+// that were created after the reconcile became due.
+func (g *Gateway) SecretsByHandle(ctx context.Context, l ReadOptions, matches func(handle string) bool) ([]*gateway.ManagedSecret, error) {
+	var listed []gateway.ManagedSecret
+	shared, err := g.shareSearch(ctx, l, func(s *secretSearch, oldest time.Time) error {
+		if !s.secretsAt.After(oldest) {
+			began := g.gate.pool.o.Now()
+			all, err := g.ListManagedSecrets(ctx)
+			if err != nil {
+				return err
+			}
+			s.secrets, s.secretsAt = all, began
+		}
+		listed = s.secrets
+		return nil
+	})
+	if !shared {
+		listed, err = g.ListManagedSecrets(ctx)
+	}
+	if err != nil {
+		return nil, err
+	}
+	var found []*gateway.ManagedSecret
+	for i := range listed {
+		if !matches(listed[i].Name) {
+			continue
+		}
+		var secret *gateway.ManagedSecret
+		if shared {
+			// The secret may have got another owner since the list.
+			secret, err = g.GetManagedSecret(ctx, listed[i].Name)
+		} else {
+			secret, err = g.DetailManagedSecret(ctx, &listed[i])
+		}
+		if err == nil {
+			found = append(found, secret)
+		} else if !gateway.IsNotFound(err) {
+			return nil, err
+		}
+	}
+	return found, nil
+}
+
+// PossibleSecretUsers returns at least the documents that use or may use one of some secrets. In a
+// burst, they come from lists that began after the reconcile became due, corrected for all that the
+// provider has written since.
+func (g *Gateway) PossibleSecretUsers(ctx context.Context, l ReadOptions, handles []string) (found []gateway.Document, err error) {
+	isWanted := func(used string) bool {
+		return slices.ContainsFunc(handles, func(h string) bool { return strings.EqualFold(h, used) }) // SQL Server ignores case.
+	}
+	shared, err := g.shareSearch(ctx, l, func(s *secretSearch, oldest time.Time) error {
+		if err := s.updateUsers(ctx, g, oldest); err != nil {
+			return err
+		}
+		for _, u := range s.users {
+			if u.mayUseAny || slices.ContainsFunc(u.handles, isWanted) {
+				found = append(found, u.document)
+			}
+		}
+		return nil
+	})
+	if !shared {
+		return g.ListDocuments(ctx)
+	}
+	return found, err
+}
+
+// shareSearch calls use with the turn held, and with the time after which a list must have begun. It
+// returns false if the caller has to make its own lists.
+func (g *Gateway) shareSearch(ctx context.Context, l ReadOptions, use func(s *secretSearch, oldest time.Time) error) (shared bool, _ error) {
+	s, now := &g.gate.search, g.gate.pool.o.Now()
+	// A write without an answer can take effect after any list, so nothing is shared until it no longer can.
+	complete := g.gate.endpoint.documents.completeFrom
+	if l.Since.IsZero() || !g.CachesReads() || now.Before(complete()) {
+		return false, nil
+	}
+	endWait := beginWait(ctx)
+	defer endWait()
+	select {
+	case s.turn <- struct{}{}:
+		defer func() { <-s.turn }()
+	case <-ctx.Done():
+		return true, ctx.Err()
+	}
+	return true, use(s, slices.MaxFunc([]time.Time{l.Since, complete(), now.Add(-maxSearchAge)}, time.Time.Compare))
+}
+
+func (s *secretSearch) updateUsers(ctx context.Context, g *Gateway, oldest time.Time) error {
+	written, end, logged := g.gate.endpoint.documents.after(s.position)
+	s.position = end
+	if logged && s.usersAt.After(oldest) && s.catchUp(ctx, g.Client, written) {
+		return nil
+	}
+	began := g.gate.pool.o.Now()
+	s.users, s.usersAt = map[routing.ID]secretUser{}, time.Time{}
+	documents, err := g.ListDocuments(ctx)
+	if err != nil {
+		return err
+	}
+	for _, d := range documents {
+		s.add(d)
+	}
+	s.usersAt = began
+	return nil
+}
+
+// catchUp applies the provider's writes to the users, and reports whether it could.
+func (s *secretSearch) catchUp(ctx context.Context, c *gateway.Client, written map[routing.ID]gateway.Verb) bool {
+	for id := range written {
+		delete(s.users, id)
+	}
+	maps.DeleteFunc(written, func(_ routing.ID, v gateway.Verb) bool { return v == gateway.VerbDelete })
+	if len(written) > maxRereads {
+		return false
+	}
+	for id := range written {
+		d, err := c.GetDocument(ctx, id.Kind, id.Handle)
+		if err != nil {
+			return false // Even a 404 may be a failure of the gateway's database.
+		}
+		s.add(*d)
+	}
+	return true
+}
+
+func (s *secretSearch) add(d gateway.Document) {
+	if handles, computed, hidden := convert.SecretsOf(d); len(handles) > 0 || computed || hidden {
+		s.users[routing.ID{Kind: d.Kind, Handle: d.Metadata.Name}] = secretUser{d, handles, computed || hidden}
+	}
+}
+
+// dropOldSearch frees the lists that are too old to be shared.
+func (l *gate) dropOldSearch() {
+	s := &l.search
+	select {
+	case s.turn <- struct{}{}:
+		defer func() { <-s.turn }()
+	default:
+		return
+	}
+	if oldest := l.pool.o.Now().Add(-maxSearchAge); s.secretsAt.Before(oldest) && s.usersAt.Before(oldest) {
+		s.secrets, s.secretsAt, s.users, s.usersAt = nil, time.Time{}, nil, time.Time{}
+	}
+}
