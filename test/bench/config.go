@@ -42,7 +42,7 @@ type config struct {
 	reuseCluster bool
 
 	// Numbers of objects.
-	n, nBcrypt, nLone, nAPIs, nRouter, nWarmUp int
+	n, nBcrypt, nLone, nAPIs, nGrowth, nRouter, nWarmUp int
 	// Sizes of steady: the edits, and the subscriptions that drift in each of two ways.
 	edits, drifted int
 	// Sizes of hang: all gateways, and the edits in each quarter of the measurement.
@@ -72,7 +72,7 @@ type config struct {
 
 func defaults() config {
 	return config{
-		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nRouter: 100, nWarmUp: 10,
+		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nGrowth: 1000, nRouter: 100, nWarmUp: 10,
 		edits: 500, drifted: 20, gateways: 10, hangEdits: 400, apiLists: 8,
 		poll: defaultPoll, apiPoll: 2 * time.Second, idle: time.Minute, quiet: 2 * time.Second, hangTimeout: 5 * time.Second,
 		eventPoll: 3 * time.Second, log: io.Discard,
@@ -84,29 +84,30 @@ func (c *config) shrink() {
 	c.n, c.nBcrypt, c.nAPIs = min(c.n, 150), min(c.nBcrypt, guardRequestsFrom), min(c.nAPIs, 50)
 	c.poll, c.idle = min(c.poll, 3*time.Second), min(c.idle, 6*time.Second)
 	c.nLone, c.nWarmUp, c.edits, c.drifted, c.gateways, c.hangEdits, c.apiLists = 10, 4, 50, 5, 3, 30, 4
-	c.nRouter, c.eventPoll = 20, time.Second
+	c.nGrowth, c.nRouter, c.eventPoll = min(c.nGrowth, 50), 20, time.Second
 	c.apiPoll, c.quiet, c.hangTimeout, c.reuseCluster = time.Second, time.Second, time.Second, true
 }
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis; * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, growth; * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
 	f.IntVar(&c.n, "n", c.n, "number of subscriptions or keys")
 	f.IntVar(&c.nBcrypt, "n-bcrypt", c.nBcrypt, "number of subscriptions in the bursts with bcrypt")
-	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis")
+	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis in restapis")
+	f.IntVar(&c.nGrowth, "n-growth", c.nGrowth, "number of RestApis in growth")
 	f.BoolVar(&c.noFloor, "no-floor", false, "do not measure the floor")
 	f.Uint64Var(&c.seed, "seed", c.seed, "seed for the choice of subscriptions to edit")
 	f.DurationVar(&c.idle, "idle", c.idle, "time over which the idle cost is measured")
 	f.DurationVar(&c.poll, "drift", c.poll, "the provider's poll interval in steady and hang")
-	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst and lone against this real gateway")
+	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst, lone and growth against this real gateway")
 	f.StringVar(&c.gatewayUser, "gateway-user", "", "admin user of the real gateway (default $GATEWAY_USER)")
 	f.StringVar(&c.gatewayPassword, "gateway-password", "", "password of that user (default $GATEWAY_PASSWORD)")
 	f.StringVar(&c.provider, "provider", "", "measure this binary instead of building cmd/provider")
 	f.StringVar(&c.configPatch, "config", "", "JSON object to merge into the spec of each ProviderConfig")
-	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts and of hang into this folder")
+	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, hang and growth into this folder")
 	f.StringVar(&c.outDir, "out", filepath.Join("docs", "benchmarks"), "folder of "+csvName+"; empty saves no figures")
 	f.Usage = func() {
 		fmt.Fprintln(f.Output(), "usage: bench [flags] [-- flags of the provider]")
@@ -137,8 +138,8 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 
 func (c *config) validate() error {
 	switch {
-	case c.n < 10 || c.nAPIs < 10:
-		return errors.New("-n and -n-apis must be 10 or more")
+	case c.n < 10 || c.nAPIs < 10 || c.nGrowth < 10:
+		return errors.New("-n, -n-apis and -n-growth must be 10 or more")
 	case c.runs < 1 || c.nBcrypt < 1:
 		return errors.New("-runs and -n-bcrypt must be 1 or more")
 	case c.poll < time.Second:

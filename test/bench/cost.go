@@ -32,6 +32,15 @@ type cost struct {
 	provider usage
 }
 
+// megabytes returns the size of the bodies that went to the gateway and came from it.
+func (c cost) megabytes() float64 {
+	sum := 0
+	for _, r := range c.requests {
+		sum += r.bytes
+	}
+	return float64(sum) / 1e6
+}
+
 // measure returns the cost of do. Only requests to the first gateway count.
 func (e *environment) measure(do func() error) (cost, error) {
 	calls, requests := e.relay.calls.mark(), e.tenant.relay.requests.mark()

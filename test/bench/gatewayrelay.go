@@ -64,7 +64,7 @@ func (g *gatewayRelay) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	sw := &statusWriter{ResponseWriter: w, status: http.StatusOK}
 	g.next.ServeHTTP(sw, r)
-	req.status = sw.status
+	req.status, req.bytes = sw.status, len(body)+sw.bytes
 }
 
 func (g *gatewayRelay) record(r request) {

@@ -44,6 +44,10 @@ const (
 	guardEditP99         = 50   // ms
 	guardRestartRequests = 6
 	guardFirstEdit       = 5 // s
+	// guardTenfold is how many times the bytes and CPU time ten times the APIs may cost, for
+	// guardTenfoldFrom APIs or more. A tenth of fewer APIs is no burst.
+	guardTenfold     = 15
+	guardTenfoldFrom = 300
 	// guardBeforeWithdrawal is how many gateway requests may precede a withdrawal during a backlog of edits.
 	guardBeforeWithdrawal = 50
 	// guardDriftSlack is the time allowed for a correction beyond the poll interval.

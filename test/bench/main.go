@@ -56,9 +56,12 @@ limitations under the License.
 //   - router: the time from a revocation until the router refuses the token, at an idle gateway.
 //   - hang: the latency of edits at nine gateways, with and without a tenth gateway hanging.
 //   - restapis: creation and idle cost per RestApi of 100 operations, at two sizes.
+//   - growth: the bytes and CPU time of RestApis with 20 operations and a backend Secret, at two
+//     sizes and without polls: create, edit, the Secret's rotation, recovery and delete.
 //
-// With -gateway-url the scenarios are burst/real and lone/real. They create their own APIs and
-// plans, and delete them afterwards. The rate's guard is that of a plain password.
+// With -gateway-url the scenarios are burst/real, lone/real and growth/real, which has at most 50
+// APIs. They create their own APIs, plans and secrets, and delete them afterwards. The rate's guard
+// is that of a plain password.
 //
 // # Reading the results
 //

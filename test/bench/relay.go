@@ -112,7 +112,12 @@ func serve(ctx context.Context, h http.Handler) (*http.Server, string, error) {
 type statusWriter struct {
 	http.ResponseWriter
 
-	status int
+	status, bytes int
+}
+
+func (w *statusWriter) Write(p []byte) (int, error) {
+	w.bytes += len(p)
+	return w.ResponseWriter.Write(p)
 }
 
 func (w *statusWriter) WriteHeader(status int) {

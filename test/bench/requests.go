@@ -34,6 +34,8 @@ type request struct {
 	arrived, answered      time.Time
 	// status is 0 if the gateway did not answer.
 	status int
+	// bytes is the size of the request's and the response's bodies.
+	bytes int
 }
 
 // requestOf parses a request to the management API, whose base path is optional.

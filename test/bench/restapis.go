@@ -112,7 +112,7 @@ func (e *environment) createRestAPIs(ctx context.Context, prefix string, n int) 
 		keys[i] = e.tenant.namespace + "/" + names[i]
 	}
 	if err := each(ctx, users, names, func(ctx context.Context, name string) error {
-		return errors.Wrapf(e.kube.Create(ctx, restAPI(e.tenant.namespace, name)), "cannot create the RestApi %s", name)
+		return errors.Wrapf(e.kube.Create(ctx, restAPI(e.tenant.namespace, name, operationsPerAPI)), "cannot create the RestApi %s", name)
 	}); err != nil {
 		return time.Time{}, err
 	}
@@ -123,8 +123,8 @@ func (e *environment) createRestAPIs(ctx context.Context, prefix string, n int) 
 	return last, e.settle(ctx)
 }
 
-func restAPI(namespace, name string) *gatewayv1alpha1.RestApi {
-	operations := make([]gatewayv1alpha1.Operation, operationsPerAPI)
+func restAPI(namespace, name string, size int) *gatewayv1alpha1.RestApi {
+	operations := make([]gatewayv1alpha1.Operation, size)
 	for i := range operations {
 		operations[i] = gatewayv1alpha1.Operation{Method: new(gatewayv1alpha1.HTTPMethod(http.MethodGet)), Path: new(fmt.Sprintf("/items-%d/{id}", i))}
 	}

@@ -51,7 +51,7 @@ type scenario struct {
 func allScenarios(c config) []scenario {
 	if c.gatewayURL != "" {
 		g := gatewayOptions{url: c.gatewayURL, user: c.gatewayUser, password: c.gatewayPassword}
-		return []scenario{{"burst/real", c.n, g, runBurst}, {"lone/real", c.nLone, g, runLone}}
+		return []scenario{{"burst/real", c.n, g, runBurst}, {"lone/real", c.nLone, g, runLone}, {"growth/real", min(c.nGrowth, maxRealAPIs), g, runGrowth}}
 	}
 	legacyBcrypt, inPlace := gatewayOptions{generation: emulator.Legacy, bcrypt: true}, gatewayOptions{generation: emulator.InPlace}
 	return []scenario{
@@ -69,6 +69,7 @@ func allScenarios(c config) []scenario {
 		{"router", c.nRouter, gatewayOptions{generation: emulator.Legacy, eventPoll: c.eventPoll}, runRouter},
 		{"hang", c.n, inPlace, runHang},
 		{"restapis", c.nAPIs, inPlace, runRestAPIs},
+		{"growth", c.nGrowth, inPlace, runGrowth},
 	}
 }
 

@@ -40,7 +40,7 @@ func TestSmoke(t *testing.T) {
 	c.n, c.nBcrypt, c.nLone, c.nAPIs, c.nWarmUp = 10, 2, 2, 10, 1
 	c.edits, c.gateways, c.hangEdits, c.apiLists = 6, 2, 3, 1
 	c.poll, c.idle, c.quiet = time.Second, time.Second, 100*time.Millisecond
-	c.nRouter, c.eventPoll = 2, 50*time.Millisecond
+	c.nGrowth, c.nRouter, c.eventPoll = 10, 2, 50*time.Millisecond
 	c.configPatch, c.outDir, c.log = `{"timeout":"20s"}`, t.TempDir(), t.Output()
 	t.Setenv(envStrict, "")
 	var err error
@@ -65,7 +65,7 @@ func TestSmoke(t *testing.T) {
 	for _, r := range records {
 		got.Insert(r[columnScenario])
 		// A single API can cost too little to divide by.
-		if r[columnProvider] == number(none()) && r[columnScenario] != "restapis" {
+		if r[columnProvider] == number(none()) && r[columnScenario] != "restapis" && r[columnScenario] != "growth" {
 			t.Errorf("%s, %s: the provider has no figure", r[columnScenario], r[columnFigure])
 		}
 	}
