@@ -18,6 +18,7 @@ package restapi_test
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 	"time"
 
@@ -63,4 +64,20 @@ func TestBurstRemovesSecrets(t *testing.T) {
 			t.Errorf("%d lists of %s, want 1", n, kind)
 		}
 	}
+}
+
+// The provider learns that an API is gone while it still has the API's secret in its cache.
+func TestRecreationChecksSecrets(t *testing.T) {
+	s := startKeyed(t, scenario.Options{DriftInterval: 30 * time.Second})
+	s.SettleReady(s.mg)
+	if err := s.Connection().DeleteRestAPI(t.Context(), fixture.Name); err != nil {
+		t.Fatal(err)
+	}
+	s.Gateway.Clear()
+	s.Gateway.ResetJournal()
+	s.Advance(time.Second)
+
+	s.WantSuccess(s.mg)
+	s.wantServed(firstValue)
+	s.wantRequests(1, http.MethodPost, emulator.RestAPIs)
 }

@@ -162,6 +162,10 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 	var desired lifecycle.Desired[gateway.ArtifactWrite[S]]
 	if observed != nil {
 		s.recorded = convert.ReadInputs(observed.Metadata.Annotations)
+	} else {
+		// A gateway that has lost the artifact may have lost its secrets too. With a cached secret, it
+		// would refuse the create, and the artifact would stay down until the next poll of secrets.
+		s.env.Read = s.env.Read.Fresh()
 	}
 	if s.err != nil {
 		return desired, s.err
