@@ -5,5 +5,7 @@
 #   kubectl apiplatform diff -f - -o json | jq -rf examples/backup/undone.jq
 .resources[]
 | select(.action != "unchanged" and .action != "unknown")
+# A leaked value that stays ended undoes nothing.
+| select(.reason != "CredentialLeaked")
 | ["\(.kind) \(.namespace)/\(.name): \(.action)", (.changes[]? | "\(.path) \(.from) -> \(.to)")]
 | join(", ")

@@ -35,7 +35,7 @@ type Preview struct {
 	// Index adds the field indexes that Observe needs.
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
 	// Plan runs the controller's Observe, which changes the resource in memory but never writes to a gateway.
-	Plan func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error)
+	Plan func(ctx context.Context, mg v1alpha1.Managed, in scheduling.PreviewInput, before Before) (Planned, error)
 }
 
 // Before is the state of the cluster before the previewed edit. Resource is nil if the edit creates the resource.
@@ -63,9 +63,9 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 		Kind:  k.GroupVersionKind.Kind,
 		New:   func() v1alpha1.Managed { return k.New() },
 		Index: k.AddIndexes,
-		Plan: func(ctx context.Context, mg v1alpha1.Managed, env scheduling.Environment, before Before) (Planned, error) {
+		Plan: func(ctx context.Context, mg v1alpha1.Managed, in scheduling.PreviewInput, before Before) (Planned, error) {
 			typed, _ := mg.(T)
-			e, err := k.Client(ctx, typed, env)
+			e, err := k.Preview(ctx, typed, in)
 			if err != nil {
 				return Planned{}, err
 			}

@@ -45,6 +45,9 @@ type Plan struct {
 	Problem  *Problem
 	HeldBack []Change
 
+	// EndsLeak is true if the steps end a token or key that is reported as leaked.
+	EndsLeak bool
+
 	// Result is what other resources can notice once the steps are carried out. Optional.
 	Result *Result
 
@@ -158,6 +161,8 @@ type Subscription struct {
 	// NewPlan is the ID of a plan that the gateway has to grant: that of a create or a replacement, or the
 	// one that an update changes to.
 	NewPlan string
+	// ActivatesFrom is the status of a subscription that becomes ACTIVE once its leaks are settled.
+	ActivatesFrom string
 
 	// The remaining fields are for a create.
 
@@ -169,4 +174,6 @@ type Subscription struct {
 	IDTaken bool
 	// MayAdopt is true if the adoption policy lets the resource take a subscription that it collides with.
 	MayAdopt bool
+	// Immutable refuses an edit of an immutable field, after a lost subscription is recreated with its former values.
+	Immutable *Problem
 }

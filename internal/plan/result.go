@@ -67,4 +67,6 @@ type Key struct {
 	// DeletesFirst is true if the old value ends even if the new value is taken. MaySwap is true if it does so
 	// only among keys that wait for each other's values.
 	DeletesFirst, MaySwap bool
+	// Closes is true if a leak leaves the resource without a key, and no new value follows.
+	Closes bool
 }

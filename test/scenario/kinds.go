@@ -45,12 +45,14 @@ type Provider struct {
 
 	// Reconcile has, by kind, a function that reconciles a resource once, whatever the errors.
 	Reconcile map[string]func(client.ObjectKey)
+
+	controllers []Controller
 }
 
 // NewProvider returns a provider that lasts as long as the test.
 func NewProvider(t TB, o Options, controllers ...Controller) *Provider {
 	t.Helper()
-	p := &Provider{Env: newEnv(t, o), Reconcile: map[string]func(client.ObjectKey){}}
+	p := &Provider{Env: newEnv(t, o), Reconcile: map[string]func(client.ObjectKey){}, controllers: controllers}
 	p.start(o, func(i client.FieldIndexer) error {
 		for _, c := range controllers {
 			kind, index, run := c(p.Env)
@@ -62,4 +64,13 @@ func NewProvider(t TB, o Options, controllers ...Controller) *Provider {
 		return nil
 	})
 	return p
+}
+
+// Restart the provider, which loses its memory and its connections. No time passes.
+func (p *Provider) Restart() {
+	p.newPool()
+	for _, c := range p.controllers {
+		kind, _, run := c(p.Env)
+		p.Reconcile[kind] = run
+	}
 }

@@ -31,6 +31,7 @@ import (
 const (
 	forProvider = plan.ForProvider
 	pathPlanID  = forProvider + "subscriptionPlanId"
+	pathStatus  = forProvider + "status"
 	masked      = "***"
 )
 

@@ -80,6 +80,7 @@ func (p *preview) compose(ctx context.Context) {
 			p.addPart(c, c.parts[name])
 		}
 	}
+	p.addVetoed()
 }
 
 // start gives each composite its stored parts, and shows the products to their accesses.
@@ -87,7 +88,7 @@ func (s *simulation) start() {
 	byComposer := map[fullName]*composite{}
 	for _, c := range s.composites {
 		c.parts, byComposer[c.composer()] = map[string]*part{}, c
-		if c.Action == "" && meta.IsPaused(&unstructured.Unstructured{Object: c.object}) {
+		if c.Action == "" && c.isPaused() {
 			if c.Action = Unchanged; c.Pruned {
 				c.Action = Refused
 			}

@@ -123,6 +123,9 @@ func (w *world) offer(manifests string) {
 }
 
 func (w *world) composeOnce(c *composite) {
+	if c.isPaused() {
+		return
+	}
 	if c.Claim {
 		ensure(c.stored, "spec")["resourceRef"] = fields{"apiVersion": groupLegacy + "/v1alpha1", "kind": kindClaimed, "name": c.Name + "-abcde"}
 	}
@@ -162,6 +165,9 @@ func (w *world) composeOnce(c *composite) {
 	}
 	c.stored["status"] = r.statusFields()
 	w.must(w.Kube.Update(w.t.Context(), &unstructured.Unstructured{Object: c.stored}))
+	if c.Kind == kindProduct {
+		w.must(w.Products.Set(&unstructured.Unstructured{Object: c.stored}))
+	}
 }
 
 // lockedOut returns the accesses whose credentials the router refuses.

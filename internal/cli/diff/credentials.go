@@ -155,6 +155,10 @@ func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 	if value := credentialIn(ctx, p.overlay, it.Namespace, name, key); value != "" {
 		p.readCredentials(ctx, it, api)
 		u := credentialValue(api, value)
+		if c := (claim{it.site, u}); it.plan.Has(plan.Create) && p.taken[c] == it.String() {
+			// A restored status says that the resource has the value, but the gateway has lost it.
+			delete(p.taken, c)
+		}
 		it.unique = append(it.unique, u)
 		for c, record := range p.unread {
 			if c.site == it.site && api == "" && record.IsOf(gateway.Secret(value)) {

@@ -30,6 +30,7 @@ limitations under the License.
 //   - placeholders.go finds the values that a deployment tool replaces, and pending.go keeps them unknown.
 //   - configs.go connects the controllers to their gateways, and sites.go has what is known of each.
 //   - preview.go calls the controllers of kinds.go until no further write succeeds, and outcome.go reads their plans.
+//   - vetoes.go gives the controllers the products, and leaks.go shows how a leak ends.
 //   - facts.go and credentials.go add the refusals that the provider learns of only by a write.
 //   - settle.go decides between writes that want the same name, and effects.go shows the others to
 //     the resources that depend on them.

@@ -132,7 +132,7 @@ func (p *preview) showResult(ctx context.Context, it *item) {
 	case *v1alpha1.ManagedSecret:
 		s.newSecrets[strings.ToLower(mg.Status.AtProvider.ID)] = true
 	case *v1alpha1.ApiKey:
-		if name := connectionsecret.Name(mg); name != "" {
+		if name := connectionsecret.Name(mg); name != "" && it.result.Problem == nil {
 			// The proxy only has to see that the value is new.
 			p.overlay.put(&corev1.Secret{
 				ObjectMeta: metav1.ObjectMeta{Namespace: it.Namespace, Name: name}, Data: map[string][]byte{v1alpha1.DefaultAPIKeyKey: []byte(rand.Text())},

@@ -25,6 +25,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -184,6 +185,8 @@ type draft struct {
 	kind, name string
 	choices    []*choice
 	inFiles    bool
+	// leaked is the value of the annotation that reports leaks.
+	leaked string
 }
 
 // A choice is one place of a manifest that an edit can change.
@@ -220,6 +223,13 @@ func (d *draft) manifest() string {
 	text := "---\n"
 	for _, c := range d.choices {
 		text += c.before + c.alternatives[c.chosen]
+	}
+	if d.leaked != "" {
+		for doc := range input.Parse("estate", withAPIVersion(text)) {
+			object := doc.Object()
+			ensure(object, "metadata", "annotations")[v1alpha1.AnnotationLeaked] = d.leaked
+			return "---\n" + compact(object) + "\n"
+		}
 	}
 	return withAPIVersion(text)
 }

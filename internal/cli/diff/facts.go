@@ -36,7 +36,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // The checks in this file are those of the API server and the gateway. The provider learns of them
@@ -112,7 +111,9 @@ func (p *preview) checkSubscription(ctx context.Context, it *item, s *plan.Subsc
 			return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", s.API)
 		}
 		it.unique = append(it.unique, uniqueValue{it.Kind, plan.Unique{Field: "ID", Value: id}})
-		checkRecreation(it)
+		if s.Immutable != nil {
+			it.refusePart(string(s.Immutable.Reason), s.Immutable.Message)
+		}
 	}
 	if err := checkPlan(ctx, it, s.API, s.NewPlan); err != nil {
 		return err
@@ -135,22 +136,6 @@ func (p *preview) checkSubscription(ctx context.Context, it *item, s *plan.Subsc
 			" on this API; unless the token is the same, this creates a second one. To import it, set the annotation crossplane.io/external-name to its ID")
 	}
 	return nil
-}
-
-// checkRecreation is for a subscription that the gateway has lost. The provider creates it again with the
-// immutable fields that it had, and only then refuses an edit of those fields.
-func checkRecreation(it *item) {
-	b, _ := record.ReadBaseline(it.mg) // Observe has reported a damaged record.
-	if b == nil {
-		return
-	}
-	spec := parametersOf(it.mg)
-	for _, field := range []string{"applicationId", "billingCustomerId", "billingSubscriptionId", "externalRefId"} {
-		if was, is := b.Fields[field], strings.TrimSpace(textAt(spec, field)); is != was && (is != "" || !slices.Contains(b.LateInitialized, field)) {
-			it.refusePart(string(v1alpha1.ReasonImmutableField), fmt.Sprintf("%s cannot be changed from %q to %q; set it back, or delete this Subscription and create another one", forProvider+field, was, is))
-			return
-		}
-	}
 }
 
 // checkPlan refuses a plan that the gateway would not give to a subscription of an API.

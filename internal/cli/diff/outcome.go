@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -70,6 +71,7 @@ func (p *preview) readPlan(ctx context.Context, it *item, observed managedResour
 	writes := len(changes) > 0
 	it.Action = outcomeOfPlan(it.plan)
 	it.addChanges(ctx, append(changes, it.plan.HeldBack...))
+	it.showLeak()
 	if problem := it.plan.Problem; problem != nil {
 		if writes {
 			it.note("the status is applied anyway")
@@ -96,7 +98,7 @@ func (p *preview) readPlan(ctx context.Context, it *item, observed managedResour
 // readConditions is for a resource without a write. It returns the problem in its condition Applied.
 func (it *item) readConditions(mg managedResource) error {
 	applied, drifted := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(v1alpha1.TypeDrifted)
-	asked := applied.Reason == v1alpha1.ReasonExpired || applied.Reason == v1alpha1.ReasonSuspended || applied.Reason == v1alpha1.ReasonReplacing
+	asked := progress.EndsAccess(applied.Reason) || applied.Reason == v1alpha1.ReasonReplacing
 	if applied.Status == corev1.ConditionFalse && !asked {
 		return &rules.Problem{Reason: applied.Reason, Message: applied.Message}
 	}

@@ -25,16 +25,15 @@ import (
 	"slices"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -47,6 +46,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -87,6 +87,8 @@ type preview struct {
 
 	composites []*composite
 	inCluster  clusterComposites
+	// loadedProducts has the products that were looked up for options.Products.
+	loadedProducts sets.Set[fullName]
 	// assumed has the managed resources that the composites take to be deployed.
 	assumed map[assumedID]managedResource
 
@@ -129,7 +131,9 @@ func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, clus
 	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]toolscache.Indexer{}}
 	p.controllers = controllers(p.overlay)
 	p.options = scheduling.Options{Clock: clock.RealClock{}, Metrics: metrics.New(env.Version)}
-	p.options.PollInterval = time.Minute
+	p.options.PollInterval, p.options.Features = time.Minute, &feature.Flags{}
+	p.options.Features.Enable(feature.EnableBetaManagementPolicies)
+	p.options.Products, p.loadedProducts = products.New(p.overlay, p.options.Clock), sets.New[fullName]()
 	for _, c := range p.controllers {
 		if err := c.Index(ctx, p.overlay); err != nil {
 			return nil, err
@@ -295,10 +299,9 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 func (p *preview) ask(ctx context.Context, it *item, mg managedResource) (observed bool, err error) {
 	// Only the conditions that this Observe sets may count, and no read may be skipped because of the others.
 	mg.CommonStatus().Conditions.Conditions = nil
-	planned, err := it.controller.Plan(ctx, mg, scheduling.Environment{
-		Gateway: it.connection, Kube: p.overlay, Cache: p.overlay, Recorder: event.NewNopRecorder(), Policies: policiesOf(mg), Options: p.options,
-		Read: connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)},
-	}, controller.Before{Kube: p.cluster, Resource: it.stored})
+	p.loadProduct(ctx, mg)
+	in := scheduling.PreviewInput{Kube: p.overlay, Gateway: it.connection, Options: p.options}
+	planned, err := it.controller.Plan(ctx, mg, in, controller.Before{Kube: p.cluster, Resource: it.stored})
 	if it.plan = planned.Plan; !planned.Has(plan.Create) {
 		it.handle = planned.ID
 	}
@@ -316,7 +319,7 @@ func isPaused(mg managedResource) bool { return meta.IsPaused(mg) || policiesOf(
 func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedResource) {
 	s, _ := mg.(*v1alpha1.Subscription)
 	was, ok := it.stored.(*v1alpha1.Subscription)
-	if !ok || !was.Status.Deployed || p.readsEdited(s) ||
+	if !ok || !was.Status.Deployed || p.readsEdited(s) || reportsNewLeak(s.Annotations, was.Annotations) ||
 		!reflect.DeepEqual(s.Spec.ForProvider.SubscriptionTokenSecretRef, was.Spec.ForProvider.SubscriptionTokenSecretRef) ||
 		!reflect.DeepEqual(s.Spec.WriteConnectionSecretToReference, was.Spec.WriteConnectionSecretToReference) ||
 		s.Annotations[v1alpha1.AnnotationRotateToken] != was.Annotations[v1alpha1.AnnotationRotateToken] {

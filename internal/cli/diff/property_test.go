@@ -32,11 +32,13 @@ import (
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
-// TestPredictions has the provider apply random edits and deletions.
+// TestPredictions has the provider apply random edits and deletions. Then some credentials leak, and the cluster
+// is restored to the time before.
 //
 // contract: G1, G4
 func TestPredictions(t *testing.T) {
@@ -57,6 +59,17 @@ func TestPredictions(t *testing.T) {
 				}
 				w.checkPrediction(all)
 			}
+			restore := w.backUp()
+			for _, d := range all {
+				if value := w.credentialOf(d.kind, d.name); value != "" && d.inFiles && random.IntN(2) == 0 {
+					t.Logf("%s leaks", d)
+					d.leaked = leak.Fingerprint(value)
+				}
+			}
+			w.checkPrediction(all)
+			t.Log("restore")
+			restore(true)
+			w.checkPrediction(all)
 		})
 	}
 }
@@ -77,6 +90,7 @@ func (w *world) checkPrediction(all drafts) {
 		switch {
 		case d.kind == kindSecret, !ok && !d.inFiles && write == "":
 		case claimOf(r) == outcome && (r.Action != Create && r.Action != Update || r.Action == write):
+		case w.needsTokenCheck(r):
 		case dependsOnHiddenToken(hiddenTokens, r, outcome):
 			w.t.Logf("%s is %q and not %q, because the gateway has a token that no Secret shows", d, outcome, claimOf(r))
 		default:

@@ -72,6 +72,8 @@ type world struct {
 	// added has the resources for which the gateway accepted a write, each with the number of objects of
 	// its kind that the gateway gained by those writes.
 	added map[string]int
+	// restored is true once the cluster was restored from a backup.
+	restored bool
 }
 
 func newWorld(t *testing.T, generation emulator.Generation) *world {

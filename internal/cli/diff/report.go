@@ -79,6 +79,8 @@ type Result struct {
 
 	// failed is true if an error kept the resource from being compared.
 	failed bool
+	// endsLeak is true if the provider would end a token or key that is reported as leaked.
+	endsLeak bool
 	// partlyRefused is true for a write after which the resource is not Ready.
 	partlyRefused bool
 }

@@ -63,6 +63,9 @@ func TestOneWriteAfterAnother(t *testing.T) {
 		noValue = ", auth: {header: A, valueSecretRef: {name: values, key: none}}"
 	)
 	on := func(plan string) string { return ", subscriptionPlanIdRef: {name: " + plan + "}" }
+	until := func(year, key string) string {
+		return strings.Replace(key, "parent:", "expiresAt: '"+year+"-01-01T00:00:00Z', parent:", 1)
+	}
 	gold, silver, books := planLine("gold", "Gold"), planLine("silver", "Silver"), apiLine("books", "/books", "")
 	shop := subscriptionLine("shop", "books", on("gold"))
 	twin := strings.Replace(subscriptionLine("kiosk", "books", ""), "key: kiosk", "key: shop", 1) // It has the token of shop.
@@ -175,6 +178,16 @@ func TestOneWriteAfterAnother(t *testing.T) {
 		"KeysSwapValues": {
 			history: []files{{books, keyLine("partner", "key"), keyLine("guest", "spare")}},
 			change:  files{books, keyLine("partner", "spare"), keyLine("guest", "key")},
+			want:    want{"ApiKey/partner": "update", "ApiKey/guest": "update"},
+		},
+		"KeysSwapValuesWhileAnExpiryMovesEarlier": {
+			history: []files{{books, until("2101", keyLine("partner", "key")), keyLine("guest", "spare")}},
+			change:  files{books, until("2100", keyLine("partner", "spare")), keyLine("guest", "key")},
+			want:    want{"ApiKey/partner": "update", "ApiKey/guest": "update"},
+		},
+		"KeysSwapValuesWhileTheOtherExpiryMovesEarlier": {
+			history: []files{{books, keyLine("partner", "key"), until("2101", keyLine("guest", "spare"))}},
+			change:  files{books, keyLine("partner", "spare"), until("2100", keyLine("guest", "key"))},
 			want:    want{"ApiKey/partner": "update", "ApiKey/guest": "update"},
 		},
 		"ValueOfARefusedKey": {

@@ -41,21 +41,21 @@ func (p *preview) withComposites(results []Result) []Result {
 	if len(p.composites) == 0 {
 		return results
 	}
-	byName := map[fullName]*Result{}
+	partsOf := map[string][]*Result{}
 	for i, r := range results {
-		byName[nameIn(v1alpha1.Group, r.Kind, r.Namespace, r.Name)] = &results[i]
+		partsOf[r.ComposedBy] = append(partsOf[r.ComposedBy], &results[i])
 	}
 	var first []Result
 	for _, c := range p.composites {
-		var parts []*Result
-		for _, part := range c.parts {
-			if r := byName[part.name]; r != nil {
-				parts = append(parts, r)
-			}
-		}
+		parts := partsOf[c.String()]
 		slices.SortFunc(parts, func(a, b *Result) int { return strings.Compare(a.String(), b.String()) })
+		// A paused access is unchanged so far, but its product's veto still reaches its parts.
+		followsParts := c.Kind != kindProduct && (c.Action == "" || c.Action == Unchanged)
 		if c.Action == "" {
-			c.decide(parts, p.deleted)
+			c.decide(parts)
+		}
+		if followsParts && slices.ContainsFunc(parts, func(r *Result) bool { return endsAccess(r, p.deleted) }) {
+			c.Action = Suspend
 		}
 		c.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
 		if c.indirect && c.isNews() {
@@ -69,7 +69,7 @@ func (p *preview) withComposites(results []Result) []Result {
 }
 
 // decide sets a composite's outcome from the function's conditions and the outcomes of its parts.
-func (c *composite) decide(parts []*Result, deleted sets.Set[fullName]) {
+func (c *composite) decide(parts []*Result) {
 	c.Action = Unchanged
 	if c.stored == nil {
 		c.Action = Create
@@ -108,15 +108,12 @@ func (c *composite) decide(parts []*Result, deleted sets.Set[fullName]) {
 	if c.Notes = slices.Concat(c.unknown, c.Notes); len(c.unknown) > 0 && c.Action == Unchanged {
 		c.Action = Unknown
 	}
-	if c.Kind != kindProduct && slices.ContainsFunc(parts, func(r *Result) bool { return endsAccess(r, deleted) }) {
-		c.Action = Suspend
-	}
 }
 
 // endsAccess reports whether a result makes the gateway refuse a credential that it accepts now.
 func endsAccess(r *Result, deleted sets.Set[fullName]) bool {
-	return r.Action == Delete || r.Action != Create && deleted.Has(nameIn(v1alpha1.Group, r.Kind, r.Namespace, r.Name)) ||
-		slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == forProvider+"status" && c.From == gateway.SubscriptionActive })
+	return r.Action == Delete || r.endsLeak || r.Action != Create && deleted.Has(nameIn(v1alpha1.Group, r.Kind, r.Namespace, r.Name)) ||
+		slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == pathStatus && c.From == gateway.SubscriptionActive })
 }
 
 func storedCondition(object fields, kind string) condition {

@@ -25,7 +25,6 @@ import (
 	"strings"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
@@ -55,7 +54,7 @@ func (it *item) refuseWithdrawalWithoutEffect(now time.Time) {
 }
 
 // refuseWithdrawalWithoutEffect refuses a grant that stays, a new denial that matches nothing or has expired,
-// and the suspension of a paused access.
+// and the suspension or leak of a paused access.
 func (c *composite) refuseWithdrawalWithoutEffect(now time.Time) {
 	existsBeforeAndAfter := c.stored != nil && !c.Pruned
 	wouldPass := c.Action == Unchanged || c.Action == Update
@@ -64,8 +63,9 @@ func (c *composite) refuseWithdrawalWithoutEffect(now time.Time) {
 	}
 	isSuspended, _ := fieldsAt(c.object, "spec")["suspended"].(bool)
 	wasSuspended, _ := fieldsAt(c.stored, "spec")["suspended"].(bool)
-	suspendsWhilePaused := isSuspended && !wasSuspended && meta.IsPaused(&unstructured.Unstructured{Object: c.object})
-	if c.keepsGrant || suspendsWhilePaused {
+	after, before := &unstructured.Unstructured{Object: c.object}, &unstructured.Unstructured{Object: c.stored}
+	withdraws := isSuspended && !wasSuspended || reportsNewLeak(after.GetAnnotations(), before.GetAnnotations())
+	if c.keepsGrant || withdraws && c.isPaused() {
 		c.Action = Refused
 		c.note(noEffect)
 	}

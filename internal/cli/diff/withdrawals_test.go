@@ -38,6 +38,7 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 	)
 	denying := func(entry string) string { return productYAML + "  denials: [" + stale + ", " + entry + "]\n" }
 	revoked := strings.Replace(subscription, "applicationId: own", "applicationId: own, status: REVOKED", 1)
+	leaked := strings.Replace(paused, "'true'", "'true', gateway.apiplatform.crossplane.io/leaked: "+strings.Repeat("a", 64), 1)
 	w := newWorld(t, emulator.InPlace)
 	w.offer(teamYAML + denying("") + homeYAML + guestsYAML + waitingYAML + subscription)
 
@@ -46,19 +47,21 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 		code        int
 		hasNoEffect bool
 	}{
-		"MistypedName":   {denying("{namespace: team, name: ap, plan: free}"), 1, true},
-		"OtherPlan":      {denying("{namespace: team, name: app, plan: gold}"), 1, true},
-		"UnknownPlan":    {denying("{namespace: team, name: app, plan: fre}"), 1, true},
-		"Holder":         {denying("{namespace: team, name: app, plan: free}"), 1, false},
-		"Request":        {denying("{namespace: team, name: new, plan: gold}"), 0, false},
-		"Expired":        {denying("{namespace: team, name: app, plan: free, expiresAt: '2020-01-01T00:00:00Z'}"), 1, true},
-		"ChangedExpiry":  {strings.Replace(denying(""), "2020-", "2021-", 1), 1, true},
-		"OlderDenial":    {denying(""), 0, false},
-		"PausedAccess":   {strings.NewReplacer("{name: home}", "{name: home"+paused, "plan: free", "plan: free, suspended: true").Replace(homeYAML), 1, true},
-		"PausedRevoked":  {strings.Replace(revoked, "metadata: {name: own}", "metadata: {name: own"+paused, 1), 1, true},
-		"OnlyPaused":     {strings.Replace(subscription, "metadata: {name: own}", "metadata: {name: own"+paused, 1), 0, false},
-		"ObserveRevoked": {strings.Replace(revoked, "spec: {", "spec: {managementPolicies: [Observe], ", 1), 1, true},
-		"Revoked":        {revoked, 0, false},
+		"MistypedName":     {denying("{namespace: team, name: ap, plan: free}"), 1, true},
+		"OtherPlan":        {denying("{namespace: team, name: app, plan: gold}"), 1, true},
+		"UnknownPlan":      {denying("{namespace: team, name: app, plan: fre}"), 1, true},
+		"Holder":           {denying("{namespace: team, name: app, plan: free}"), 1, false},
+		"Request":          {denying("{namespace: team, name: new, plan: gold}"), 0, false},
+		"Expired":          {denying("{namespace: team, name: app, plan: free, expiresAt: '2020-01-01T00:00:00Z'}"), 1, true},
+		"ChangedExpiry":    {strings.Replace(denying(""), "2020-", "2021-", 1), 1, true},
+		"OlderDenial":      {denying(""), 0, false},
+		"PausedAccess":     {strings.NewReplacer("{name: home}", "{name: home"+paused, "plan: free", "plan: free, suspended: true").Replace(homeYAML), 1, true},
+		"PausedRevoked":    {strings.Replace(revoked, "metadata: {name: own}", "metadata: {name: own"+paused, 1), 1, true},
+		"PausedLeak":       {strings.Replace(subscription, "metadata: {name: own}", "metadata: {name: own"+leaked, 1), 1, true},
+		"PausedAccessLeak": {strings.Replace(homeYAML, "{name: home}", "{name: home"+leaked, 1), 1, true},
+		"OnlyPaused":       {strings.Replace(subscription, "metadata: {name: own}", "metadata: {name: own"+paused, 1), 0, false},
+		"ObserveRevoked":   {strings.Replace(revoked, "spec: {", "spec: {managementPolicies: [Observe], ", 1), 1, true},
+		"Revoked":          {revoked, 0, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: tc.files}, "-f", "-", "-o", "markdown", "--fail-on", "refused,conflict,delete,suspend")

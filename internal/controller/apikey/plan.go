@@ -23,6 +23,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
@@ -45,7 +46,10 @@ func (e *external) Plan(_ apiKey) plan.Plan {
 	case e.Policies.ShouldUpdate():
 		p.Steps = []plan.Step{describe(e.cr, s)}
 	}
-	if creates || len(p.Steps) > 0 && slices.Contains(s.differences, convert.APIKeyFieldValue) {
+	if s.reason == plan.Leaked {
+		e.describeLeak(&p, s)
+	}
+	if creates || s.createFollows || len(p.Steps) > 0 && slices.Contains(s.differences, convert.APIKeyFieldValue) {
 		after := e.cr.DeepCopy()
 		after.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: s.id.Name, ParentKind: string(s.id.Parent.Kind), ParentID: s.id.Parent.Handle, Endpoint: e.Target.Endpoint}
 		// Ready may still say that the key was deleted, and the preview of an LlmProxy would act on that.
@@ -53,6 +57,20 @@ func (e *external) Plan(_ apiKey) plan.Plan {
 		p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "parent and name", Value: s.id.Parent.Path() + "/" + s.id.Name}}}
 	}
 	return p
+}
+
+// describeLeak adds to a plan what is left once a step has deleted the leaked keys.
+func (e *external) describeLeak(p *plan.Plan, s step) {
+	left := slices.DeleteFunc(slices.Clone(s.keys.all()), func(k gateway.APIKey) bool { return slices.Contains(s.remove, k.Name) })
+	p.EndsLeak, p.Key.Closes = true, len(left) == 0 && !s.createFollows
+	problem := s.value.problem
+	if s.value.leaked != "" {
+		// The value's own problem describes the keys before the step.
+		problem = e.ownValueLeaked(e.cr.Spec.ForProvider.APIKeySecretRef.Name, left)
+	}
+	if problem != nil && !e.suspended() {
+		p.Result = &plan.Result{Resource: e.cr.DeepCopy(), Problem: &plan.Problem{Reason: problem.Reason, Message: problem.Message}}
+	}
 }
 
 var deletionNotes = map[plan.Reason]string{

@@ -116,6 +116,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if in.Baseline, err = e.followRenamedAPI(ctx, in); err != nil {
 		return nil, err
 	}
+	refusedEdit := checkImmutable(e.CR, in.Baseline, in.Desired, &gateway.Subscription{})
 	in.Desired = desiredForRecreate(in.Baseline, in.Desired)
 
 	// The baseline may be from a backup, and a later subscription may have replaced the recorded subscription.
@@ -134,6 +135,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if o, err = e.observeRestoredToken(ctx, in); o != nil || err != nil {
 		return o, err
 	}
+	in.Immutable = refusedEdit
 	return e.prepareCreate(ctx, in, keepToken)
 }
 

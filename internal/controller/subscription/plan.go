@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
@@ -87,6 +88,9 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 			API: a.APIID, NewPlan: a.PlanID, Application: a.ApplicationID, Siblings: a.Known, IDTaken: !a.AbsentBefore,
 			MayAdopt: e.owners.AdoptionPolicy() != v1alpha1.SubscriptionAdoptNever,
 		}
+		if refused := o.create.Immutable; refused != nil {
+			p.Subscription.Immutable = &plan.Problem{Reason: refused.Reason, Message: refused.Message}
+		}
 	case o.change != nil:
 		e.updater.Describe(&p, *o.change)
 	case o.check != nil && o.check.ofSpec != nil:
@@ -100,7 +104,22 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 	case o.replace != nil && !o.replace.Waits():
 		e.replacer.Describe(&p, *o.replace)
 	}
+	if len(p.Steps) > 0 {
+		e.describeLeaks(&p, cr)
+	}
 	return p
+}
+
+// describeLeaks adds to a plan how the resource's leaks end.
+func (e *external) describeLeaks(p *plan.Plan, cr *v1alpha1.Subscription) {
+	leaks, status := e.leaks.State(), cr.Status.AtProvider.Status
+	p.EndsLeak = leaks.Closing
+	// A leak only postpones an activation. After a restore, that activation may undo a revocation.
+	postponed := leaks.ClosesOwned || leaks.Undecided || e.observation.check != nil
+	hasGoodToken := leaks.SpecIsGood || spec.GeneratesToken(cr)
+	if postponed && hasGoodToken && leaks.Status == gateway.SubscriptionActive && status != gateway.SubscriptionActive {
+		p.Subscription.ActivatesFrom = status
+	}
 }
 
 // RecallToken tells the plugin's diff command which token was applied last, as a running provider would

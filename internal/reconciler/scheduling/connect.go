@@ -57,10 +57,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	if meta.WasDeleted(mg) && (stateFrom(ctx).Deleted || !c.kind.MayOwn(mg)) {
 		return noopClient[T]{}, nil
 	}
-	c.options.Products.AwaitList(ctx, mg)
-	stateFrom(ctx).veto = c.kind.judge(ctx, c.options, mg)
-	c.kind.recordVeto(ctx, mg)
-	c.recordLeaks(ctx, mg)
+	c.prepare(ctx, mg)
 	external, policies, err := c.connect(ctx, mg)
 	if end := c.endingDespite(ctx, mg, err); end != nil {
 		err = c.closeExcluded(ctx, mg, *end, err)
@@ -82,6 +79,15 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		TypedExternalClient: external, policies: policies, recorder: c.recorder, log: c.logFor(mg), shown: c.kind.Shown, freshClient: c.freshClient,
 		onConflict: func() { c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind)) },
 	}, nil
+}
+
+// prepare gives a resource the facts that are not in its spec: its product's veto, and its reported leaks.
+// Kind.Preview calls it too, so a step that changes what Observe decides belongs here.
+func (c *Connector[T]) prepare(ctx context.Context, mg T) {
+	c.options.Products.AwaitList(ctx, mg)
+	stateFrom(ctx).veto = c.kind.judge(ctx, c.options, mg)
+	c.kind.recordVeto(ctx, mg)
+	c.recordLeaks(ctx, mg)
 }
 
 func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], managed.ManagementPoliciesChecker, error) {

@@ -1,0 +1,87 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+)
+
+// loadProduct shows the controllers the product that a resource was composed for, as the change leaves it. If that
+// product is missing or cannot be read, its last answer in status.grant stands, as it does in the provider.
+func (p *preview) loadProduct(ctx context.Context, mg managedResource) {
+	key, composed := products.NameOf(mg)
+	name := nameIn(groupAccess, kindProduct, key.Namespace, key.Name)
+	if !composed || p.loadedProducts.Has(name) {
+		return
+	}
+	p.loadedProducts.Insert(name)
+	product := &unstructured.Unstructured{}
+	if i := slices.IndexFunc(p.composites, func(c *composite) bool { return c.name == name && c.Action != Unknown }); i >= 0 {
+		product.Object = p.composites[i].observed()
+	} else if product, _ = p.readObject(ctx, groupAccess+"/"+v1alpha1.Version, name); product == nil {
+		return
+	}
+	_ = p.options.Products.Set(product) // A product that cannot be decoded counts as missing.
+}
+
+// addVetoed adds the Subscriptions and ApiKeys that the provider may suspend or resume although Crossplane leaves
+// their specs alone: those of a paused access, and those that are under a veto now.
+func (p *preview) addVetoed() {
+	if p.stored == nil {
+		return
+	}
+	byComposer, compared := map[fullName]*composite{}, map[fullName]bool{}
+	for _, c := range p.composites {
+		byComposer[c.composer()] = c
+	}
+	for _, it := range p.items {
+		compared[it.name()] = true
+	}
+	for _, r := range p.stored.Resources {
+		composer, _ := composerOf(r)
+		c, name := byComposer[composer], managedName(string(r.Kind), r)
+		if c == nil || c.Kind == kindProduct || compared[name] || meta.WasDeleted(r) {
+			continue
+		}
+		if c.isPaused() || isVetoed(r.Managed) {
+			it := p.add(name.objectName, r.Managed, r.Managed)
+			it.ComposedBy, it.indirect, it.cause = c.String(), true, "the provider follows the APIProduct without waiting for Crossplane"
+		}
+	}
+}
+
+func (c *composite) isPaused() bool {
+	return meta.IsPaused(&unstructured.Unstructured{Object: c.object})
+}
+
+func isVetoed(mg managedResource) bool {
+	var g *v1alpha1.ProductGrant
+	switch mg := mg.(type) {
+	case *v1alpha1.Subscription:
+		g = mg.Status.Grant
+	case *v1alpha1.ApiKey:
+		g = mg.Status.Grant
+	}
+	return g != nil && g.Withdrawn != ""
+}
