@@ -34,6 +34,7 @@ limitations under the License.
 //   - facts.go and credentials.go add the refusals that the provider learns of only by a write.
 //   - settle.go decides between writes that want the same name, and effects.go shows the others to
 //     the resources that depend on them.
+//   - closedplans.go names the subscribers whose plan stops taking new subscriptions.
 //   - routes.go finds the routes that would be shared after all writes.
 //   - changes.go and literals.go mask values, and report.go and markdown.go print.
 package diff

@@ -21,6 +21,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"slices"
 	"strconv"
 	"strings"
@@ -77,7 +78,7 @@ func (s *site) readPlans(ctx context.Context, at *gateway.Client) error {
 	}
 	listed, err := at.ListSubscriptionPlans(ctx)
 	if err == nil {
-		s.plans = append([]gateway.SubscriptionPlan{}, listed...)
+		s.plansBefore, s.plans = listed, append([]gateway.SubscriptionPlan{}, listed...)
 	}
 	return err
 }
@@ -92,6 +93,7 @@ func (s *site) readOffers(ctx context.Context, at *gateway.Client) {
 	for _, api := range listed {
 		s.offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
 	}
+	s.offeredBefore = maps.Clone(s.offered)
 }
 
 // planName returns the name of the plan with an ID, or else the ID.
@@ -154,42 +156,15 @@ func checkPlan(ctx context.Context, it *item, api, planID string) error {
 		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway has no plan with the ID %q; correct spec.forProvider.subscriptionPlanId", planID)
 	}
 	s.readOffers(ctx, it.connection.Client)
-	switch plan, offered := s.plans[i], s.offered[api]; {
-	case plan.Status == string(v1alpha1.SubscriptionPlanInactive):
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the plan %q is INACTIVE, so it takes no new subscriptions; make it ACTIVE, or choose another plan", plan.PlanName)
-	case len(offered) > 0 && !hasPlanName(offered, plan.PlanName):
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the API %q does not offer the plan %q, only %s; add the plan to the API, or choose one of those", api, plan.PlanName, strings.Join(offered, ", "))
+	offer := offerOf(s.plans[i], api, s.offered)
+	switch why := offer.WhyClosed(); {
+	case why == "":
+		return nil
+	case offer.PlanStatus == string(v1alpha1.SubscriptionPlanInactive):
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s, so it takes no new subscriptions; make it ACTIVE, or choose another plan", why)
+	default:
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s, only %s; add the plan to the API, or choose one of those", why, strings.Join(offer.Offered, ", "))
 	}
-	return nil
-}
-
-// noteRenamedPlans names the APIs that stop offering a plan, because they list only its former name.
-func (p *preview) noteRenamedPlans(ctx context.Context) {
-	for _, it := range p.items {
-		stored, ok := it.stored.(*v1alpha1.SubscriptionPlan)
-		if !ok || it.Action != Update || it.result == nil {
-			continue
-		}
-		after, ok := it.result.Resource.(*v1alpha1.SubscriptionPlan)
-		if !ok || after.Status.AtProvider.PlanName == stored.Status.AtProvider.PlanName {
-			continue
-		}
-		it.site.readOffers(ctx, it.connection.Client)
-		var apis []string
-		for api, offered := range it.site.offered {
-			if hasPlanName(offered, stored.Status.AtProvider.PlanName) && !hasPlanName(offered, after.Status.AtProvider.PlanName) {
-				apis = append(apis, api)
-			}
-		}
-		if len(apis) > 0 {
-			it.note("these APIs will refuse new subscriptions with this plan, because their subscriptionPlans have only its former name: " +
-				firstOf(apis) + "; add the new name there")
-		}
-	}
-}
-
-func hasPlanName(offered []string, planName string) bool {
-	return slices.ContainsFunc(offered, func(name string) bool { return strings.EqualFold(name, planName) })
 }
 
 // checkSecrets refuses a spec whose expressions name a secret that the gateway will not have.

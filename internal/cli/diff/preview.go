@@ -176,7 +176,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		again = deletions.proceed(ctx) || again
 	}
 	p.reportSharedRoutes(ctx)
-	p.noteRenamedPlans(ctx)
+	p.noteClosedPlans(ctx)
 	deletions.finish()
 	p.warnOfGuesses()
 

@@ -43,6 +43,9 @@ type site struct {
 	plansAt *connection.Gateway
 	// offered has the plans of each API after the predicted writes, by handle.
 	offered map[string][]string
+	// plansBefore and offeredBefore are plans and offered as the gateway has them now.
+	plansBefore   []gateway.SubscriptionPlan
+	offeredBefore map[string][]string
 	// secrets has the lower-case handles of the gateway's secrets, and newSecrets the predicted ones.
 	secrets, newSecrets map[string]bool
 	// policies has the policies that objects at the gateway use.

@@ -41,7 +41,7 @@ func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
-		{"expiry", checkExpiry}, {"fields", checkFields}, {"owners", checkOwners},
+		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners},
 	}
 }
 
@@ -252,7 +252,7 @@ func checkExpiry(out findings, f *facts) {
 	out.group(Warning, "trusted certificates"+when, "Put the renewed certificate into the Certificate or its Secret, or upload it to the gateway.", certificates)
 	out.group(Warning, "gateway identities"+when, "Backends refuse an expired identity: renew the Secret in the Certificate's tlsSecretRef, or the identity at the gateway.", identities)
 	out.group(Warning, "keys"+when, "Set a later expiry, rotate a key that has expiresIn, or delete the key; an expired key still counts against the quota.", keys)
-	out.group(Warning, "active plans"+when, "The gateway does not enforce a plan's expiryTime: set a later time, or set the plan to INACTIVE and move its subscriptions.", plans)
+	out.group(Warning, "active plans"+when, "The gateway does not enforce a plan's expiryTime: set a later time, or move its subscriptions and then set the plan to INACTIVE.", plans)
 	out.group(Warning, "Subscriptions"+when, "If access is to go on, set a later spec.expiresAt.", subscriptions)
 	accesses.report(out)
 }

@@ -43,7 +43,7 @@ type Command struct {
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"resources,access,owners,policies,contexts,startup,capacity,expiry,fields,permissions,approvals" help:"Checks to leave out: resources, access, owners, policies, contexts, startup, capacity, expiry, fields, permissions or approvals." placeholder:"CHECK"`
+	Skip   []string `enum:"resources,access,owners,policies,contexts,startup,capacity,expiry,plans,fields,permissions,approvals" help:"Checks to leave out: resources, access, owners, policies, contexts, startup, capacity, expiry, plans, fields, permissions or approvals." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.

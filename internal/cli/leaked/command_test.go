@@ -133,15 +133,24 @@ func TestLeaked(t *testing.T) {
 		given               func(*testing.T, *world)
 		want                want
 	}{
-		"Current":  {stdin: "Bearer s3cret-current\n", want: want{0, "new value to Secret partner", current}},
-		"GitLine":  {reason: "The line has the earlier leaks too.", stdin: "s3cret-current", want: want{0, `leaked: "` + sums("s3cret-ended", "s3cret-current") + `"`, current}},
-		"Previous": {stdin: "s3cret-previous", want: want{0, "current one keeps working", []string{"Subscription partner " + sums("s3cret-previous")}}},
-		"Own":      {stdin: "Bearer s3cret:own", want: want{0, "Put a new value into Secret mine", []string{"Subscription own " + sums("Bearer s3cret:own")}}},
-		"Ended":    {stdin: "s3cret-ended", want: want{0, "reported before", nil}},
-		"Nobody":   {stdin: "s3cret", want: want{1, "No owner found", nil}},
-		"Composed": {reason: "The access goes first.", stdin: "s3cret-jukebox", want: want{0, "annotation of APIAccess shop/jukebox", []string{"APIAccess jukebox " + jukebox, "Subscription jukebox-x1 " + jukebox}}},
-		"Team":     {stdin: "s3cret-jukebox", args: "-n shop", given: team("shop"), want: want{0, "is ended", []string{"APIAccess jukebox " + jukebox}}},
-		"Claim":    {args: "-n mobile apiaccess/player", given: team("mobile"), want: want{0, "is ended", []string{"APIAccess player " + sums("s3cret-player")}}},
+		"Current":         {stdin: "Bearer s3cret-current\n", want: want{0, "new value to Secret partner", current}},
+		"GitLine":         {reason: "The line has the earlier leaks too.", stdin: "s3cret-current", want: want{0, `leaked: "` + sums("s3cret-ended", "s3cret-current") + `"`, current}},
+		"Previous":        {stdin: "s3cret-previous", want: want{0, "current one keeps working", []string{"Subscription partner " + sums("s3cret-previous")}}},
+		"Own":             {stdin: "Bearer s3cret:own", want: want{0, "Put a new value into Secret mine", []string{"Subscription own " + sums("Bearer s3cret:own")}}},
+		"Ended":           {stdin: "s3cret-ended", want: want{0, "reported before", nil}},
+		"Nobody":          {stdin: "s3cret", want: want{1, "No owner found", nil}},
+		"Composed":        {reason: "The access goes first.", stdin: "s3cret-jukebox", want: want{0, "annotation of APIAccess shop/jukebox", []string{"APIAccess jukebox " + jukebox, "Subscription jukebox-x1 " + jukebox}}},
+		"Team":            {stdin: "s3cret-jukebox", args: "-n shop", given: team("shop"), want: want{0, "is ended", []string{"APIAccess jukebox " + jukebox}}},
+		"Claim":           {args: "-n mobile apiaccess/player", given: team("mobile"), want: want{0, "is ended", []string{"APIAccess player " + sums("s3cret-player")}}},
+		"PlanMayBeClosed": {stdin: "s3cret-current", want: want{0, "needs a plan that takes new subscriptions", current}},
+		"PlanIsClosed": {
+			stdin: "s3cret-current", want: want{0, "no new token until you open its plan", current},
+			given: func(t *testing.T, w *world) {
+				s := &v1alpha1.Subscription{}
+				s.Namespace, s.Name = "default", "partner"
+				must(t, w.Patch(t.Context(), s, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":[{"type":"Applied","status":"False","reason":"PlanMissing"}]}}`))))
+			},
+		},
 		"AccessByName": {
 			reason: "The Subscription's annotation needs no Crossplane.", args: "-n shop apiacc/jukebox",
 			want: want{0, "is ended", []string{"APIAccess jukebox " + jukebox, "Subscription jukebox-x1 " + jukebox}},

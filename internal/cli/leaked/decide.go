@@ -32,6 +32,8 @@ type report struct {
 	fingerprints []string
 	// next is what the user does once the values are ended.
 	next string
+	// needsSuccessor is true if the owner has to get a new value.
+	needsSuccessor bool
 	// gaps describe the values that the report does not end.
 	gaps []string
 
@@ -61,6 +63,7 @@ func decideValues(o credential.Owner, values []credential.Value) *report {
 		}
 		return r
 	}
+	r.needsSuccessor = true
 	own := o.OwnSecret
 	if values[inUse].Secret != o.ConnectionSecret {
 		own = values[inUse].Secret // An access may name a Secret that its Subscription does not read yet.

@@ -211,11 +211,24 @@ func (in incident) outcome(r *report) []string {
 	if len(r.fingerprints) == 0 || !r.isEnded() {
 		return nil
 	}
-	lines := []string{fmt.Sprintf("%s: %s", r.owner, in.verdict(r)), "  " + r.next}
+	lines := append([]string{fmt.Sprintf("%s: %s", r.owner, in.verdict(r))}, r.nextSteps()...)
 	if r.accessErr != nil {
 		lines = append(lines, fmt.Sprintf("  %s was not annotated: %v", r.inGit(), r.accessErr))
 	}
 	return append(lines, r.reminder()...)
+}
+
+// nextSteps says how the owner gets a new value. The command does not wait for that value, so it promises none.
+func (r *report) nextSteps() []string {
+	if _, isKey := r.owner.Object.(*v1alpha1.ApiKey); isKey || !r.needsSuccessor {
+		return []string{"  " + r.next}
+	}
+	if s, ok := r.owner.Object.(*v1alpha1.Subscription); ok {
+		if applied := s.GetCondition(v1alpha1.TypeApplied); applied.Reason == v1alpha1.ReasonPlanMissing {
+			return []string{"  It gets no new token until you open its plan or choose another: " + applied.Message, "  After that: " + r.next}
+		}
+	}
+	return []string{"  " + r.next, "  Check that it becomes Ready. Before gateway 2026.10.0, a new token needs a plan that takes new subscriptions."}
 }
 
 // verdict calls a value ended only if every resource with that value refuses it.

@@ -197,6 +197,10 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 			event.Normal("Withdrawn", "Suspended the subscription, because "+e.Veto.Cause))
 	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !spec.Replaceable(cr):
 		c.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"
+		fallthrough
+	default:
+		// Closing a plan is an ordinary commit, and the token keeps working, so this is only a warning.
+		c.Message = conditions.JoinNotes(c.Message, e.references.ExplainClosedPlan(ctx))
 	}
 	// The warning comes first, because the rest of the message may say that access has ended.
 	c.Message = e.owners.WithUnowned(conditions.JoinNotes(e.references.ExplainOpenAPI(ctx), c.Message))

@@ -63,24 +63,27 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		MayOwn:           records.MayOwn,
-		Occupies:         occupies,
-		Awaits:           awaits,
-		Secrets:          secretNames,
-		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string { return owner.Fingerprint(ctx, kube, cr) },
-		ShouldRetry:      c.shouldRetry,
-		Due:              dueTimes,
-		Leaks:            func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
-		Composable:       composable(),
-		Close:            c.closeExcluded,
-		Shown:            shown,
-		BeforeRemoval:    passSecretOn,
-		Forget:           c.forget,
+		MayOwn:   records.MayOwn,
+		Occupies: occupies,
+		Awaits:   awaits,
+		Secrets:  secretNames,
+		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string {
+			return owner.Fingerprint(ctx, kube, cr) + references.WhyPlanIsClosed(ctx, kube, cr)
+		},
+		ShouldRetry:   c.shouldRetry,
+		Due:           dueTimes,
+		Leaks:         func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
+		Composable:    composable(),
+		Close:         c.closeExcluded,
+		Shown:         shown,
+		BeforeRemoval: passSecretOn,
+		Forget:        c.forget,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
-			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer), references.IndexOpenAPIs(ctx, indexer))
+			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer), references.IndexOffers(ctx, indexer), references.IndexOpenAPIs(ctx, indexer))
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())
+	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchOpenAPIs(k, kube)
 	return k

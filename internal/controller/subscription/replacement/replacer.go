@@ -98,6 +98,8 @@ func (r *Replacer) Describe(p *plan.Plan, step Step) {
 	write := plan.Step{Action: plan.Update}
 	if _, planOrToken := step.Changes(); r.Gateway.UpdatesOnlyStatus() && len(planOrToken) > 0 {
 		write = plan.Step{Action: plan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
+	}
+	if overlaps := step.Token.State == token.Changed && r.Wanted() && r.CR.Status.Replacement == nil; overlaps || write.Action == plan.Replace {
 		// The gateway checks the plan of a new subscription, even if that is the present plan.
 		p.Subscription.NewPlan = step.Live.SubscriptionPlanID
 	}
