@@ -32,9 +32,9 @@ func TestClosedPlans(t *testing.T) {
 	}
 	for _, p := range f.gw.Plans() {
 		for _, api := range []string{"books", "music"} {
-			id := api + "-" + p.Name
-			f.gw.AddSubscription(emulator.Subscription{ID: id, APIID: api, PlanID: p.ID}, "SECRET-"+id)
-			f.gw.AddSubscription(emulator.Subscription{APIID: api, PlanID: p.ID, Status: "REVOKED"}, "SECRET-revoked-"+id)
+			id := api + "-" + p.PlanName
+			f.gw.AddSubscription(emulator.Subscription{ID: id, APIID: api, SubscriptionPlanID: p.ID}, "SECRET-"+id)
+			f.gw.AddSubscription(emulator.Subscription{APIID: api, SubscriptionPlanID: p.ID, Status: "REVOKED"}, "SECRET-revoked-"+id)
 		}
 	}
 	f.gw.AddSubscription(emulator.Subscription{APIID: "books"}, "SECRET-without-plan")
