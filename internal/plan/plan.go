@@ -47,6 +47,9 @@ type Plan struct {
 
 	// EndsLeak is true if the steps end a token or key that is reported as leaked.
 	EndsLeak bool
+	// Resumes is true if the steps make the gateway accept a token or key that the resource had, and that
+	// the gateway refuses now. A new value resumes nothing.
+	Resumes bool
 
 	// Result is what other resources can notice once the steps are carried out. Optional.
 	Result *Result

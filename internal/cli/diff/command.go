@@ -38,7 +38,7 @@ type Command struct {
 	Filename  []string `help:"File or folder with manifests, or - for standard input. Can be repeated." placeholder:"PATH" required:"" sep:"none" short:"f" type:"path" xor:"files"`
 	Kustomize string   `help:"Folder with a kustomization to build, without remote bases and plugins." placeholder:"DIR" required:"" short:"k" type:"path" xor:"files"`
 	Base      []string `help:"The files before the change: a file, a folder or a kustomization. What only they have counts as pruned. Can be repeated." placeholder:"PATH" sep:"none" type:"path"`
-	FailOn    []Action `enum:"create,update,replace,delete,suspend,open,conflict,refused,unknown" help:"Only these outcomes give exit code 1: ${enum}. Default: all." placeholder:"LIST"`
+	FailOn    []Action `enum:"create,update,replace,delete,suspend,resume,open,conflict,refused,unknown" help:"Only these outcomes give exit code 1: ${enum}. Default: all." placeholder:"LIST"`
 	Output    string   `default:"text" enum:"text,json,markdown" help:"Format: text, json, or markdown for a comment on a pull request." short:"o"`
 
 	connect.Flags `embed:""`

@@ -35,6 +35,7 @@ limitations under the License.
 //   - settle.go decides between writes that want the same name, and effects.go shows the others to
 //     the resources that depend on them.
 //   - closedplans.go names the subscribers whose plan stops taking new subscriptions.
+//   - withdrawals.go finds the withdrawals without effect, and resume.go the access that returns.
 //   - routes.go finds the routes that would be shared after all writes.
 //   - changes.go and literals.go mask values, and report.go and markdown.go print.
 package diff

@@ -120,7 +120,8 @@ func (p *preview) checkSubscription(ctx context.Context, it *item, s *plan.Subsc
 	if err := checkPlan(ctx, it, s.API, s.NewPlan); err != nil {
 		return err
 	}
-	if it.sendsCredential() {
+	// A resource without a subscription has no API in its plan, and only checks a leaked token.
+	if it.sendsCredential() && s.API != "" {
 		p.claimCredential(ctx, it, s.API)
 	}
 	isOwned := func(id string) bool {

@@ -25,6 +25,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -56,6 +57,15 @@ func (w *world) passes(credential string) bool {
 func (w *world) backUp() (restore func(withStatus bool)) {
 	ours := v1alpha1.SchemeGroupVersion.String()
 	saved := slices.Concat(w.list("v1", kindSecret), w.list(ours, v1alpha1.SubscriptionKind), w.list(ours, v1alpha1.ApiKeyKind))
+	// After a restore, the provider compares a token's age with the gateway's times. So the backup needs the
+	// gateway's clock in place of the real clock of subscriptionKind.
+	for _, o := range saved {
+		for _, path := range [][]string{{"metadata", "annotations", v1alpha1.AnnotationTokenIssuedAt}, {"status", "atProvider", "tokenIssuedAt"}} {
+			if issued, _ := time.Parse(time.RFC3339, textAt(o.Object, path...)); issued.After(w.Now()) {
+				w.must(unstructured.SetNestedField(o.Object, w.Now().Add(-time.Hour).Format(time.RFC3339), path...))
+			}
+		}
+	}
 	return func(withStatus bool) {
 		for _, o := range saved {
 			now := o.DeepCopy()
@@ -132,8 +142,6 @@ func eachHolder(t *testing.T, name string, test func(w *world, h holder, value s
 			t.Run(name+"/"+holderName+"/"+gatewayName, func(t *testing.T) {
 				t.Parallel()
 				w := newWorld(t, generation)
-				// After a restore, the provider compares the gateway's times with the real clock of subscriptionKind.
-				w.SetTime(time.Now())
 				w.sync("", h.files())
 				value := w.credentialOf(h.kind, "shop")
 				if !w.passes(value) || w.passes("wrong") {
@@ -187,7 +195,7 @@ func TestLeaksAndRestores(t *testing.T) {
 			restore(withStatus)
 			// The manual asks for this if a replacement has given a subscription a new ID.
 			w.EditConfig(func(c *configs.ClusterProviderConfig) { c.Spec.Ownership = configs.OwnershipExclusive })
-			if r := w.play(h, files); comesBack(r) || w.passes(value) {
+			if r := w.play(h, files); comesBack(r) || r.Resumes || w.passes(value) {
 				w.t.Errorf("the leaked value passes: %t, and diff predicted %+v", w.passes(value), r)
 			}
 		})
@@ -196,7 +204,7 @@ func TestLeaksAndRestores(t *testing.T) {
 			w.sync("", h.files(leaking(value)))
 			restore(withStatus)
 			// A replaced subscription is created again, but with a new token.
-			if r := w.play(h, h.files()); w.passes(value) && !comesBack(r) {
+			if r := w.play(h, h.files()); w.passes(value) && !(comesBack(r) && r.Resumes) {
 				w.t.Errorf("the leaked value passes, but diff predicted %+v", r)
 			}
 		})
@@ -206,7 +214,7 @@ func TestLeaksAndRestores(t *testing.T) {
 			restore, value := w.backUp(), w.credentialOf(h.kind, "shop")
 			w.sync("", h.files(replaced, h.suspend))
 			restore(withStatus)
-			if r := w.play(h, h.files(replaced)); !comesBack(r) || !w.passes(value) {
+			if r := w.play(h, h.files(replaced)); !comesBack(r) || !r.Resumes || !w.passes(value) {
 				w.t.Errorf("the suspended value passes: %t, and diff predicted %+v", w.passes(value), r)
 			}
 		})

@@ -185,6 +185,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		results = append(results, it.Result)
 	}
 	for _, it := range p.items {
+		p.noteResumption(it)
 		it.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
 		if it.indirect {
 			it.note(cmp.Or(it.cause, "it is not in the files, but reads a Secret or ConfigMap that they change"))

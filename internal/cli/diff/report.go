@@ -45,8 +45,11 @@ const (
 	Unchanged Action = "unchanged"
 )
 
-// open is a value of --fail-on for the updates that have Opens.
-const open Action = "open"
+// These values of --fail-on select the results that have Opens or Resumes.
+const (
+	open   Action = "open"
+	resume Action = "resume"
+)
 
 func (a Action) words() string {
 	if a == Unknown {
@@ -68,6 +71,8 @@ type Result struct {
 	Notes   []string `json:"notes,omitempty"`
 	// Opens is true for an update after which anybody can make a call that was refused.
 	Opens bool `json:"opens,omitempty"`
+	// Resumes is true if a token or key that the gateway refuses now would work again.
+	Resumes bool `json:"resumes,omitempty"`
 	// Pruned is true for a resource that leaves the cluster, whatever happens at the gateway.
 	Pruned bool `json:"pruned,omitempty"`
 	// Dependents are deleted by the gateway together with the resource's object.
@@ -187,7 +192,8 @@ func (r Report) has(outcomes []Action) bool {
 	}
 	return slices.ContainsFunc(outcomes, func(a Action) bool { return r.Summary[a] > 0 }) ||
 		slices.ContainsFunc(r.Resources, func(r Result) bool {
-			return r.Opens && slices.Contains(outcomes, open) || r.partlyRefused && slices.Contains(outcomes, Refused)
+			return r.Opens && slices.Contains(outcomes, open) || r.Resumes && slices.Contains(outcomes, resume) ||
+				r.partlyRefused && slices.Contains(outcomes, Refused)
 		})
 }
 

@@ -57,6 +57,9 @@ func (p *preview) withComposites(results []Result) []Result {
 		if followsParts && slices.ContainsFunc(parts, func(r *Result) bool { return endsAccess(r, p.deleted) }) {
 			c.Action = Suspend
 		}
+		if followsParts && slices.ContainsFunc(parts, func(r *Result) bool { return r.Resumes }) {
+			c.resume("its token or key works again")
+		}
 		c.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
 		if c.indirect && c.isNews() {
 			c.note("it is not in the files")

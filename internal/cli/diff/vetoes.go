@@ -21,10 +21,12 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // loadProduct shows the controllers the product that a resource was composed for, as the change leaves it. If that
@@ -64,7 +66,7 @@ func (p *preview) addVetoed() {
 		if c == nil || c.Kind == kindProduct || compared[name] || meta.WasDeleted(r) {
 			continue
 		}
-		if c.isPaused() || isVetoed(r.Managed) {
+		if c.isPaused() || p.endOf(r.Managed) == v1alpha1.ReasonWithdrawn {
 			it := p.add(name.objectName, r.Managed, r.Managed)
 			it.ComposedBy, it.indirect, it.cause = c.String(), true, "the provider follows the APIProduct without waiting for Crossplane"
 		}
@@ -75,13 +77,7 @@ func (c *composite) isPaused() bool {
 	return meta.IsPaused(&unstructured.Unstructured{Object: c.object})
 }
 
-func isVetoed(mg managedResource) bool {
-	var g *v1alpha1.ProductGrant
-	switch mg := mg.(type) {
-	case *v1alpha1.Subscription:
-		g = mg.Status.Grant
-	case *v1alpha1.ApiKey:
-		g = mg.Status.Grant
-	}
-	return g != nil && g.Withdrawn != ""
+// endOf returns why the access of a stored resource has ended or should end, or "".
+func (p *preview) endOf(mg managedResource) xpv2.ConditionReason {
+	return withdrawal.Judge(mg, "", p.options.Clock.Now()).End.Reason
 }

@@ -46,6 +46,7 @@ func (e *external) Plan(_ apiKey) plan.Plan {
 	case e.Policies.ShouldUpdate():
 		p.Steps = []plan.Step{describe(e.cr, s)}
 	}
+	p.Resumes = len(p.Steps) > 0 && e.revives(s)
 	if s.reason == plan.Leaked {
 		e.describeLeak(&p, s)
 	}
@@ -57,6 +58,13 @@ func (e *external) Plan(_ apiKey) plan.Plan {
 		p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "parent and name", Value: s.id.Parent.Path() + "/" + s.id.Name}}}
 	}
 	return p
+}
+
+// revives reports whether a step sends the resource's former value, which the gateway refuses now.
+func (e *external) revives(s step) bool {
+	hadKey := s.exists || s.baseline.ID != "" || e.cr.Status.Deployed
+	sendsFormerValue := s.name != "" && !s.keys.isNew && !hasLeaked(e.cr, s.value.secret)
+	return hadKey && sendsFormerValue && !slices.ContainsFunc(s.keys.all(), worksAt(e.Now()))
 }
 
 // describeLeak adds to a plan what is left once a step has deleted the leaked keys.

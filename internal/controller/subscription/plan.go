@@ -19,6 +19,7 @@ package subscription
 import (
 	"cmp"
 	"context"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -88,6 +89,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 			API: a.APIID, NewPlan: a.PlanID, Application: a.ApplicationID, Siblings: a.Known, IDTaken: !a.AbsentBefore,
 			MayAdopt: e.owners.AdoptionPolicy() != v1alpha1.SubscriptionAdoptNever,
 		}
+		p.Resumes = o.create.Baseline != nil && o.create.status == gateway.SubscriptionActive
 		if refused := o.create.Immutable; refused != nil {
 			p.Subscription.Immutable = &plan.Problem{Reason: refused.Reason, Message: refused.Message}
 		}
@@ -105,9 +107,16 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 		e.replacer.Describe(&p, *o.replace)
 	}
 	if len(p.Steps) > 0 {
+		p.Resumes = p.Resumes || slices.ContainsFunc(p.Steps, activates)
 		e.describeLeaks(&p, cr)
 	}
 	return p
+}
+
+func activates(s plan.Step) bool {
+	return slices.ContainsFunc(s.Changes, func(c plan.Change) bool {
+		return c.Path == plan.ForProvider+spec.FieldStatus && c.To == gateway.SubscriptionActive
+	})
 }
 
 // describeLeaks adds to a plan how the resource's leaks end.
@@ -119,6 +128,8 @@ func (e *external) describeLeaks(p *plan.Plan, cr *v1alpha1.Subscription) {
 	hasGoodToken := leaks.SpecIsGood || spec.GeneratesToken(cr)
 	if postponed && hasGoodToken && leaks.Status == gateway.SubscriptionActive && status != gateway.SubscriptionActive {
 		p.Subscription.ActivatesFrom = status
+		// A subscription that is closed for a leak gets another token first.
+		p.Resumes = p.Resumes || !leaks.ClosesOwned
 	}
 }
 

@@ -95,6 +95,7 @@ func (r *Replacer) Describe(p *plan.Plan, step Step) {
 	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(r.CR.Status.Replacement.Phase) {
 		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.OverlapEnded, Notes: []string{"the overlap ends, so the old token stops working"}})
 	}
+	p.Resumes = step.kind == stepStatus && step.second != nil && step.second.Status != gateway.SubscriptionActive && step.secondStatus == gateway.SubscriptionActive
 	write := plan.Step{Action: plan.Update}
 	if _, planOrToken := step.Changes(); r.Gateway.UpdatesOnlyStatus() && len(planOrToken) > 0 {
 		write = plan.Step{Action: plan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
