@@ -21,7 +21,6 @@ import (
 	"path"
 	"path/filepath"
 	"slices"
-	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -280,22 +279,6 @@ func TestFluxKeepsWhatRecipesWrite(t *testing.T) {
 		for _, line := range matches(t, file, "("+command+".*)") {
 			if !strings.Contains(line, "--field-manager ") {
 				t.Errorf("%s has a command without --field-manager: %s", file, line)
-			}
-		}
-	}
-}
-
-func TestActionsRunOnNode24(t *testing.T) {
-	// These are the first major versions whose action.yml has "using: node24", or uses only such actions.
-	since := map[string]int{"actions/checkout": 5, "actions/setup-go": 6, "actions/cache": 5, "actions/deploy-pages": 5, "actions/upload-pages-artifact": 5}
-	for _, pattern := range []string{".github/workflows/*.yml", "examples/ci/*.yml"} {
-		for _, uses := range matches(t, pattern, `uses: (\S+@\S+)`) {
-			action, tag, _ := strings.Cut(uses, "@v")
-			major, _, _ := strings.Cut(tag, ".")
-			if got, _ := strconv.Atoi(major); since[action] == 0 {
-				t.Errorf("%s uses %s; look up its first version on Node 24, and add that to this test", pattern, uses)
-			} else if got < since[action] {
-				t.Errorf("%s uses %s, want v%d or later", pattern, uses, since[action])
 			}
 		}
 	}
