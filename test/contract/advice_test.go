@@ -27,7 +27,7 @@ import (
 )
 
 // The Subscription names its API by apiId, so no watch of a reference tells it that the advice was followed.
-func TestRevocationOnAnOpenAPI(t *testing.T) {
+func TestRevocationOnAnUnprotectedAPI(t *testing.T) {
 	in(t, emulator.InPlace, func(_ *testing.T, w *world) {
 		a := w.api("api")
 		w.createReady(a)

@@ -42,7 +42,7 @@ func wantNote(t *testing.T, cr *v1alpha1.Subscription, want string) {
 	}
 }
 
-func TestEndedAccessToAnOpenAPI(t *testing.T) {
+func TestEndedAccessToAnUnprotectedAPI(t *testing.T) {
 	for name, end := range map[string]change{
 		"Revoked":  status(v1alpha1.SubscriptionRevoked),
 		"Inactive": status(v1alpha1.SubscriptionInactive),

@@ -64,7 +64,7 @@ func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	}
 	err = e.setError(err, creating)
 	e.setLeak(ctx)
-	e.CR.Status.AtProvider.UnprotectedAPI = e.references.ExplainOpenAPI(ctx) != ""
+	e.CR.Status.AtProvider.UnprotectedAPI = e.references.ExplainUnprotectedAPI(ctx) != ""
 	return err
 }
 
@@ -163,7 +163,7 @@ func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 	case f.Outcome == spec.Replacing:
 		conditions.Set(e.CR, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
 	case f.Outcome == spec.Observed && f.Drift == "":
-		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(e.references.ExplainOpenAPI(ctx)))
+		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(e.references.ExplainUnprotectedAPI(ctx)))
 	case f.Outcome == spec.Observed:
 		conditions.Set(e.CR, xpv2.Available(), conditions.New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", f.Drift))
 		e.drop(v1alpha1.TypeApplied)
@@ -203,7 +203,7 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 		c.Message = conditions.JoinNotes(c.Message, e.references.ExplainClosedPlan(ctx))
 	}
 	// The warning comes first, because the rest of the message may say that access has ended.
-	c.Message = e.owners.WithUnowned(conditions.JoinNotes(e.references.ExplainOpenAPI(ctx), c.Message))
+	c.Message = e.owners.WithUnowned(conditions.JoinNotes(e.references.ExplainUnprotectedAPI(ctx), c.Message))
 	return c
 }
 

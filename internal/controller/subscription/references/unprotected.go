@@ -35,16 +35,16 @@ import (
 
 // Both indexes have the values of apiKey.
 const (
-	// indexOpenAPI finds the RestApis that let some calls pass without a subscription.
-	indexOpenAPI = "references.openAPI"
+	// indexUnprotectedAPI finds the RestApis that let some calls pass without a subscription.
+	indexUnprotectedAPI = "references.unprotectedAPI"
 	// indexEndedOn finds the Subscriptions that deny access to an API.
 	indexEndedOn = "references.endedOn"
 )
 
 func apiKey(endpoint, handle string) string { return endpoint + " " + handle }
 
-// openness returns the validation of a RestApi that lets some calls pass without a subscription, or "".
-func openness(o client.Object) v1alpha1.SubscriptionValidation {
+// weakValidation returns the validation of a RestApi that lets some calls pass without a subscription, or "".
+func weakValidation(o client.Object) v1alpha1.SubscriptionValidation {
 	api, ok := o.(*v1alpha1.RestApi)
 	if !ok || api.Status.AtProvider.SubscriptionValidation == v1alpha1.SubscriptionValidationEnforced {
 		return ""
@@ -64,19 +64,19 @@ func deniesAccess(cr *v1alpha1.Subscription) bool {
 	return status != "" && status != gateway.SubscriptionActive
 }
 
-// IndexOpenAPIs adds the index that ExplainOpenAPI reads.
-func IndexOpenAPIs(ctx context.Context, indexer client.FieldIndexer) error {
-	return errors.Wrap(indexer.IndexField(ctx, &v1alpha1.RestApi{}, indexOpenAPI, func(o client.Object) []string {
-		if openness(o) == "" {
+// IndexUnprotectedAPIs adds the index that ExplainUnprotectedAPI reads.
+func IndexUnprotectedAPIs(ctx context.Context, indexer client.FieldIndexer) error {
+	return errors.Wrap(indexer.IndexField(ctx, &v1alpha1.RestApi{}, indexUnprotectedAPI, func(o client.Object) []string {
+		if weakValidation(o) == "" {
 			return nil
 		}
 		return []string{keyOfAPI(o)}
 	}), "cannot index the RestApis that need no subscription")
 }
 
-// WatchOpenAPIs reconciles the Subscriptions that deny access when the result of ExplainOpenAPI changes.
+// WatchUnprotectedAPIs reconciles the Subscriptions that deny access when the result of ExplainUnprotectedAPI changes.
 // The watch of references is not enough, because apiId can name the API of another namespace.
-func WatchOpenAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
+func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
 	rules.AddIndex(k, indexEndedOn, func(cr *v1alpha1.Subscription) []string {
 		if !deniesAccess(cr) {
 			return nil
@@ -86,25 +86,25 @@ func WatchOpenAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reade
 	rules.AddWatch(k, &v1alpha1.RestApi{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
 	}), predicate.Funcs{
-		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && openness(e.Object) != "" },
-		UpdateFunc: func(e event.UpdateEvent) bool { return openness(e.ObjectOld) != openness(e.ObjectNew) },
-		DeleteFunc: func(e event.DeleteEvent) bool { return openness(e.Object) != "" },
+		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && weakValidation(e.Object) != "" },
+		UpdateFunc: func(e event.UpdateEvent) bool { return weakValidation(e.ObjectOld) != weakValidation(e.ObjectNew) },
+		DeleteFunc: func(e event.DeleteEvent) bool { return weakValidation(e.Object) != "" },
 	})
 }
 
-// ExplainOpenAPI returns a warning if the subscription denies access, but its API lets calls pass without
+// ExplainUnprotectedAPI returns a warning if the subscription denies access, but its API lets calls pass without
 // a subscription. It reads the cached status of RestApis, so it costs no request, and knows nothing of an API
 // that has no RestApi. It does not name the RestApi, which may be another tenant's.
-func (r Resolver) ExplainOpenAPI(ctx context.Context) string {
+func (r Resolver) ExplainUnprotectedAPI(ctx context.Context) string {
 	if !deniesAccess(r.CR) {
 		return ""
 	}
 	at, open := &r.CR.Status.AtProvider, &v1alpha1.RestApiList{}
 	// A failed read must not hold up a revocation.
-	if err := r.Kube.List(ctx, open, client.MatchingFields{indexOpenAPI: apiKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
+	if err := r.Kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: apiKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
 		return ""
 	}
-	if openness(&open.Items[0]) == v1alpha1.SubscriptionValidationConditional {
+	if weakValidation(&open.Items[0]) == v1alpha1.SubscriptionValidationConditional {
 		return fmt.Sprintf("the subscription is %s, but calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; "+
 			"remove the condition from the API's RestApi", at.Status, at.APIID)
 	}
