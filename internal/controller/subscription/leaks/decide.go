@@ -30,6 +30,7 @@ import (
 
 // facts describe a Subscription with leaks.
 type facts struct {
+	secrets.Seen
 	secrets.Verdicts
 	Leaks     leak.Record
 	Generated bool
@@ -41,9 +42,12 @@ type facts struct {
 
 // A Response is the decision about leaks. The zero value changes nothing.
 type Response struct {
-	// ClosesCurrent and ClosesOther suspend the subscription that has that token. ClosesOther also ends the
-	// phase of the replacement.
-	ClosesCurrent, ClosesOther bool
+	// ClosesOwned and ClosesSecond say which subscriptions are to be suspended.
+	ClosesOwned, ClosesSecond bool
+	// PublishedLeaked is true if the token that consumers were last given counts as leaked.
+	PublishedLeaked bool
+	// EndsPhase ends the phase of a replacement now, and with it the new or old token beside the published one.
+	EndsPhase bool
 	// Undecided is true if the provider cannot tell yet whether the gateway has a leaked token. Ask is the
 	// token to ask the gateway about, or empty if the provider cannot ask.
 	Undecided bool
@@ -98,41 +102,59 @@ func (f facts) weigh(verdictFor func(verdict.Holders) verdict.Verdict, candidate
 	return finding{leaked: true, guessed: !suspected && len(unknown) > 0}
 }
 
+// judge weighs the owned or the second subscription, which may be nil. servesPublished is true if it should have the
+// published token in this phase. Otherwise it should have the new or the old token of a replacement.
+func (f facts) judge(s *gateway.Subscription, verdictFor func(verdict.Holders) verdict.Verdict, servesPublished bool) finding {
+	switch {
+	case servesPublished && f.Generated && f.leaked(f.Spec):
+		// A generated token that has leaked is replaced wherever it is, so no answer would change anything.
+		return finding{leaked: true}
+	case s == nil:
+		return finding{}
+	case servesPublished:
+		return f.weigh(verdictFor, f.Published, f.Spec, f.Previous)
+	case f.Generated && token.Unpublished(f.Phase) && verdictFor(f.Published.Holders) != verdict.Has:
+		// Nobody has seen a generated token before it is published.
+		return finding{}
+	}
+	return f.weigh(verdictFor, f.Previous, f.Published, f.Spec)
+}
+
+// mayServe reports whether the subscription that should have the published token may have this token.
+func (f facts) mayServe(c secrets.Candidate) bool {
+	if token.PublishedInSecond(f.Phase) {
+		return c.Second != verdict.Lacks
+	}
+	return c.Owned != verdict.Lacks
+}
+
 // decide closes the subscriptions that have a leaked token.
 func decide(f facts) (r Response) {
-	var current, other finding
-	switch {
-	case f.Generated && f.leaked(f.Spec):
-		// A generated token that has leaked is replaced wherever it is, so no answer would change anything.
-		current.leaked = true
-	case f.Current != nil:
-		current = f.weigh(func(h verdict.Holders) verdict.Verdict { return h.Current }, f.Published, f.Spec, f.Previous)
-	}
-	// Nobody has seen a generated token before it is published.
-	unseen := f.Generated && token.Unpublished(f.Phase) && f.Published.Other != verdict.Has
-	if f.Other != nil && !unseen {
-		other = f.weigh(func(h verdict.Holders) verdict.Verdict { return h.Other }, f.Previous, f.Published, f.Spec)
-	}
-	r = Response{ClosesCurrent: current.leaked, ClosesOther: other.leaked, Undecided: current.undecided || other.undecided, Ask: cmp.Or(current.ask, other.ask)}
-
-	overlapRuns := !token.Unpublished(f.Phase) && !f.Due
-	switch {
-	case f.Phase == "":
-	case current.guessed:
-		// The other subscription may have caused the 409. That is clear once the replacement has ended.
-		r.ClosesCurrent, r.ClosesOther, r.Undecided = false, true, true
-	case r.ClosesCurrent && !overlapRuns:
-		// A leak of the current token ends the replacement's phase now. Only a running overlap keeps its old token.
-		r.ClosesOther = true
+	inSecond := token.PublishedInSecond(f.Phase)
+	owned := f.judge(f.Owned, func(h verdict.Holders) verdict.Verdict { return h.Owned }, !inSecond)
+	second := f.judge(f.Second, func(h verdict.Holders) verdict.Verdict { return h.Second }, inSecond)
+	if inSecond {
+		r = f.respond(second, owned)
+		r.ClosesSecond, r.ClosesOwned = r.PublishedLeaked, r.EndsPhase
+	} else {
+		r = f.respond(owned, second)
+		r.ClosesOwned, r.ClosesSecond = r.PublishedLeaked, r.EndsPhase
 	}
 	return r
 }
 
-// closes says which subscription the response suspends. During an in-place overlap, the second subscription
-// has the current token.
-func (r Response) closes(state *v1alpha1.Replacement) (owned, second bool) {
-	if state != nil && token.PublishedInSecond(state.Phase) {
-		return r.ClosesOther, r.ClosesCurrent
+// respond decides which tokens end, from the findings on the published token and on a replacement's extra token.
+func (f facts) respond(published, extra finding) Response {
+	r := Response{PublishedLeaked: published.leaked, EndsPhase: extra.leaked, Undecided: published.undecided || extra.undecided, Ask: cmp.Or(published.ask, extra.ask)}
+	overlapRuns := !token.Unpublished(f.Phase) && !f.Due
+	switch {
+	case f.Phase == "":
+	case published.guessed:
+		// Either subscription may have caused the 409. That is clear once the replacement has ended.
+		r.PublishedLeaked, r.EndsPhase, r.Undecided = false, true, true
+	case r.PublishedLeaked && !overlapRuns:
+		// A leak of the published token ends the replacement's phase now. Only a running overlap keeps its old token.
+		r.EndsPhase = true
 	}
-	return r.ClosesCurrent, r.ClosesOther
+	return r
 }

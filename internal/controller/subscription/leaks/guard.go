@@ -19,6 +19,20 @@ limitations under the License.
 // A leak is Removed only on proof: the gateway has shown another token for each of the resource's
 // subscriptions, and no subscription without an owner can have the leaked token. decide.go chooses the
 // subscriptions to close from the verdicts on their tokens, and states.go sets the states.
+//
+// A resource has the owned subscription, which its baseline names, and during a replacement a second subscription.
+// For example, a generated token was rotated from A to B on an in-place gateway, and the overlap still runs:
+//
+//	token   in the connection Secret   owned subscription   second subscription
+//	A       previousToken              Has                  Lacks
+//	B       token                      Lacks                Has
+//
+// A user reports A. secrets.Keeper.Weigh returns the verdicts above, and decide answers ClosesOwned and EndsPhase.
+// The leak is Reported while the owned subscription is active with A. The overlap ends early, B moves to the owned
+// subscription, and the leak is Removed.
+//
+// Had the user reported B, decide would answer ClosesSecond and PublishedLeaked. The second subscription would get
+// a new token, and A would work until the overlap ends.
 package leaks
 
 import (
@@ -69,13 +83,12 @@ func NewGuard(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, m *M
 type State struct {
 	Response
 
-	// Replaces is true if the current token is to be replaced, whatever spec.replacementPolicy says.
+	// Replaces is true if the published token is to be replaced, whatever spec.replacementPolicy says.
 	Replaces bool
 	// SpecIsGood is true if the spec names a user's token that has not leaked.
 	SpecIsGood bool
-	// ClosesOwned and ClosesSecond say which subscriptions are to be suspended. Closing is true while one
-	// of them is active.
-	ClosesOwned, ClosesSecond, Closing bool
+	// Closing is true while a subscription that is to be suspended is active.
+	Closing bool
 	// Status is the desired status of a subscription that no leak closes.
 	Status string
 	// Revived are the IDs of replaced subscriptions that are back at the gateway, and are to be deleted.
@@ -122,7 +135,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 	}
 	f.Due = phaseOver
 	for i, l := range f.Leaks {
-		if l.Confirmed && f.Spec.Is(l) && f.Spec.Current != verdict.Lacks {
+		if l.Confirmed && f.Spec.Is(l) && f.mayServe(f.Spec) {
 			// The token is back in its Secret, and after a restore it may be back at the gateway too.
 			leak.Set(&f.Leaks[i], v1alpha1.LeakReported)
 		}
@@ -132,15 +145,14 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 		s.Response = decide(f)
 	}
 	in.TokenLeaked = f.leaked(f.Spec)
-	s.Replaces = s.ClosesCurrent || f.Generated && in.TokenLeaked
+	s.Replaces = s.PublishedLeaked || f.Generated && in.TokenLeaked
 	s.SpecIsGood = !f.Generated && f.Spec.Value != "" && !in.TokenLeaked
-	if s.ClosesCurrent && s.SpecIsGood {
+	if s.PublishedLeaked && s.SpecIsGood {
 		// The spec's token may count as applied since a takeover, and has to be sent after all.
 		g.tokens.CheckAgain()
 	}
 	// Generate a token only if the Secret's token has leaked or is missing. A good token is sent again instead.
 	in.RotationDue = s.Replaces && (in.TokenLeaked || f.Spec.Value == "")
-	s.ClosesOwned, s.ClosesSecond = s.closes(g.CR.Status.Replacement)
 	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
 
 	in = g.resumeImport(ctx, in, o.Owned)
@@ -158,7 +170,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 
 func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o secrets.Seen) (facts, error) {
 	v, err := g.tokens.Weigh(ctx, in, o)
-	f := facts{Verdicts: v, Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), MayAsk: g.tokens.MayAsk() && !in.CheckFailed}
+	f := facts{Seen: o, Verdicts: v, Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), MayAsk: g.tokens.MayAsk() && !in.CheckFailed}
 	f.Leaks.NoteMatches(v.Spec.Value.Reveal(), v.Spec.Uncleaned.Reveal(), v.Published.Value.Reveal(), v.Previous.Value.Reveal())
 	return f, err
 }

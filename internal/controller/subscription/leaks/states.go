@@ -45,7 +45,7 @@ func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 			_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
 		}
 	}
-	closes, state := s.ClosesCurrent || s.ClosesOther, v1alpha1.LeakRemoved
+	closes, state := s.ClosesOwned || s.ClosesSecond, v1alpha1.LeakRemoved
 	switch {
 	case s.Undecided, s.Closing, len(s.Revived) > 0, closes && !g.Policies.ShouldUpdate():
 		// Without Update, nothing would keep a suspended subscription from being activated.
@@ -198,14 +198,14 @@ func (g *Guard) ObserveOnly() {
 // Ready. unproven says why a leak stays open although none of the resource's subscriptions has the token.
 func (g *Guard) Explain() (problem, unproven string) {
 	switch s := g.found; {
-	case (s.Replaces || s.ClosesOther || s.Undecided) && !g.Policies.ShouldUpdate():
+	case (s.Replaces || s.EndsPhase || s.Undecided) && !g.Policies.ShouldUpdate():
 		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete and, for a new token, spec.writeConnectionSecretToRef", g.unproven
 	case s.Replaces && s.SpecIsGood:
 		source, _ := spec.TokenSource(g.CR)
 		return fmt.Sprintf("the subscription may have a leaked token, so it stays suspended until it has the token in Secret %q; on a legacy gateway, that needs Create and Delete in spec.managementPolicies", source), g.unproven
 	case s.Replaces:
 		return secrets.LeakProblem(g.CR).Message, g.unproven
-	case s.Undecided && s.Ask == "" && !s.ClosesOther:
+	case s.Undecided && s.Ask == "" && !s.EndsPhase:
 		return "a leaked token may still work, because the provider cannot find out which token the subscription has; rotate the token, or add Create to spec.managementPolicies if it is missing", g.unproven
 	}
 	return "", g.unproven

@@ -50,7 +50,7 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 	}
 	r.memory.sentToken = t.Value
 	// A subscription that is suspended for a leak needs this create, even if its token and plan are the same.
-	mayBeNeedless := t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID && !r.leaks.State().ClosesCurrent
+	mayBeNeedless := t.State == token.Unknown && step.Attempt.PlanID == step.Live.SubscriptionPlanID && !r.leaks.State().PublishedLeaked
 	s, err := r.postReplacement(ctx, step, step.Attempt.PlanID)
 	switch {
 	case err == nil:
@@ -153,7 +153,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		return r.giveUpOnSecond(ctx, step)
 	case step.Token.State == token.Applied:
 		return r.deleteAndCreate(ctx, step)
-	case step.Token.State == token.Unknown && r.leaks.State().ClosesCurrent:
+	case step.Token.State == token.Unknown && r.leaks.State().PublishedLeaked:
 		// The suspended subscription has either this token or a leaked token, and only its deletion shows which.
 		// If the create then gets another 409, the token is another subscription's.
 		return r.deleteAndCreate(ctx, step)

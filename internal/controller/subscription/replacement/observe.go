@@ -80,7 +80,7 @@ func (r *Replacer) Wanted() bool {
 		return spec.Replaceable(r.CR) || r.leaks.State().Replaces
 	}
 	// A leaked token gets no overlap.
-	return r.Gateway.UpdatesToken() && spec.Overlaps(r.CR) && !r.leaks.State().ClosesCurrent
+	return r.Gateway.UpdatesToken() && spec.Overlaps(r.CR) && !r.leaks.State().PublishedLeaked
 }
 
 // gatherFacts reads the token, the second subscription and the result of a pending create.
@@ -92,7 +92,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		Wanted: r.Wanted(), AllowDowntime: r.CR.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
 		Allowed: r.Policies.ShouldCreate() && r.Policies.ShouldDelete(),
 
-		LeakSparesOldToken: spec.GeneratesToken(r.CR) && r.leaks.State().ClosesCurrent && !r.leaks.State().ClosesOther,
+		LeakSparesOldToken: spec.GeneratesToken(r.CR) && r.leaks.State().PublishedLeaked && !r.leaks.State().EndsPhase,
 
 		PlanRestoredRecently: r.memory.restoredRecently(r.CR.GetGeneration(), r.Now()),
 	}
@@ -118,7 +118,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		r.tokens.Remember(ctx, step.Token)
 		step.Live, step.status = *live, statusForBoth(r.CR, in, live)
 		f.Blocked = step.Blocked(r.CR)
-		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token) && !r.leaks.State().ClosesCurrent
+		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token) && !r.leaks.State().PublishedLeaked
 		f.StatusDiffers = step.status != live.Status
 		f.MustRevoke = f.StatusDiffers && d.Revokes()
 		f.PlanDiffers = d.Plan.ID != live.SubscriptionPlanID

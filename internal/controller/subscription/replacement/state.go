@@ -120,7 +120,7 @@ func (r *Replacer) PhaseIsOver() bool {
 
 // phaseEnd returns when the phase of a replacement is over. A leak ends it at once.
 func (r *Replacer) phaseEnd() time.Time {
-	if r.leaks.State().ClosesOther {
+	if r.leaks.State().EndsPhase {
 		return r.CR.Status.Replacement.Since.Time
 	}
 	return r.plannedPhaseEnd()

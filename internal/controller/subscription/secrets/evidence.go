@@ -54,8 +54,6 @@ type Candidate struct {
 type Verdicts struct {
 	// Spec is the token that the spec names. Published and Previous are in the connection Secret.
 	Spec, Published, Previous Candidate
-	// Current and Other are the subscriptions that verdict.Holders speaks of. Either may be nil.
-	Current, Other *gateway.Subscription
 	// Phase is empty if there is no replacement.
 	Phase v1alpha1.ReplacementPhase
 }
@@ -71,60 +69,68 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 	secret := k.readPublished(ctx, v.Spec.Token)
 	v.Published.Value, v.Previous.Value = gateway.Secret(secret.Data[records.KeyToken]), gateway.Secret(secret.Data[records.KeyPreviousToken])
 
-	current, other := k.assignRoles(&v, seen)
+	if state := k.CR.Status.Replacement; state != nil && (seen.Second != nil || token.PublishedInSecond(state.Phase)) {
+		v.Phase = state.Phase
+	}
+
 	// committed is true if a crash kept status from recording that the replacement has published its token.
 	committed := records.Commits(secret, k.CR.Status.Replacement)
 	specAccepted := !committed && k.IsLastApplied(in, seen.Owned, v.Spec.Token) && !k.isPresumed()
-	inOther, secretIsProof := k.tokenOfOther(v, committed, specAccepted), k.isProof(secret, seen.Owned)
+	extra, secretIsProof := k.extraToken(v, committed, specAccepted), k.isProof(secret, seen.Owned)
 
+	// The records describe the published token and a replacement's extra token. The phase says which
+	// subscription should have which.
+	evidence := func(value gateway.Secret, history verdict.History, servesPublished bool) verdict.Evidence {
+		e := verdict.Evidence{NeedsProof: true, History: history}
+		if servesPublished {
+			if value == v.Spec.Value {
+				e.Record = k.recordOfSpec(in, seen, v.Spec.Token, specAccepted)
+			}
+			e.Published = secretIsProof && value == v.Published.Value
+			return e
+		}
+		if value == extra {
+			e.Record = verdict.Accepted
+		}
+		e.Published = secretIsProof && value == v.Previous.Value && !token.Unpublished(v.Phase)
+		return e
+	}
+	inSecond := token.PublishedInSecond(v.Phase)
+	ownedHistory, secondHistory := k.histories(seen, v.Phase)
 	for _, c := range []*Candidate{&v.Spec, &v.Published, &v.Previous} {
 		if c.Value == "" {
 			continue
 		}
-		current, other := current, other
-		if c.Value == v.Spec.Value {
-			current.Record = k.recordOfSpec(in, seen, v.Spec.Token, specAccepted)
-		}
-		if c.Value == inOther {
-			other.Record = verdict.Accepted
-		}
-		current.Published = secretIsProof && c.Value == v.Published.Value
-		other.Published = secretIsProof && c.Value == v.Previous.Value && !token.Unpublished(v.Phase)
 		c.Holders = verdict.Holders{
-			Current: k.verdictOn(c.Value, v.Current, current), Other: k.verdictOn(c.Value, v.Other, other), Strangers: k.StrangersHave(c.Value),
+			Owned:     k.verdictOn(c.Value, seen.Owned, evidence(c.Value, ownedHistory, !inSecond)),
+			Second:    k.verdictOn(c.Value, seen.Second, evidence(c.Value, secondHistory, inSecond)),
+			Strangers: k.StrangersHave(c.Value),
 		}
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
 	return v, nil
 }
 
-// assignRoles sets the phase and the subscriptions of the verdicts, and returns the evidence that is the same for
-// every token.
-func (k *Keeper) assignRoles(v *Verdicts, seen Seen) (current, other verdict.Evidence) {
-	current.NeedsProof, other.NeedsProof = true, true
-	if state := k.CR.Status.Replacement; state != nil && (seen.Second != nil || token.PublishedInSecond(state.Phase)) {
-		v.Phase = state.Phase
+// histories says whether an update may have outdated the record of each subscription's token.
+func (k *Keeper) histories(seen Seen, phase v1alpha1.ReplacementPhase) (owned, second verdict.History) {
+	inSecond := token.PublishedInSecond(phase)
+	// An in-place overlap updates the owned subscription itself, so there only a restore of the gateway counts.
+	if !inSecond || seen.History == verdict.RolledBack {
+		owned = seen.History
 	}
-	if !token.PublishedInSecond(v.Phase) {
-		v.Current, v.Other, current.History = seen.Owned, seen.Second, seen.History
-		return current, other
-	}
-	v.Current, v.Other = seen.Second, seen.Owned
-	if spec.GeneratesToken(k.CR) && seen.Second != nil {
+	if inSecond && spec.GeneratesToken(k.CR) && seen.Second != nil {
 		// Only the replacement of a leaked generated token changes the second subscription's token.
-		current.History = verdict.HistoryOf(seen.Second.CreatedAt, seen.Second, false)
+		second = verdict.HistoryOf(seen.Second.CreatedAt, seen.Second, false)
 	}
-	if seen.History == verdict.RolledBack {
-		other.History = seen.History
-	}
-	return current, other
+	return owned, second
 }
 
-// tokenOfOther returns the token that the records give the other subscription of a replacement, or "".
-func (k *Keeper) tokenOfOther(v Verdicts, committed, specAccepted bool) gateway.Secret {
+// extraToken returns the token that a replacement keeps at the gateway beside the published one: first the new
+// token, and then the old token. It returns "" if the records do not say.
+func (k *Keeper) extraToken(v Verdicts, committed, specAccepted bool) gateway.Secret {
 	switch unpublished := token.Unpublished(v.Phase); {
 	case committed:
-		// Status still calls the subscription with the new token the other subscription.
+		// Status still calls the new token unpublished.
 		return v.Published.Value
 	case unpublished && token.SameVersion(k.CR.Status.Replacement.Token, v.Spec.Version):
 		// The replacement has sent this version of the user's Secret.

@@ -18,7 +18,8 @@ limitations under the License.
 //
 // The gateway never returns a token. So status records the version of the Secret whose token was applied, and
 // this process remembers that token's MAC, which tells a new token from another edit of the Secret. evidence.go
-// turns those records, and the answers from ask.go, into verdicts.
+// turns those records, and the answers from ask.go, into verdicts on the owned and the second subscription.
+// Package leaks has a worked example.
 package secrets
 
 import (

@@ -99,35 +99,35 @@ func Of(e Evidence) Verdict {
 
 // Holders are the verdicts on one token, for all subscriptions to its API.
 type Holders struct {
-	// Current is the resource's subscription whose token consumers were last given, and Other its other
-	// subscription during a replacement. Strangers stands for all subscriptions that are not the resource's.
-	Current, Other, Strangers Verdict
+	// Owned is the subscription in the resource's baseline, and Second the one that a replacement adds. Strangers
+	// stands for all subscriptions that are not the resource's.
+	Owned, Second, Strangers Verdict
 }
 
 // Narrow applies two rules to the verdicts on a resource's tokens. A token is unique on its API, so if one holder
 // has it, the rest lack it. And a subscription has only one token.
 func Narrow(tokens ...*Holders) {
-	var currentKnown, otherKnown bool
+	var ownedKnown, secondKnown bool
 	for _, h := range tokens {
 		switch Has {
-		case h.Current:
-			*h, currentKnown = Holders{Has, Lacks, Lacks}, true
-		case h.Other:
-			*h, otherKnown = Holders{Lacks, Has, Lacks}, true
+		case h.Owned:
+			*h, ownedKnown = Holders{Has, Lacks, Lacks}, true
+		case h.Second:
+			*h, secondKnown = Holders{Lacks, Has, Lacks}, true
 		case h.Strangers:
 			*h = Holders{Lacks, Lacks, Has}
 		default:
 		}
 	}
 	for _, h := range tokens {
-		if currentKnown && h.Current != Has {
-			h.Current = Lacks
+		if ownedKnown && h.Owned != Has {
+			h.Owned = Lacks
 		}
-		if otherKnown && h.Other != Has {
-			h.Other = Lacks
+		if secondKnown && h.Second != Has {
+			h.Second = Lacks
 		}
 	}
 }
 
 // Ours reports whether one of the resource's subscriptions has the token.
-func (h Holders) Ours() bool { return h.Current == Has || h.Other == Has }
+func (h Holders) Ours() bool { return h.Owned == Has || h.Second == Has }
