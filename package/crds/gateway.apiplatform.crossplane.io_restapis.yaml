@@ -883,6 +883,11 @@ spec:
                       or undeployed. The gateway''s routers apply a change a few seconds
                       later.'
                     type: string
+                  subscriptionKeyHeader:
+                    description: Header in which the API at the gateway takes a subscription's
+                      token. Empty if only the gateway can tell, as for a template
+                      expression.
+                    type: string
                   subscriptionPlans:
                     description: Names of the plans that the API offers on the gateway.
                     items:

@@ -33,6 +33,9 @@ const (
 	// AnnotationTokenMemory records the version of the Secret whose token the subscription
 	// was created with.
 	AnnotationTokenMemory = Group + "/token-memory"
+	// AnnotationFormerGateways lists the gateways that a Subscription or ApiKey has left, and that
+	// may still accept its token or key. A user removes it once those gateways no longer do.
+	AnnotationFormerGateways = Group + "/former-gateways"
 	// AnnotationSecrets lists the handles of the gateway secrets that the provider may have
 	// written for a managed resource, from before their creation until after their removal.
 	AnnotationSecrets = Group + "/secrets"

@@ -61,4 +61,9 @@ type Leak struct {
 	// so no other subscription had it.
 	// +optional
 	Located bool `json:"located,omitempty"`
+
+	// True if the leak was Removed once, and had to be checked again. A gateway that the resource
+	// has left since then does not have the value.
+	// +optional
+	Reopened bool `json:"reopened,omitempty"`
 }

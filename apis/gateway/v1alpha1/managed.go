@@ -40,7 +40,7 @@ type Managed interface {
 type KeyParent interface {
 	Managed
 
-	// KeyParentSpec returns spec.forProvider in JSON. Its context and policies say how to call with a key.
+	// KeyParentSpec returns spec.forProvider in JSON. Its policies say whether callers need a key.
 	KeyParentSpec() ([]byte, error)
 }
 

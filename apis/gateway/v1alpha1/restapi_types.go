@@ -538,6 +538,11 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// undeployed.
 	// +optional
 	SubscriptionValidation SubscriptionValidation `json:"subscriptionValidation,omitempty"`
+
+	// Header in which the API at the gateway takes a subscription's token. Empty if only the
+	// gateway can tell, as for a template expression.
+	// +optional
+	SubscriptionKeyHeader *string `json:"subscriptionKeyHeader,omitempty"`
 }
 
 // A SubscriptionValidation says which calls of an API need a subscription.
