@@ -54,31 +54,6 @@ func (g *Gateway) ObserveAPIKeys(ctx context.Context, l ReadOptions, parent gate
 	return list.result(list.cache.Get(ctx, l.Subscriber, name, l.Freshness))
 }
 
-// APIKeyParentSpec returns the spec of a parent whose keys were just observed. All keys of the parent
-// share one read for maxAge.
-func (g *Gateway) APIKeyParentSpec(ctx context.Context, who types.NamespacedName, parent gateway.APIKeyParent, maxAge time.Duration) (gateway.Params, error) {
-	lists, ok := g.gate.caches.all()[apiKeyCollections{}].sharedList.(*apiKeyLists)
-	if !ok {
-		return g.GetAPIKeyParent(ctx, parent)
-	}
-	list, release := lists.acquire(who, parent)
-	defer release()
-	now := g.gate.pool.o.Now()
-	if last := list.parent.Load(); last != nil && now.Sub(last.at) < maxAge {
-		return last.spec, nil
-	}
-	spec, err := g.GetAPIKeyParent(ctx, parent)
-	if err == nil {
-		list.parent.Store(&parentRead{spec: spec, at: now})
-	}
-	return spec, err
-}
-
-type parentRead struct {
-	spec gateway.Params
-	at   time.Time
-}
-
 // An apiKeyFamily is the keys that one ApiKey may have, so that it learns of a change to any of them.
 type apiKeyFamily struct {
 	name string
@@ -110,8 +85,6 @@ type apiKeyList struct {
 	// list, since a failed list would count as an outage.
 	parentMissing atomic.Pointer[gateway.Error]
 
-	// parent is the last result of APIKeyParentSpec, or nil.
-	parent atomic.Pointer[parentRead]
 	// readers counts the reads in progress, under the lock of apiKeyLists.
 	readers int
 }

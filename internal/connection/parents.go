@@ -49,6 +49,7 @@ type family struct {
 	ParentHistory
 	missing  bool
 	children sets.Set[Subscriber]
+	call     keyCall
 }
 
 // A child is a managed resource whose gateway object goes with a parent.
@@ -105,6 +106,7 @@ func (f *families) record(key parentKey, change gatewaycache.Existence, byChild 
 		return nil
 	}
 	p.missing = missing
+	p.call.outdate()
 	went := missing || change == gatewaycache.Replaced
 	if went {
 		p.Went = now

@@ -42,11 +42,11 @@ func APIKeyCallOf(spec []byte) APIKeyCall {
 	return call
 }
 
-// APIKeyCallTo is APIKeyCallOf for a managed resource. It also reports whether the spec names the
-// policy api-key-auth, for all operations or for some.
-func APIKeyCallTo(parent v1alpha1.KeyParent) (_ APIKeyCall, asksForKey bool) {
+// AsksForKey reports whether a parent's spec names the policy api-key-auth, for all operations or for some.
+func AsksForKey(parent v1alpha1.KeyParent) bool {
 	spec, _ := parent.KeyParentSpec() // What the API server has stored always encodes.
-	return readKeyParent(spec)
+	_, asks := readKeyParent(spec)
+	return asks
 }
 
 func readKeyParent(spec []byte) (_ APIKeyCall, asksForKey bool) {

@@ -79,8 +79,8 @@ func TestLLMParentAsksForKey(t *testing.T) {
 	} {
 		provider, proxy := &v1alpha1.LlmProvider{}, &v1alpha1.LlmProxy{}
 		provider.Spec.ForProvider.LlmPolicies, proxy.Spec.ForProvider.LlmPolicies = p, p
-		_, providerAsks := APIKeyCallTo(provider)
-		if _, proxyAsks := APIKeyCallTo(proxy); providerAsks != (name != "None") || proxyAsks != providerAsks {
+		providerAsks := AsksForKey(provider)
+		if proxyAsks := AsksForKey(proxy); providerAsks != (name != "None") || proxyAsks != providerAsks {
 			t.Errorf("%s: the provider asks: %t, the proxy asks: %t", name, providerAsks, proxyAsks)
 		}
 	}

@@ -22,6 +22,8 @@ import (
 	"regexp"
 	"slices"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
@@ -37,13 +39,25 @@ const (
 var validHeader = regexp.MustCompile(`^[-A-Za-z0-9_.]{1,255}$`)
 
 // apiDetails returns the fields of status.apis that accesses read: a RestApi's handle, context path and
-// token header.
+// token header, as the gateway has them.
 func apiDetails(api map[string]any) map[string]string {
 	id, context := text(api, "status", "atProvider", "id"), text(api, "status", "atProvider", "context")
 	if id == "" || len(context) > v1alpha1.MaxInvocationPath {
 		return map[string]string{"id": id}
 	}
-	return map[string]string{"id": id, "context": context, "header": tokenHeader(fields(api, "spec", "forProvider"))}
+	header, observed := fields(api, "status", "atProvider")["subscriptionKeyHeader"].(string)
+	if !observed {
+		// Up to v0.6.0, status lacks the header. Only an applied spec can stand in for it. Without a context,
+		// the accesses keep the path and header that they have.
+		if applied, _ := conditionOf(&unstructured.Unstructured{Object: api}, TypeApplied); applied.Status != isTrue {
+			return map[string]string{"id": id}
+		}
+		header = tokenHeader(fields(api, "spec", "forProvider"))
+	}
+	if !validHeader.MatchString(header) {
+		header = ""
+	}
+	return map[string]string{"id": id, "context": context, "header": header}
 }
 
 // tokenHeader returns the header that the API's first token policy reads. It is empty if only

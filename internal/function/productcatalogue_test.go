@@ -56,6 +56,23 @@ func TestCatalogue(t *testing.T) {
 	}
 }
 
+// An access's Secret gets the header that the gateway reads, whatever the RestApi's spec asks for.
+func TestUnappliedHeaderIsNotOffered(t *testing.T) {
+	const edited = `metadata: {generation: 2}, spec: {forProvider: {policies: [{name: subscription-validation, params: {subscriptionKeyHeader: New}}]}}`
+	for name, tc := range map[string]struct{ observed, applied, context, header string }{
+		"Refused":         {`, subscriptionKeyHeader: Old`, `status: "False"`, "/old", "Old"},
+		"Expression":      {`, subscriptionKeyHeader: ""`, `status: "False"`, "/old", ""},
+		"ReleasedRefused": {``, `status: "False"`, "", ""},
+		"ReleasedPaused":  {``, `status: "True", observedGeneration: 1`, "", ""},
+		"ReleasedApplied": {``, `status: "True", observedGeneration: 2`, "/old", "New"},
+	} {
+		api := patch(t, fmt.Sprintf(`{%s, status: {atProvider: {id: books, context: /old%s}, conditions: [{type: Applied, %s}]}}`, edited, tc.observed, tc.applied))
+		if got := apiDetails(api); got["id"] != "books" || got["context"] != tc.context || got["header"] != tc.header {
+			t.Errorf("%s: the product offers %v", name, got)
+		}
+	}
+}
+
 func TestTokenHeader(t *testing.T) {
 	for api, want := range map[string]string{
 		`policies: [{name: subscription-validation}]`: defaultHeader,

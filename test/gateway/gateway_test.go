@@ -26,11 +26,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
-// contract: Y15
+// contract: S27, Y7, Y15
 func TestCommits(t *testing.T) {
 	changes, seed := number(t, "CHANGES", nightly.Else(500, 100)), cmp.Or(number(t, "RAPID_SEED", 1), rand.Int())
 	t.Logf("RAPID_SEED=%d", seed)
 	w := newWorld(t, rand.New(rand.NewPCG(uint64(max(seed, 0)), 0)))
+	w.judge()
+	w.moveParents()
 	w.judge()
 	for round := 0; w.changes < changes && !t.Failed(); round++ {
 		w.playRound(round)

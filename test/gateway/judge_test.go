@@ -57,6 +57,7 @@ func (w *world) judge() {
 	}
 	r := w.settledRouter()
 	for _, p := range parents {
+		w.wantSecretsToWork(r, p)
 		w.wantOnlyPublishedToPass(r, p)
 		w.wantOnlyListed(r, p, listed[p])
 		w.wantPolicies(r, p)
@@ -130,14 +131,20 @@ func (w *world) list(p *parent) (names []string) {
 	return names
 }
 
+func (w *world) wantSecretsToWork(r router, p *parent) {
+	for _, c := range p.consumers {
+		s := w.secretOf(c)
+		if status := r.Call(life.CallWith(c, s, pathOf(0))).Status; c.hasAccess() && status != http.StatusOK {
+			w.t.Errorf("%s: a call to %s with the published value in the header %s gets %d", c.name, s.Data["apiUrl"], s.Data["header"], status)
+		}
+	}
+}
+
 func (w *world) wantOnlyPublishedToPass(r router, p *parent) {
 	for _, c := range p.consumers {
 		published := w.published(c)
 		for value := range c.seen {
-			status := r.Call(p.call(0, value)).Status
-			if wanted := c.hasAccess() && value == published; wanted && status != http.StatusOK {
-				w.t.Errorf("%s: a call with the published value gets %d", c.name, status)
-			} else if !wanted && status == http.StatusOK {
+			if wanted := c.hasAccess() && value == published; !wanted && r.Call(p.call(0, value)).Status == http.StatusOK {
 				w.t.Errorf("%s: a call with a withdrawn or replaced value passes", c.name)
 			}
 		}

@@ -20,6 +20,8 @@ import (
 	"fmt"
 	"net/http"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -40,6 +42,8 @@ type parent struct {
 	routes  int
 	// revision counts the edits. A policy sends it to the backend.
 	revision int
+	// suffix ends the context and the header. awaits names a Secret that the spec needs.
+	suffix, awaits string
 	// The first consumer gets no changes, so that there always is a credential to call the routes with.
 	consumers []*consumer
 }
@@ -50,19 +54,27 @@ func (w *world) newParent(kind gateway.Kind, asksFor life.Kind, routes int) *par
 
 func pathOf(route int) string { return fmt.Sprint("/route-", route) }
 
+func (p *parent) invocation() v1alpha1.Invocation {
+	return v1alpha1.Invocation{Path: "/" + p.Handle + p.suffix, Header: p.asksFor.Header() + p.suffix}
+}
+
 func (p *parent) call(route int, credential string) emulator.Call {
-	c := emulator.Call{Path: "/" + p.Handle + pathOf(route), Header: http.Header{}}
-	c.Header.Set(p.asksFor.Header(), credential)
+	c := emulator.Call{Path: p.invocation().Path + pathOf(route), Header: http.Header{}}
+	c.Header.Set(p.invocation().Header, credential)
 	return c
 }
 
 func (p *parent) policies() []v1alpha1.Policy {
 	params := fmt.Appendf(nil, `{"request":{"headers":[{"name":%q,"value":"%d"}]}}`, revisionHeader, p.revision)
-	return []v1alpha1.Policy{p.asksFor.Policy(), {Name: "set-headers", Version: new("v1"), Params: &runtime.RawExtension{Raw: params}}}
+	policies := []v1alpha1.Policy{p.asksFor.Policy(p.invocation().Header), {Name: "set-headers", Version: new("v1"), Params: &runtime.RawExtension{Raw: params}}}
+	if p.awaits != "" {
+		policies = append(policies, life.AwaitSecret(p.awaits))
+	}
+	return policies
 }
 
 func (p *parent) restAPI() v1alpha1.RestApiParameters {
-	spec := v1alpha1.RestApiParameters{DisplayName: p.Handle, Version: "v1.0", Context: "/" + p.Handle, Policies: p.policies()}
+	spec := v1alpha1.RestApiParameters{DisplayName: p.Handle, Version: "v1.0", Context: p.invocation().Path, Policies: p.policies()}
 	spec.Upstream.Main.URL = new(backend)
 	for route := range p.routes {
 		spec.Operations = append(spec.Operations, v1alpha1.Operation{Method: new(v1alpha1.HTTPMethod(http.MethodGet)), Path: new(pathOf(route))})
@@ -73,7 +85,7 @@ func (p *parent) restAPI() v1alpha1.RestApiParameters {
 // llmProvider has its policies in the one field that gateway 1.1.0 knows too.
 func (p *parent) llmProvider() v1alpha1.LlmProviderParameters {
 	spec := v1alpha1.LlmProviderParameters{Template: "openai"}
-	spec.DisplayName, spec.Version, spec.Context = p.Handle, "v1.0", new("/"+p.Handle)
+	spec.DisplayName, spec.Version, spec.Context = p.Handle, "v1.0", new(p.invocation().Path)
 	spec.Upstream.URL, spec.AccessControl.Mode = new(backend), "allow_all"
 	for _, policy := range p.policies() {
 		byPath := v1alpha1.PathPolicy{Name: policy.Name, Version: policy.Version}
@@ -99,4 +111,45 @@ func (w *world) edit(p *parent) {
 	before := p.manifest()
 	p.revision++
 	w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
+}
+
+// moveParents commits a new context and header for each parent, beside a Secret that does not exist. The consumers'
+// Secrets must work meanwhile, and follow once a second commit does without that Secret.
+func (w *world) moveParents() {
+	for _, p := range w.managed {
+		before := p.manifest()
+		p.suffix, p.awaits = "-moved", "backend"
+		w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
+		w.await(func() error {
+			o := p.manifest()
+			if w.read(p.Handle, o); o.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionFalse {
+				return fmt.Errorf("%s does not wait for its Secret", p)
+			}
+			return nil
+		})
+		for _, c := range p.consumers {
+			w.patch(c, func(o resource.ModernManaged) { c.Invoke(o, p.invocation()) })
+			w.rotate(c) // The new value shows that the provider has written the Secret since.
+		}
+	}
+	for _, p := range w.managed {
+		for _, c := range p.consumers {
+			w.await(func() error { return w.unsettled(c) })
+		}
+	}
+	r := w.settledRouter()
+	for _, p := range w.managed {
+		w.wantSecretsToWork(r, p)
+		before := p.manifest()
+		p.awaits = ""
+		w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
+		for _, c := range p.consumers {
+			w.await(func() error {
+				if string(w.secretOf(c).Data["header"]) != p.invocation().Header {
+					return fmt.Errorf("the Secret of %s lacks the new header", c.name)
+				}
+				return nil
+			})
+		}
+	}
 }

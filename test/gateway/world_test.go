@@ -50,8 +50,9 @@ const namespace = "default"
 type consumer struct {
 	life.Kind
 
-	name string
-	spec life.Spec
+	name   string
+	spec   life.Spec
+	parent *parent
 	// own is the value in the user's Secret, and request the last value of the annotation rotate-token.
 	own, request      string
 	suspended, absent bool
@@ -131,7 +132,7 @@ func (w *world) start(o sandbox.Options) {
 
 	w.writeSecret("login", "password", w.Gateway.Password)
 	config := &configs.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
-	config.Spec.Endpoint, config.Spec.Gateway = w.Gateway.URL, &configs.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: w.poll}}
+	config.Spec.Endpoint, config.Spec.Gateway = w.Gateway.URL, &configs.GatewaySettings{InvocationURL: life.Router, EventPollInterval: &metav1.Duration{Duration: w.poll}}
 	config.Spec.Credentials = configs.ClusterCredentials{Source: configs.CredentialsBasic, Basic: &configs.ClusterBasicCredentials{Username: w.Gateway.Username}}
 	password := &config.Spec.Credentials.Basic.PasswordSecretRef
 	password.Namespace, password.Name, password.Key = namespace, "login", "password"
@@ -147,8 +148,9 @@ func (w *world) addConsumers(p *parent, prefix string) {
 }
 
 func (w *world) addConsumer(p *parent, name string, own bool, overlap *metav1.Duration) *consumer {
-	c := &consumer{Kind: p.asksFor, name: name, seen: map[string]bool{}, ended: map[string]bool{}}
+	c := &consumer{Kind: p.asksFor, name: name, parent: p, seen: map[string]bool{}, ended: map[string]bool{}}
 	c.spec = life.Spec{ParentKind: string(p.Kind), Parent: p.Handle, Overlap: overlap, Application: name, Replacement: v1alpha1.ReplaceZeroDowntime}
+	c.spec.ByReference = p != w.large && !own
 	if own {
 		c.spec.OwnSecret = name + "-source"
 	}
@@ -159,6 +161,7 @@ func (w *world) addConsumer(p *parent, name string, own bool, overlap *metav1.Du
 
 func (c *consumer) manifest() resource.ModernManaged {
 	o := c.Manifest(c.spec)
+	c.Invoke(o, c.parent.invocation())
 	o.SetNamespace(namespace)
 	o.SetName(c.name)
 	o.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: c.name})
@@ -187,10 +190,16 @@ func (w *world) patch(c *consumer, change func(resource.ModernManaged)) {
 	w.must(w.kube.Patch(w.ctx, o, client.MergeFrom(before)))
 }
 
-// published returns the value in a consumer's connection Secret, or "".
-func (w *world) published(c *consumer) string {
+// secretOf returns a consumer's connection Secret, which is empty if it does not exist.
+func (w *world) secretOf(c *consumer) *corev1.Secret {
 	s := &corev1.Secret{}
 	w.read(c.name, s)
+	return s
+}
+
+// published returns the value in a consumer's connection Secret, or "".
+func (w *world) published(c *consumer) string {
+	s := w.secretOf(c)
 	for _, key := range []string{c.SecretKey(), "nextApiKey"} {
 		c.seen[string(s.Data[key])] = true
 	}

@@ -18,7 +18,7 @@ limitations under the License.
 // ApiKey what users and outages do, and calls to the emulator's router judge the result.
 //
 // steps_test.go has the steps of users, gateway_test.go those of a gateway that fails or has other clients,
-// and judge_test.go the invariants. A fault that needs a combination of events
+// api_test.go the edits of the API, and judge_test.go the invariants. A fault that needs a combination of events
 // belongs here, as a new step or invariant. To try more lives, or other ones:
 //
 //	RAPID_SEED=7 go test ./test/life -rapid.checks=2000 -timeout 1h

@@ -36,15 +36,19 @@ type Kind interface {
 	Manifest(s Spec) resource.ModernManaged
 	// SecretKey is the key of the current value in the user's Secret, and in the connection Secret.
 	SecretKey() string
-	// Policy makes an API ask for the credential in Header.
-	Policy() v1alpha1.Policy
+	// Policy makes an API ask for the credential in a header. Header is the usual one.
+	Policy(header string) v1alpha1.Policy
 	Header() string
+	// Invoke is the edit that goes with a new context or header of the API.
+	Invoke(o resource.ModernManaged, i v1alpha1.Invocation)
 	Suspend(o resource.ModernManaged, suspended bool)
 }
 
 // A Spec has the choices of a manifest.
 type Spec struct {
 	ParentKind, Parent string
+	// ByReference makes an ApiKey name the resource of its parent, and not its ID.
+	ByReference bool
 	// OwnSecret is empty if the provider generates the value.
 	OwnSecret string
 	Overlap   *metav1.Duration
@@ -83,9 +87,11 @@ func (subscriptions) Empty() object     { return &v1alpha1.Subscription{} }
 func (subscriptions) SecretKey() string { return v1alpha1.DefaultTokenKey }
 func (subscriptions) Header() string    { return "Subscription-Key" }
 
-func (subscriptions) Policy() v1alpha1.Policy {
-	return v1alpha1.Policy{Name: "subscription-validation", Version: new("v1")}
+func (subscriptions) Policy(header string) v1alpha1.Policy {
+	return v1alpha1.Policy{Name: "subscription-validation", Version: new("v1"), Params: &runtime.RawExtension{Raw: []byte(`{"subscriptionKeyHeader":"` + header + `"}`)}}
 }
+
+func (subscriptions) Invoke(o object, i v1alpha1.Invocation) { asSubscription(o).Spec.Invocation = &i }
 
 func (subscriptions) Manifest(s Spec) object {
 	cr := &v1alpha1.Subscription{}
@@ -119,13 +125,18 @@ func (keys) Empty() object     { return &v1alpha1.ApiKey{} }
 func (keys) SecretKey() string { return v1alpha1.DefaultAPIKeyKey }
 func (keys) Header() string    { return "X-API-Key" }
 
-func (k keys) Policy() v1alpha1.Policy {
-	return v1alpha1.Policy{Name: "api-key-auth", Version: new("v1"), Params: &runtime.RawExtension{Raw: []byte(`{"in":"header","key":"` + k.Header() + `"}`)}}
+func (keys) Invoke(object, v1alpha1.Invocation) {}
+
+func (keys) Policy(header string) v1alpha1.Policy {
+	return v1alpha1.Policy{Name: "api-key-auth", Version: new("v1"), Params: &runtime.RawExtension{Raw: []byte(`{"in":"header","key":"` + header + `"}`)}}
 }
 
 func (keys) Manifest(s Spec) object {
 	cr := &v1alpha1.ApiKey{}
 	cr.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: s.ParentKind, ID: &s.Parent}
+	if s.ByReference {
+		cr.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: s.ParentKind, IDRef: &v1alpha1.Reference{Name: s.Parent}}
+	}
 	if s.OwnSecret != "" {
 		cr.Spec.ForProvider.APIKeySecretRef = &v1alpha1.APIKeySecretReference{Name: s.OwnSecret}
 	}

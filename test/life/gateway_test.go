@@ -122,9 +122,7 @@ func (w *world) wipe() bool {
 	for _, plan := range plans {
 		w.Gateway.AddPlan(plan)
 	}
-	for _, c := range w.consumers {
-		w.addAPI(c.api)
-	}
+	w.deployAPIs()
 	// The backup of the old database no longer fits the plans and APIs.
 	w.clusterBackup.beforeWipe, w.restoreGateway = true, w.Gateway.BackUpCredentials()
 	for _, c := range w.consumers {

@@ -161,7 +161,7 @@ func (w *world) wantRouterKeysListed(c *consumer) {
 	}
 }
 
-// wantReadyToWork checks that a call with the published value of a Ready resource passes.
+// wantReadyToWork checks that a call with the connection Secret of a Ready resource passes.
 func (w *world) wantReadyToWork(c *consumer) {
 	o, value := w.get(c), w.published(c)
 	v := w.kind.view(o)
@@ -171,8 +171,8 @@ func (w *world) wantReadyToWork(c *consumer) {
 	case !isReady(o) || v.closed && may(o, xpv2.ManagementActionUpdate):
 	case !v.active && may(o, xpv2.ManagementActionUpdate):
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
-	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.passes(c, value):
-		w.fail(c, "the resource is Ready, and its published value is refused", value)
+	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.secretWorks(c):
+		w.fail(c, "the resource is Ready, and a call with its Secret's URL, header and value is refused", value)
 	case !w.Exclusive && w.Own && mayDelete(o) && !w.hasForeignSecret(c) && w.isTaken(c, value):
 		// Only a takeover may count any subscription's 409 as proof.
 		w.fail(c, "the resource is Ready, and has published a stranger's value", value)

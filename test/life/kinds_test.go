@@ -17,7 +17,6 @@ limitations under the License.
 package life
 
 import (
-	"net/http"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -121,34 +120,6 @@ func (keys) clearStatus(o object)             { asKey(o).Status = v1alpha1.ApiKe
 func (keys) view(o object) view {
 	cr := asKey(o)
 	return view{leaks: cr.Status.Leaks, closed: cr.Spec.Suspended || cr.Spec.ForProvider.ExpiresAt != nil, active: cr.Status.AtProvider.CreationStamp != nil}
-}
-
-// addAPI adds an API that refuses calls without the kind's credential.
-func (w *world) addAPI(handle string) {
-	type operation struct {
-		Method string `json:"method"`
-		Path   string `json:"path"`
-	}
-	var api struct {
-		APIVersion string            `json:"apiVersion"`
-		Kind       string            `json:"kind"`
-		Metadata   map[string]string `json:"metadata"`
-		Spec       struct {
-			DisplayName string                       `json:"displayName"`
-			Version     string                       `json:"version"`
-			Context     string                       `json:"context"`
-			Upstream    map[string]map[string]string `json:"upstream"`
-			Operations  []operation                  `json:"operations"`
-			Policies    []v1alpha1.Policy            `json:"policies"`
-		} `json:"spec"`
-	}
-	api.APIVersion, api.Kind, api.Metadata = "gateway.api-platform.wso2.com/v1", "RestApi", map[string]string{"name": handle}
-	api.Spec.DisplayName, api.Spec.Version, api.Spec.Context = handle, "v1.0", "/"+handle
-	api.Spec.Upstream = map[string]map[string]string{"main": {"url": "http://backend.example.com"}}
-	api.Spec.Operations, api.Spec.Policies = []operation{{http.MethodGet, "/"}}, []v1alpha1.Policy{w.kind.Policy()}
-	if status, answer := w.Gateway.Do(http.MethodPost, "/rest-apis", api); status != http.StatusCreated {
-		w.t.Fatalf("cannot add API %s: %d %v", handle, status, answer)
-	}
 }
 
 const (

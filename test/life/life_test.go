@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
-// contract: S47, S50, S53, Y13
+// contract: S27, S47, S50, S53, Y7, Y13
 func TestLife(t *testing.T) {
 	spectest.Runs(t, nightly.Else(2000, 50))
 	rapid.Check(t, func(t *rapid.T) {
@@ -46,9 +46,10 @@ func TestLife(t *testing.T) {
 // TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each
 // runs several times, with other choices within its steps.
 //
-// contract: S47, S50, S53, Y13
+// contract: S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
 	const report, unrelated = "report the latest value", "report an unrelated value"
+	editOfAPI := []string{"edit the API in vain", "rotate", "lose the API's status", "rebuild from Git", "apply the API's edit"}
 	for name, life := range map[string]struct {
 		setup setup
 		steps []string
@@ -86,6 +87,8 @@ func TestShortLives(t *testing.T) {
 		"TokenThatWasNeverApplied":            {setup{Legacy: true, Own: true}, []string{"rotate", report}},
 		"UnpublishedTokenThatWasNeverApplied": {setup{Legacy: true, Own: true, Unpublished: true}, []string{"rotate", report}},
 		"OldTokenBehindATakenValue":           {setup{Legacy: true, Own: true, Unpublished: true}, []string{"choose a taken value", "restart", "report the first value"}},
+		"UnappliedEdit":                       {setup{Exclusive: true}, editOfAPI},
+		"UnappliedEditOfParent":               {setup{Keys: true, ByReference: true}, editOfAPI},
 		"TakenKeyValue":                       {setup{Keys: true, Own: true}, []string{"choose a taken value"}},
 		"HurriedOwnKey":                       {setup{Keys: true, Own: true}, []string{"hurry", "hurry", "hurry"}},
 		"HurriedOverlap":                      {setup{Keys: true, Overlap: true}, []string{"hurry", "hurry", "fail a write", "hurry"}},

@@ -72,6 +72,10 @@ var steps = map[string]func(*world) bool{
 	"add an unowned subscription": (*world).addUnowned,
 	"hurry":                       (*world).hurry,
 	"choose a taken value":        (*world).chooseTakenValue,
+
+	"edit the API in vain":  (*world).editAPI,
+	"apply the API's edit":  (*world).deployAPIs,
+	"lose the API's status": (*world).loseAPIStatus,
 }
 
 func (w *world) flip(name string) bool { return rapid.Bool().Draw(w.t, name) }
@@ -317,6 +321,9 @@ func (w *world) restore() bool {
 			annotate(v1alpha1.AnnotationLeaked, committed)(c.git)
 			annotate(v1alpha1.AnnotationLeaked, committed)(o)
 		}
+		// The RestApi is not restored, and the manifests go on agreeing with it.
+		w.kind.Invoke(c.git, c.invocation)
+		w.kind.Invoke(o, c.invocation)
 		if !withStatus {
 			w.kind.clearStatus(o)
 		}

@@ -36,6 +36,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
@@ -51,10 +52,12 @@ type setup struct {
 	Replacement              v1alpha1.ReplacementPolicy
 	// Imported is true if the gateway has the first value before the resource exists.
 	Imported bool
+	// ByReference is true if an ApiKey names its RestApi, and not the API's ID.
+	ByReference bool
 }
 
 func (s setup) spec(api string) Spec {
-	spec := Spec{ParentKind: v1alpha1.RestApiKind, Parent: api, Application: application, Plan: new(plans[0]), Replacement: s.Replacement}
+	spec := Spec{ParentKind: v1alpha1.RestApiKind, Parent: api, ByReference: s.ByReference, Application: application, Plan: new(plans[0]), Replacement: s.Replacement}
 	if s.Own {
 		spec.OwnSecret = ownSecret
 	}
@@ -77,12 +80,15 @@ func drawSetup(t *rapid.T) (s setup) {
 	}
 	// The import of a key needs its value.
 	s.Imported = (s.Own || !s.Keys) && flip("imported")
+	s.ByReference = s.Keys && flip("by reference")
 	return s
 }
 
 // A consumer is one resource, through all its names and clusters.
 type consumer struct {
 	api string
+	// invocation has the API's context and header in Git. The gateway may have earlier ones.
+	invocation v1alpha1.Invocation
 	// git is the manifest that a rebuild applies.
 	git object
 
@@ -137,7 +143,11 @@ func newWorld(t *rapid.T, s setup) *world {
 	if o.Gateway.Now = w.gatewayClock(o.Clock); s.Legacy {
 		o.Gateway.Generation = emulator.Legacy
 	}
+	o.Beside = []scenario.Controller{scenario.ControllerOf(restapi.Kind)}
 	w.Env, w.provider = w.kind.start(w, o)
+	w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) {
+		c.Spec.Gateway = &configv1alpha1.GatewaySettings{InvocationURL: Router}
+	})
 	if s.Exclusive {
 		w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipExclusive })
 	}
@@ -154,8 +164,8 @@ func newWorld(t *rapid.T, s setup) *world {
 		apis = append(apis, "south")
 	}
 	for i, api := range apis {
-		w.addAPI(api)
 		c := &consumer{api: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, predatesWipe: map[string]bool{}}
+		w.addAPI(c)
 		c.git.SetNamespace(team)
 		c.git.SetName(api)
 		c.git.SetManagementPolicies(manageAll)

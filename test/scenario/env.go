@@ -70,6 +70,9 @@ type Options struct {
 	// Populate adds objects to every gateway of the scenario, when it starts.
 	Populate func(g *emulator.Gateway)
 
+	// Beside are the controllers of further kinds, for Env.Beside.
+	Beside []Controller
+
 	// Unrecorded turns the recording off.
 	Unrecorded bool
 
@@ -96,6 +99,9 @@ type Env struct {
 
 	// Events are those of all kinds. They survive a restart.
 	Events *Events
+
+	// Beside has, by kind, a function that reconciles a resource of Options.Beside once, whatever the errors.
+	Beside map[string]func(client.ObjectKey)
 
 	// DriftInterval takes effect at the next restart.
 	DriftInterval time.Duration
@@ -125,7 +131,17 @@ func newEnv(t TB, o Options) *Env {
 
 func (e *Env) start(o Options, index func(client.FieldIndexer) error) {
 	e.t.Helper()
-	e.startAPIServer(index)
+	e.Beside = map[string]func(client.ObjectKey){}
+	e.startAPIServer(func(i client.FieldIndexer) error {
+		for _, c := range o.Beside {
+			kind, addIndexes, run := c(e)
+			if err := addIndexes(i); err != nil {
+				return err
+			}
+			e.Beside[kind] = run
+		}
+		return index(i)
+	})
 	e.Gateway = e.NewGateway(o.Gateway)
 	e.Add(&v1alpha1.ClusterProviderConfig{
 		ObjectMeta: metav1.ObjectMeta{Name: ConfigName},

@@ -52,18 +52,9 @@ type Provider struct {
 // NewProvider returns a provider that lasts as long as the test.
 func NewProvider(t TB, o Options, controllers ...Controller) *Provider {
 	t.Helper()
-	p := &Provider{Env: newEnv(t, o), Reconcile: map[string]func(client.ObjectKey){}, controllers: controllers}
-	p.start(o, func(i client.FieldIndexer) error {
-		for _, c := range controllers {
-			kind, index, run := c(p.Env)
-			if err := index(i); err != nil {
-				return err
-			}
-			p.Reconcile[kind] = run
-		}
-		return nil
-	})
-	return p
+	o.Beside = controllers
+	e := NewEnv(t, o)
+	return &Provider{Env: e, Reconcile: e.Beside, controllers: controllers}
 }
 
 // Restart the provider, which loses its memory and its connections. No time passes.

@@ -134,7 +134,7 @@ func (p chainedPolicy) appliesTo(provider string) bool {
 func (s *Snapshots) run(p chainedPolicy, api string, header http.Header) int {
 	switch p.Name {
 	case "subscription-validation":
-		if !slices.Contains(s.Subscriptions, struct{ APIID, SubscriptionToken, Status string }{api, HashOf(header.Get(tokenHeader)), "ACTIVE"}) {
+		if !slices.Contains(s.Subscriptions, struct{ APIID, SubscriptionToken, Status string }{api, HashOf(header.Get(cmp.Or(p.Parameters.SubscriptionKeyHeader, tokenHeader))), "ACTIVE"}) {
 			return http.StatusForbidden
 		}
 	case "api-key-auth":

@@ -307,6 +307,9 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 		}
 		return first, nil
 	}
+	if s.value.problem != nil || len(differences) > 0 {
+		e.followParent(ctx, s)
+	}
 	if s.value.problem != nil {
 		return e.settle(ctx, s)
 	}

@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -27,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // parentReferences maps each kind of parent to the reference that resolves it.
@@ -69,8 +71,6 @@ type resolvedParent struct {
 	problem *rules.Problem
 	// note is the message of the condition Applied.
 	note string
-	// call is set if a reference has resolved.
-	call *convert.APIKeyCall
 }
 
 func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyParent) (resolvedParent, error) {
@@ -101,27 +101,36 @@ func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyPar
 	case !e.Target.Matches(at.Endpoint, at.GatewayID):
 		p.problem = rules.Problemf(reason, "%s %q is not deployed on the gateway at %s, which this ApiKey uses; give both a provider config with the same endpoint", spec.Kind, mg.GetName(), e.Target.Endpoint)
 	default:
-		call, asksForKey := convert.APIKeyCallTo(mg)
-		if p.Handle, p.call = at.ID, &call; !asksForKey {
+		if p.Handle = at.ID; !convert.AsksForKey(mg) {
 			p.note = fmt.Sprintf("%s %q does not ask callers for a key; add the policy api-key-auth to its spec", spec.Kind, mg.GetName())
 		}
 	}
 	return p, err
 }
 
-// pollsPerParentRead limits the reads of a parent that has no resource to watch. Its keys share them.
+// pollsPerParentRead limits the reads of a parent whose changes no resource reports. Its keys share them.
 const pollsPerParentRead = 10
 
-// callDetails returns the keys of a connection Secret that say how to call the parent. It leaves them
-// out while the parent is unreadable, so that the Secret keeps them and still gets a new value.
+// callDetails returns the keys of a connection Secret that say how to call the parent. They come from the
+// gateway, because the parent's spec may have an edit that is not applied.
 func (e *external) callDetails(ctx context.Context, s step) map[string][]byte {
-	call := s.spec.call
-	if call == nil {
-		spec, err := e.Gateway.APIKeyParentSpec(ctx, e.Read.Subscriber, s.id.Parent, pollsPerParentRead*e.Options.PollInterval)
-		if err != nil {
-			return map[string][]byte{}
-		}
-		call = new(convert.APIKeyCallOf(spec))
+	call, err := e.Gateway.KeyCall(ctx, s.id.Parent, pollsPerParentRead*e.Options.PollInterval)
+	if err != nil {
+		// The Secret keeps these keys until the next poll, and still gets a new value.
+		scheduling.KeepPolling(ctx)
+		return map[string][]byte{}
 	}
 	return map[string][]byte{keyAPIURL: []byte(connectionsecret.APIURL(e.Gateway.InvocationURL(), call.Path)), keyHeader: []byte(call.Header), keyValuePrefix: []byte(call.ValuePrefix)}
+}
+
+// followParent updates only the call details, for consumers who go on using the published value while the
+// ApiKey's own edit is not applied.
+func (e *external) followParent(ctx context.Context, s step) {
+	if s.value.stored(keyValue) == "" || !metav1.IsControlledBy(s.value.connection, e.cr) {
+		return
+	}
+	c := connectionsecret.Change{Data: e.callDetails(ctx, s)}
+	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c); err != nil {
+		scheduling.KeepPolling(ctx) // An error would hold up the end of an old value.
+	}
 }

@@ -23,11 +23,15 @@ import (
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -113,4 +117,61 @@ func TestSecretIsEnoughForCall(t *testing.T) {
 	if got := w.Gateway.Call(call).Status; !ok || got != http.StatusOK {
 		t.Errorf("a call to %s with the header %s gets %d", data["apiUrl"], data["header"], got)
 	}
+}
+
+// With cached reads, the keys of a parent follow each applied edit at once, for one read between them.
+//
+// contract: Y7
+func TestSecretFollowsTheGateway(t *testing.T) {
+	api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "films"}}
+	api.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
+	api.Spec.ForProvider = v1alpha1.RestApiParameters{DisplayName: "Films", Version: "v1.0", Operations: []v1alpha1.Operation{{Method: new(v1alpha1.HTTPMethod(http.MethodGet)), Path: new("/")}}}
+	api.Spec.ForProvider.Upstream.Main.URL = new("http://backend.example.com")
+	byID := newKey(called("by-id"), own, parent(v1alpha1.RestApiKind, api.Name))
+	byRef := newKey(func(k key) {
+		k.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, IDRef: &v1alpha1.Reference{Name: api.Name}}
+	})
+	w := startWith(t, scenario.Options{DriftInterval: time.Minute, Unrecorded: true, Beside: []scenario.Controller{scenario.ControllerOf(restapi.Kind)}}, api, byID, byRef)
+	w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) {
+		c.Spec.Gateway = &configv1alpha1.GatewaySettings{InvocationURL: life.Router}
+	})
+	commit := func(name string, more ...v1alpha1.Policy) {
+		w.Advance(time.Second)
+		w.must(w.Kube.Get(t.Context(), client.ObjectKeyFromObject(api), api))
+		api.Generation++
+		api.Spec.ForProvider.Context, api.Spec.ForProvider.Policies = "/"+name+"/$version", append(more, life.Keys.Policy(name))
+		w.must(w.Kube.Update(t.Context(), api))
+		w.Beside[v1alpha1.RestApiKind](client.ObjectKeyFromObject(api))
+	}
+	readsOfAPI := emulator.Match{Method: http.MethodGet, Kind: emulator.RestAPIs}
+	want := func(header string) (reads int) {
+		t.Helper()
+		w.Gateway.ResetJournal()
+		for _, k := range []key{byID, byRef} {
+			w.Advance(time.Second)
+			w.ReconcileTimes(2, k)
+			s := w.secret(k.Name)
+			if got := w.Gateway.Call(life.CallWith(life.Keys, s, "/")).Status; got != http.StatusOK || string(s.Data["header"]) != header {
+				t.Fatalf("%s: a call to %s with the header %s gets %d; want the header %s", k.Name, s.Data["apiUrl"], s.Data["header"], got, header)
+			}
+		}
+		return w.Gateway.Count(readsOfAPI)
+	}
+	commit("old")
+	want("old")
+	commit("new", life.AwaitSecret("backend"))
+	if reads := want("old"); reads != 0 {
+		t.Errorf("an unapplied edit costs the keys %d reads", reads)
+	}
+	// The published value still works, so its consumers need the new URL too.
+	w.setOwn("too short")
+	commit("new")
+	if reads := want("new"); reads != 1 {
+		t.Errorf("an applied edit costs the keys %d reads", reads)
+	}
+
+	commit("newer", life.AwaitSecret("backend"))
+	w.Restart()
+	w.Gateway.Inject(emulator.While(func() bool { return true }, readsOfAPI, emulator.Status(http.StatusInternalServerError, "internal server error")))
+	want("new")
 }

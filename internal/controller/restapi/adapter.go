@@ -128,8 +128,10 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 		at.SubscriptionValidation = subscriptionValidation(observed.Spec)
 		at.AcceptedCAs = mutualtls.AcceptedCAs(apiOf(observed), tlsOf(&mg.Spec.ForProvider), mg.Status.AtProvider.AcceptedCAs)
 	}
+	at.SubscriptionKeyHeader = new(convert.SubscriptionHeader(observed.Spec))
 	at.UnownedSubscriptions = a.Gateway.UnownedOnAPI(at.ID, mg.Status.AtProvider.UnownedSubscriptions)
 	mg.Status.AtProvider = at
+	connection.ReportSpec(a.Gateway, apiOf(observed))
 }
 
 func (adapter) UnknownFields(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI) []string {

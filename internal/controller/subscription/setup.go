@@ -79,13 +79,15 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		BeforeRemoval: passSecretOn,
 		Forget:        c.forget,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
-			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer), references.IndexOffers(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
+			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer), records.IndexHandles(ctx, indexer),
+				references.IndexOffers(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())
 	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)
+	records.WatchInvocations(k, kube)
 	return k
 }
 

@@ -158,6 +158,7 @@ func (a Adapter[M, P, S]) SetAtProvider(mg M, observed *gateway.Artifact[S], p l
 	if s := observed.Status; s != nil {
 		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
 	}
+	connection.ReportSpec(a.Gateway, observed)
 }
 
 // UnknownFields implements lifecycle.Replacer.

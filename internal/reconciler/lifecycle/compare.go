@@ -46,6 +46,10 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	}
 	desired, err := e.adapter.Desired(ctx, mg, in)
 	if err != nil {
+		if _, hasConsumers := any(mg).(v1alpha1.KeyParent); hasConsumers && o.action == manage {
+			// Connection Secrets follow what the gateway has, which status lacks after a restore or a lost response.
+			e.showObject(mg, o, origin)
+		}
 		return step[M, O, D]{}, err
 	}
 

@@ -63,9 +63,7 @@ func (w Writer) CreateSecret(ctx context.Context, details map[string][]byte, iss
 
 // storeOver is StoreSecret for the Secret as just read, which is nil if it was missing.
 func (w Writer) storeOver(ctx context.Context, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	if i := w.CR.Spec.Invocation; i != nil {
-		details[KeyAPIURL], details[KeyHeader] = []byte(connectionsecret.APIURL(w.Gateway.InvocationURL(), i.Path)), []byte(i.Header)
-	}
+	w.addInvocation(ctx, was, details)
 	if before, after, err = writeSecret(ctx, w.Kube, w.CR, was, details, issuedAt); err != nil {
 		return nil, nil, err
 	}

@@ -175,8 +175,9 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 		return t.Version, nil
 	}
 	overlapping := k.CR.Status.Replacement != nil
+	invocation := k.records.Invocation(ctx, b.Fields[spec.FieldAPIID])
 	state := func(source, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %v %q %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, records.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
+		return fmt.Sprintf("%q %q %v %q %v %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, records.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
 	}
 	cached, err := k.records.CachedVersion(ctx, connectionsecret.Name(k.CR), records.KeyToken)
 	if err != nil {
