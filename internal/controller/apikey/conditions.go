@@ -19,6 +19,7 @@ package apikey
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -44,14 +45,14 @@ type findings struct {
 	replacing string
 	// applied is true if the gateway has all of the spec, although its router may still lack the key.
 	applied, routerLacksKey bool
-	// note is the message of a true Applied. leakElsewhere replaces it if another owner's key may have a leaked value.
+	// note is the message of a true Applied. leakElsewhere replaces it if another owner or gateway may have a leaked value.
 	note, leakElsewhere string
 	// compared is true once compare has begun, and driftKnown if it got as far as setting differences.
 	compared, driftKnown bool
 	differences          []string
 	// stale is nil unless the stale names were checked.
 	stale *staleNames
-	// lost is true if the key was deleted at the gateway, and disowned if status was cleared.
+	// lost is true if the gateway lacks the key in status, and disowned if status was cleared.
 	lost, disowned, deleting bool
 	// updated is true at the end of Update, and postFailed if the gateway did not take the key.
 	updated, postFailed bool
@@ -75,6 +76,9 @@ func (e *external) finish(err error) error {
 	e.setAppliedAndReady(f)
 	if c := e.cr.GetCondition(v1alpha1.TypeApplied); f.leakElsewhere != "" && err == nil && c.Status == corev1.ConditionTrue {
 		conditions.Set(e.cr, c.WithMessage(f.leakElsewhere))
+	} else if f.leakElsewhere != "" && err == nil && f.problem != nil && !strings.Contains(c.Message, f.leakElsewhere) {
+		// A suspension alone would read as if the leak had ended.
+		conditions.Set(e.cr, c.WithMessage(c.Message+"; "+f.leakElsewhere))
 	}
 	// A failure or an update must not leave Ready true while the gateway refuses the published value.
 	if e.refused && (err != nil || f.updated) && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
@@ -97,7 +101,7 @@ func (e *external) setAppliedAndReady(f findings) {
 	switch {
 	case f.problem != nil:
 		// The event repeats the condition, so it is sent only when the condition changes.
-		if f.ended && e.cr.GetCondition(v1alpha1.TypeApplied).Message != f.problem.Message {
+		if f.ended && !strings.HasPrefix(e.cr.GetCondition(v1alpha1.TypeApplied).Message, f.problem.Message) {
 			e.Recorder.Event(e.cr, event.Normal(event.Reason(f.problem.Reason), "Access has ended: "+f.problem.Message))
 		}
 		f.problem.SetConditions(e.cr)
@@ -114,7 +118,7 @@ func (e *external) setAppliedAndReady(f findings) {
 		conditions.Set(e.cr, e.availability())
 		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeApplied)
 	case f.lost:
-		conditions.Set(e.cr, xpv2.Unavailable().WithMessage("the key was deleted at the gateway"))
+		conditions.Set(e.cr, xpv2.Unavailable().WithMessage("the gateway does not have the key"))
 	case f.deleting:
 		conditions.Set(e.cr, xpv2.Deleting())
 	}

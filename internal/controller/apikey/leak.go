@@ -152,6 +152,11 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 	e.found.leakElsewhere = e.describeOtherKeys(ctx, l, known)
 	conclusive := e.found.leakElsewhere == "" && !e.routerMayBeStale(l)
 	f := decideLeaks(e.cr.Status.Leaks, l.keys, known, func(k gateway.APIKey) bool { return !isInStatus(e.cr, k) }, conclusive)
+	for i, before := range e.cr.Status.Leaks {
+		if why := rules.LeakAtFormerGateway(e.cr, before); why != "" {
+			f.leaks[i].State, e.found.leakElsewhere = v1alpha1.LeakReported, cmp.Or(e.found.leakElsewhere, why)
+		}
+	}
 	if err := e.closeLeaks(ctx, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err
 	}

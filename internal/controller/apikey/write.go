@@ -53,7 +53,7 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 				// A key that vanished with its parent is no sign of a client that keeps deleting keys.
 				e.contests.Recreated(e.cr.UID, e.Now())
 			}
-			e.Recorder.Event(e.cr, events.Recreated(noun))
+			e.Recorder.Event(e.cr, events.Recreated(noun, e.Target.Former(&s.baseline)))
 			if previous := s.value.stored(keyPrevious); previous != "" && withValue(s.keys.old, previous) == nil {
 				e.Recorder.Event(e.cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the key with the old value, so the overlap has ended early; give the current value to all consumers")))
 			}

@@ -47,7 +47,7 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 			"delete it at the gateway unless the original resource still exists", former[0].Name)))
 	case mg.Status.Deployed && len(e.writes.upload) > 0 && len(f.owned()) == 0:
 		e.contests.Recreated(mg.GetUID(), e.Now())
-		e.Recorder.Event(mg, events.Recreated(noun))
+		e.Recorder.Event(mg, events.Recreated(noun, e.Target.Former(f.recorded.record())))
 	}
 	return managed.ExternalCreation{}, nil
 }

@@ -90,6 +90,12 @@ func (e *external) observeNew(ctx context.Context, in spec.Inputs) (o *observati
 
 // observeGone runs the phases for an owned subscription that the gateway lacks.
 func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observation, error) {
+	if e.Target.Accepted {
+		// Record a move before the subscription's absence can count as the end of a leak.
+		if err := e.StoreMove(ctx, e.CR, in.Baseline, e.Target); err != nil {
+			return nil, err
+		}
+	}
 	// A replacement may have deleted the subscription.
 	in, err := e.observeLeakInOverlap(ctx, in)
 	if err != nil {

@@ -124,6 +124,8 @@ func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gatewa
 			return nil, nil, err
 		}
 	}
+	// The resource may be back from a move that created nothing. If this write fails, a later reconcile repeats it.
+	_ = e.StoreMove(ctx, e.CR, nil, e.Target.WithID(live.GatewayID))
 	e.owners.NoteOwner(b)
 	if !e.Confirming {
 		e.owners.ReleaseRecorded(in.Baseline)
@@ -159,6 +161,13 @@ func (e *external) relocate(ctx context.Context, b *record.Baseline, listed []ga
 			return nil, owner.Unproven()
 		}
 		return nil, owner.ImportRefused(b.Fields[spec.FieldAPIID], b.ID)
+	}
+	// Another endpoint of the same gateway shows the same internal ID of the API.
+	if at := e.Target.WithID(live.GatewayID); at.Former(b) != "" && (live.APIID != b.APIInternalID || rules.IsBackAt(e.CR, at)) {
+		if err := e.StoreMove(ctx, e.CR, b, at); err != nil {
+			return nil, err
+		}
+		e.leaks.Reopen()
 	}
 	b = e.records.WithLocation(*b, live)
 	if records.CheckExternalName(b, e.CR) != nil {

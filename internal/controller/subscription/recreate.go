@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -48,8 +49,8 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 	if !e.Policies.ShouldCreate() && !e.owners.ConfirmedByStatus(b) {
 		return false, nil, owner.Unproven()
 	}
-	e.Found.Gone = fmt.Sprintf("subscription %q was deleted on the gateway", b.ID)
-	if err := at.Identify(ctx, e.Gateway, b.GatewayID); err != nil {
+	err = at.Identify(ctx, e.Gateway, b.GatewayID)
+	if e.Found.Gone = describeGone(b, at); err != nil {
 		return false, nil, err
 	}
 	if at.Changed(b) {
@@ -61,9 +62,16 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 	}
 	if !e.Policies.ShouldCreate() {
 		// atProvider stays, so that a later recreate grants no more access than there was.
-		return false, e.reportAbsent(v1alpha1.ReasonRefused, fmt.Sprintf("subscription %q was deleted on the gateway, and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription", b.ID)), nil
+		return false, e.reportAbsent(v1alpha1.ReasonRefused, e.Found.Gone+", and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription"), nil
 	}
 	return at.MayHaveChanged(b) && !e.Gateway.UpdatesToken(), nil, nil
+}
+
+func describeGone(b *record.Baseline, at gatewayidentity.Target) string {
+	if former := at.Former(b); former != "" {
+		return fmt.Sprintf("subscription %q may still work at the former gateway %s, but the provider config's gateway lacks it", b.ID, former)
+	}
+	return fmt.Sprintf("subscription %q was deleted on the gateway", b.ID)
 }
 
 // desiredForRecreate takes the immutable fields from the baseline, so that a recreate applies no refused edit. If the

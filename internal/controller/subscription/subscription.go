@@ -343,7 +343,10 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 			// A subscription that was deleted with its API is no sign that another client keeps deleting subscriptions.
 			e.contests.Recreated(e.CR.GetUID(), e.Now())
 		}
-		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID)))
+		// An empty gateway at the same endpoint shows its ID only now.
+		at := e.Target.WithID(s.GatewayID)
+		e.SetMove(e.CR, was, at)
+		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID), at.Former(was)))
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
 		b.SuspendedForLeak = was.SuspendedForLeak
 		if was.ID != s.ID && spec.Replaceable(e.CR) {

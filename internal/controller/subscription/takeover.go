@@ -169,6 +169,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	if was != nil {
 		b.LateInitialized, b.FormerIDs = was.LateInitialized, records.WithFormerID(was.FormerIDs, was.ID, named)
 		b.SuspendedForLeak = was.SuspendedForLeak
+		e.SetMove(e.CR, was, e.Target.WithID(v.Ours.GatewayID))
 	}
 	in.Baseline, in.Attempt = e.records.WithLocation(b, v.Ours), nil
 	if err := e.records.StoreTakeover(ctx, in.Baseline); err != nil {

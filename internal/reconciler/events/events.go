@@ -31,8 +31,12 @@ func FoundCreated(noun string) event.Event {
 	return event.Normal("CreatedExternalResource", fmt.Sprintf("Found the %s from an earlier create whose response was lost", noun))
 }
 
-// Recreated returns the event for an object that was deleted externally and created again.
-func Recreated(noun string) event.Event {
+// Recreated returns the event for an object that was created again. former names the gateway that had the
+// object before a move, and is empty if the object was deleted externally.
+func Recreated(noun, former string) event.Event {
+	if former != "" {
+		return event.Warning("Recreated", fmt.Errorf("the %s has been created at the new gateway; the provider deletes nothing at the former gateway %s", noun, former))
+	}
 	return event.Warning("Recreated", fmt.Errorf("the %s was deleted at the gateway and has been recreated", noun))
 }
 

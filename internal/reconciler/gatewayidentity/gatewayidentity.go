@@ -139,8 +139,7 @@ func (t Target) Changed(b *record.Baseline) bool {
 // Unconfirmed is Changed with the gateway ID in a response. An empty gateway reveals its ID only in
 // the response to a create.
 func (t Target) Unconfirmed(b *record.Baseline, gatewayID string) bool {
-	t.GatewayID = gatewayID
-	return t.Changed(b)
+	return t.WithID(gatewayID).Changed(b)
 }
 
 // MayHaveChanged reports whether the response to a create could still reveal a different gateway

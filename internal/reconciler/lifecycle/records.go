@@ -156,7 +156,7 @@ func (e *external[M, O, D]) announceRecreation(mg M, o observation[M, O]) {
 		return
 	}
 	e.memory.contests.Recreated(mg.GetUID(), e.Now())
-	e.Recorder.Event(mg, events.Recreated(e.def.Noun))
+	e.Recorder.Event(mg, events.Recreated(e.def.Noun, o.gateway.Former(o.baseline)))
 }
 
 // warnLeftBehind reports a pending create at an endpoint that the provider config no longer

@@ -44,6 +44,7 @@ func OwnAnnotations() []string {
 		gatewayv1alpha1.AnnotationCreateAttempt,
 		gatewayv1alpha1.AnnotationBaseline,
 		gatewayv1alpha1.AnnotationTokenMemory,
+		gatewayv1alpha1.AnnotationFormerGateways,
 	}
 }
 

@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -122,7 +123,8 @@ func ConfigOf(mg resource.ModernManaged) connection.Ref {
 func desiredStateChanged() predicate.Predicate {
 	ignored := []string{meta.AnnotationKeyExternalCreatePending, meta.AnnotationKeyExternalCreateSucceeded, meta.AnnotationKeyExternalCreateFailed}
 	for _, k := range persist.OwnAnnotations() {
-		if k != meta.AnnotationKeyExternalName {
+		// Users edit these two as well.
+		if k != meta.AnnotationKeyExternalName && k != gatewayv1alpha1.AnnotationFormerGateways {
 			ignored = append(ignored, k)
 		}
 	}

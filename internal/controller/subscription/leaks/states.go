@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // setStates gives the open leaks the states that follow from the decision.
@@ -83,7 +84,7 @@ func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
 // setOpen gives the open leaks the state that the resource's own subscriptions justify. A leak stays Reported
 // while another subscription may have its token, as after a rebuild or a migration.
 func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alpha1.LeakState) {
-	listed := false
+	listed, atFormer := false, ""
 	for i, l := range f.Leaks {
 		state := own
 		if l.Confirmed {
@@ -93,6 +94,10 @@ func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alph
 			continue // A suspension does not wait for a list.
 		}
 		leak.Set(&f.Leaks[i], state)
+		if why := rules.LeakAtFormerGateway(g.CR, l); why != "" && state != v1alpha1.LeakReported {
+			f.Leaks[i].State, atFormer = v1alpha1.LeakReported, why
+			continue
+		}
 		strangersLack := l.Located || f.holdersOf(l).Strangers == verdict.Lacks
 		if state == v1alpha1.LeakReported || strangersLack {
 			continue
@@ -108,6 +113,7 @@ func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alph
 			f.Leaks[i].State = v1alpha1.LeakReported
 		}
 	}
+	g.unproven = cmp.Or(g.unproven, atFormer)
 }
 
 const listFailed = "the gateway did not list the API's subscriptions; the provider retries"
