@@ -239,7 +239,8 @@ func (v *decision) compose(name string, r *resource, desired map[string]any, p p
 		p.reason = applied.Reason
 	}
 	if applied.Reason == string(v1alpha1.ReasonGatewayUnavailable) {
-		p.message = fmt.Sprintf("the gateway is unavailable; it keeps its last applied state, and the provider retries; if this persists, check %s: %s",
+		// The cause may be in the cluster, such as a missing provider config, so the text claims no outage.
+		p.message = fmt.Sprintf("the gateway of %s keeps its last applied state, and the provider retries: %s",
 			configName(fields(desired, "spec", "providerConfigRef")), applied.Message)
 	}
 	return p
@@ -253,7 +254,7 @@ var planOfAPI = regexp.MustCompile(`spec\.forProvider\.subscriptionPlanRefs\[\d+
 // edits of the APIProduct.
 var inProductsTerms = strings.NewReplacer(
 	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API or the product another name",
-	", or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it", "",
+	", or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", "",
 	"choose another spec.forProvider.planName", "give the plan another planName",
 	"the SubscriptionPlan that this object replaces", "the SubscriptionPlan that it replaces",
 	"set spec.adoptionPolicy to IfUnique in its manifest or Composition", "set its adoptionPolicy to IfUnique in the product",

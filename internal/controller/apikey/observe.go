@@ -111,7 +111,7 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	case l.leaving:
 		return e.planLeaving(ctx, l)
 	case l.action == conflict:
-		return step{}, e.nameTaken(l.id)
+		return step{}, e.nameTaken(l.id, l.family)
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
 		e.clearStatus()
 		e.found.problem = rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id)
@@ -128,7 +128,7 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		return step{}, err
 	}
 	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !convert.EndsLikeAPIKey(v.secret, &l.keys[0])) {
-		return step{}, cmp.Or(v.problem, e.nameTaken(l.id))
+		return step{}, cmp.Or(v.problem, e.nameTaken(l.id, l.family))
 	}
 	return e.planFor(ctx, l, v)
 }
@@ -397,11 +397,10 @@ func (e *external) parentMissing(p gateway.APIKeyParent) *rules.Problem {
 	return e.recheck(v1alpha1.ReasonParentMissing, "the gateway has no %s; deploy it, or correct spec.forProvider.parent", p)
 }
 
-// nameTaken does not name the owner, which may be another tenant.
-func (e *external) nameTaken(id gateway.APIKeyID) *rules.Problem {
+func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {
 	e.clearStatus()
-	return e.recheck(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
-		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id)
+	return e.recheck(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
+		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id, e.nameHolder(id, keys))
 }
 
 func (e *external) clearStatus() {

@@ -84,7 +84,7 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 		return false, e.explain(ctx, s, err)
 	}
 	if key := named(keys, s.name); key != nil && recordOf(*key).Owner != s.record.Owner {
-		return false, e.nameTaken(gateway.APIKeyID{Parent: s.id.Parent, Name: s.name})
+		return false, e.nameTaken(gateway.APIKeyID{Parent: s.id.Parent, Name: s.name}, keys)
 	} else if key != nil {
 		s.remove, s.family = []string{s.name}, keys
 	}
@@ -186,7 +186,7 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 	case failure.Reason == gateway.ReasonMissingDependency:
 		return e.parentMissing(s.id.Parent)
 	case failure.Reason == gateway.ReasonConflict:
-		return e.recheck(v1alpha1.ReasonConflict, "another key at the gateway has the same value; put another value into the Secret")
+		return e.recheck(v1alpha1.ReasonConflict, "another key at the gateway has the same value; put another value into the Secret%s", e.valueHolder(ctx))
 	case failure.Reason == gateway.ReasonInvalid:
 		return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: failure.Refusal(noun)}
 	case failure.Envelope && failure.HTTPStatus == http.StatusInternalServerError && failure.Verb.Writes():

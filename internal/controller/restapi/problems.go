@@ -26,7 +26,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -45,7 +44,7 @@ func (a adapter) Validate(ctx context.Context, mg *v1alpha1.RestApi, desired gat
 }
 
 func (a adapter) routes() routes.Guard[gateway.RestAPISpec] {
-	return routes.Guard[gateway.RestAPISpec]{Env: a.Env, NameTaken: a.nameTaken()}
+	return routes.Guard[gateway.RestAPISpec]{Env: a.Env, Noun: "API"}
 }
 
 func (a adapter) RoutesChanged() bool { return a.routes().Changed() }
@@ -79,16 +78,11 @@ func (a adapter) Assess(ctx context.Context, _ *v1alpha1.RestApi, desired gatewa
 }
 
 // Diagnose explains a 409 for a free handle: another API has the same display name and version.
-func (a adapter) Diagnose(_ context.Context, _ *v1alpha1.RestApi, _ *connection.ObservedRestAPI, err error) *rules.Problem {
+func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.RestApi, _ *connection.ObservedRestAPI, err error) *rules.Problem {
 	if !gateway.IsConflict(err) {
 		return nil
 	}
-	return a.nameTaken()
-}
-
-func (adapter) nameTaken() *rules.Problem {
-	return rules.Problemf(v1alpha1.ReasonConflict,
-		"the gateway has another API with this displayName and version; change the displayName or the version, or set the annotation crossplane.io/external-name to that API's handle if this object is to replace or import it").Because(lifecycle.CauseNameTaken)
+	return a.routes().NameTaken(ctx, mg.Spec.ForProvider.DisplayName, mg.Spec.ForProvider.Version)
 }
 
 // NameIsFree reports whether no API at the gateway has the spec's display name and version. It returns false if

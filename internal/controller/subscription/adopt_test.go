@@ -213,8 +213,9 @@ func equalSubscriptions(a, b []emulator.Subscription) bool {
 func TestConflictRevealsNothing(t *testing.T) {
 	held := func(changes ...change) func(w *world) {
 		return func(w *world) {
-			w.add(subscription("holder", append(changes, application("app"))...))
-			w.settle("holder")
+			w.add(tokenSecret("elsewhere/tok", secretToken), tokenSecret("elsewhere/other", otherToken))
+			w.add(subscription("elsewhere/holder", append(changes, application("app"), func(cr *v1alpha1.Subscription) { cr.UID = "uid-holder" })...))
+			w.settle("elsewhere/holder")
 		}
 	}
 	taken := map[string]func(w *world){
@@ -230,7 +231,7 @@ func TestConflictRevealsNothing(t *testing.T) {
 		t.Run(string(policy), func(t *testing.T) {
 			said := map[string]string{}
 			for name, take := range sorted(taken) {
-				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken))
+				w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
 				take(w)
 				w.add(subscription("s", application("app"), externalRef("mine"), adopt(policy)))
 				cr, err := w.reconcile("s")

@@ -62,7 +62,7 @@ func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	if f.Unready != "" {
 		e.setUnready(f.Unready)
 	}
-	err = e.setError(err, creating)
+	err = e.setError(ctx, err, creating)
 	e.setLeak(ctx)
 	e.CR.Status.AtProvider.UnprotectedAPI = e.references.ExplainUnprotectedAPI(ctx) != ""
 	return err
@@ -219,7 +219,7 @@ func problemOf(err error) (p *rules.Problem) {
 }
 
 // setError sets Applied and Ready from an error, and returns the error with its back-off.
-func (e *external) setError(err error, creating bool) error {
+func (e *external) setError(ctx context.Context, err error, creating bool) error {
 	p := problemOf(err)
 	if p == nil {
 		if err != nil && !scheduling.IsRetryAfter(err) {
@@ -230,6 +230,11 @@ func (e *external) setError(err error, creating bool) error {
 	}
 	reported := *p
 	reported.Creating, reported.Message = creating, e.owners.WithUnowned(p.Message)
+	if p.Reason == v1alpha1.ReasonConflict || p.Reason == v1alpha1.ReasonAdoptionRefused {
+		if holder := e.owners.DescribeHolder(ctx); holder != "" {
+			reported.Message += ". " + holder
+		}
+	}
 	switch {
 	case p.Reason == v1alpha1.ReasonGatewayUnavailable, obs.IsShared(err):
 		// Nothing was read of this subscription, so Ready keeps its value.

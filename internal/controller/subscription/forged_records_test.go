@@ -264,9 +264,9 @@ func TestForgedBaselineRevealsNothing(t *testing.T) {
 	for gname, g := range generations() {
 		for where, endpoint := range map[string]string{"Here": "", "Nowhere": "http://nowhere"} {
 			t.Run(gname+"/"+where, func(t *testing.T) {
-				w := newWorld(t, g, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", application("app")))
+				w := newWorld(t, g, tokenSecret("elsewhere/tok", secretToken), tokenSecret("other", otherToken), subscription("elsewhere/s", application("app"), externalRef("held")))
 				w.declareReal(g)
-				held := w.settle("s").Status.AtProvider.ID
+				held := w.settle("elsewhere/s").Status.AtProvider.ID
 				strange := w.byHand(byHandLike("stranger", "stranger", "theirs"))
 				said := map[string]string{}
 				for name, id := range sorted(map[string]string{"held": held, "strange": strange, "missing": "00000000-0000-4000-8000-000000000000"}) {

@@ -89,7 +89,7 @@ func (a Adapter[M, P, S]) calls() gateway.Artifacts[S] {
 }
 
 func (a Adapter[M, P, S]) routes() routes.Guard[S] {
-	return routes.Guard[S]{Env: a.Env, NameTaken: a.nameTaken()}
+	return routes.Guard[S]{Env: a.Env, Noun: a.Noun}
 }
 
 // RoutesChanged implements lifecycle.RouteWatcher.
@@ -206,22 +206,18 @@ func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.Ar
 // Diagnose finds out whether a write failed on a taken name. For an update, the gateway reports that
 // as 404 for an MCP proxy and as 500 for an LLM proxy.
 func (a Adapter[M, P, S]) Diagnose(ctx context.Context, mg M, observed *gateway.Artifact[S], err error) *rules.Problem {
+	p := a.Fields(mg).Common
 	if gateway.IsConflict(err) {
-		return a.nameTaken()
+		return a.routes().NameTaken(ctx, p.DisplayName, p.Version)
 	}
 	failure := gateway.AsError(err)
 	if observed == nil || failure == nil || !failure.Envelope || failure.HTTPStatus != http.StatusNotFound && failure.HTTPStatus != http.StatusInternalServerError {
 		return nil
 	}
 	if taken, _ := a.nameIsTaken(ctx, mg, observed.Metadata.Name); taken { // The write's own error will do.
-		return a.nameTaken()
+		return a.routes().NameTaken(ctx, p.DisplayName, p.Version)
 	}
 	return nil
-}
-
-func (a Adapter[M, P, S]) nameTaken() *rules.Problem {
-	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version; change one of them, "+
-		"or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", a.Noun).Because(lifecycle.CauseNameTaken)
 }
 
 // NameIsFree implements lifecycle.NameChecker.

@@ -35,9 +35,8 @@ import (
 type Guard[S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
 
-	// NameTaken is reported if the other artifact has the display name and version too. That usually
-	// is the same artifact under its former handle.
-	NameTaken *rules.Problem
+	// Noun names the kind of artifact in messages.
+	Noun string
 }
 
 func (g Guard[S]) routes() connection.Routes {
@@ -109,7 +108,8 @@ func change[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S], observed *gat
 
 func (g Guard[S]) refusal(v routing.Verdict, observed *gateway.Artifact[S]) *rules.Problem {
 	if v.SameName {
-		return g.NameTaken
+		// That usually is the same artifact under its former handle.
+		return g.nameTakenBy(v.Conflict.With.Metadata)
 	}
 	effect := "the spec is not applied"
 	if observed != nil && convert.IsPrivateHost(observed.Spec.Summary().Vhost) {
@@ -122,7 +122,7 @@ func (g Guard[S]) refusal(v routing.Verdict, observed *gateway.Artifact[S]) *rul
 // describe does not name an artifact that another namespace or cluster owns.
 func (g Guard[S]) describe(c routing.Conflict) (other, remedy string) {
 	owner := c.With.Metadata.Annotations[v1alpha1.AnnotationOwner]
-	if o, _ := rules.ParseOwner(owner); owner != "" && (o.Cluster != g.Options.ClusterID || o.Namespace != g.Read.Subscriber.Namespace) {
+	if owner != "" && g.Neighbour(owner) == "" {
 		return "an object of another namespace or cluster", "give this object another context, host or path"
 	}
 	return "the gateway's " + routing.IDOf(c.With).String(), c.Remedy()

@@ -44,3 +44,12 @@ func ParseOwner(s string) (Owner, bool) {
 	}
 	return Owner{Cluster: parts[0], Namespace: parts[1], Name: parts[2]}, true
 }
+
+// Neighbour returns the name in a stored owner that is of this cluster and of the reconciled resource's namespace,
+// or "". Messages name no other owner, which may be another tenant.
+func (e Env) Neighbour(owner string) string {
+	if o, _ := ParseOwner(owner); o.Cluster == e.Options.ClusterID && o.Namespace == e.Read.Subscriber.Namespace {
+		return o.Name
+	}
+	return ""
+}

@@ -19,7 +19,6 @@ package scheduling
 import (
 	"context"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -94,7 +93,7 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 	if !meta.WasDeleted(mg) && !c.options.NoUsages {
 		// The cache may not yet show the usage that an earlier reconcile created.
 		if err := c.usage.Track(ctx, mg); err != nil && !kerrors.IsAlreadyExists(err) {
-			return nil, nil, errors.Wrap(err, "cannot track the usage of the provider config")
+			return nil, nil, usageFailed(err)
 		}
 	}
 	env, err := c.Environment(ctx, mg)

@@ -121,7 +121,7 @@ func (j *Judge) ConflictWith(in spec.Inputs, there Obstacles) *rules.Problem {
 }
 
 // Conflict says that the ID or the token is taken. It does not say which of the two, because the gateway's
-// response is unreliable about that. It does not name the owner, which may be another tenant.
+// response is unreliable about that. DescribeHolder names an owner that the reader may know.
 func (j *Judge) Conflict(a *record.Attempt) *rules.Problem {
 	var afterRebuild string
 	if !j.Gateway.Exclusive() && j.CR.Spec.AdoptionPolicy != v1alpha1.SubscriptionAdoptNever {

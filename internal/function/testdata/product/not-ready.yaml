@@ -46,9 +46,8 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: ApisReady
-  - message: 'plan "bronze": GatewayUnavailable: the gateway is unavailable; it keeps
-      its last applied state, and the provider retries; if this persists, check ClusterProviderConfig
-      "default": no answer'
+  - message: 'plan "bronze": GatewayUnavailable: the gateway of ClusterProviderConfig "default" keeps
+      its last applied state, and the provider retries: no answer'
     reason: GatewayUnavailable
     status: STATUS_CONDITION_UNKNOWN
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -97,9 +96,8 @@ want:
           observedGeneration: 0
           plans:
           - accesses: 0
-            message: 'the gateway is unavailable; it keeps its last applied state,
-              and the provider retries; if this persists, check ClusterProviderConfig
-              "default": no answer'
+            message: 'the gateway of ClusterProviderConfig "default" keeps its last applied state,
+              and the provider retries: no answer'
             name: bronze
             ready: true
             subscriptionPlan: books.bronze

@@ -1,0 +1,53 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package routes
+
+import (
+	"context"
+	"fmt"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+)
+
+// NameTaken returns the problem of a write that the gateway has refused for its display name and version.
+func (g Guard[S]) NameTaken(ctx context.Context, displayName, version string) *rules.Problem {
+	// The holder only improves the message, so a failed list does not matter.
+	listed, _ := gateway.ArtifactsOf[S](g.Gateway.Client).List(ctx)
+	for _, other := range listed {
+		if s := other.Spec.Summary(); s.DisplayName == displayName && s.Version == version {
+			return g.nameTakenBy(other.Metadata)
+		}
+	}
+	return g.nameTakenBy(gateway.Metadata{})
+}
+
+func (g Guard[S]) nameTakenBy(other gateway.Metadata) *rules.Problem {
+	holder := ""
+	switch owner := other.Annotations[v1alpha1.AnnotationOwner]; {
+	case g.Neighbour(owner) != "":
+		holder = fmt.Sprintf(" (the handle %q, from %s %q in the same namespace)", other.Name, gateway.ArtifactsOf[S](g.Gateway.Client).Kind(), g.Neighbour(owner))
+	case owner != "":
+		holder = " (from another namespace or cluster)"
+	case other.Name != "":
+		holder = fmt.Sprintf(" (the handle %q, which no resource owns)", other.Name)
+	}
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version%s; change the displayName or the version, "+
+		"or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", g.Noun, holder).Because(lifecycle.CauseNameTaken)
+}
