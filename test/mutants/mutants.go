@@ -502,6 +502,16 @@ var mutants = []mutant{
 		test: "TestShortLives", testPkg: life,
 	},
 	{
+		name: "former-gateway-is-forgotten", promise: "S36",
+		pkg: "internal/reconciler/rules", fn: "LeakAtFormerGateway", edit: returns(`""`),
+		test: "TestMoves", testPkg: life,
+	},
+	{
+		name: "unapplied-path-is-published", promise: "S27",
+		pkg: "internal/convert", fn: "InvocationAt", edit: returns("ServedInvocation{Invocation: asked}"),
+		test: "TestShortLives", testPkg: life,
+	},
+	{
 		name: "old-state-is-believed", promise: "S50",
 		pkg: "internal/leak", fn: "Record.ReopenUnconfirmed", edit: returns(),
 		test: "TestShortLives", testPkg: life,
