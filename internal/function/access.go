@@ -84,6 +84,7 @@ type accessFacts struct {
 	// CompositeName is the name of the composite resource: the APIAccess itself, or the XAPIAccess that
 	// Crossplane made for the claim.
 	CompositeName string
+	Root          rootComposite
 	// CompositeUID and Created are the composite resource's too. A restore changes both.
 	CompositeUID string
 	Created      time.Time
@@ -167,7 +168,7 @@ func decideAccess(c accessFacts) decision {
 	c.showCause(&v)
 	c.composeRequest(&v, t, accepted)
 	v.Until = c.nextChange(v.Until)
-	avoidInvalidNames(c.CompositeName, v.Composed)
+	avoidInvalidNames(c.Root.Name, v.Composed)
 	return v
 }
 

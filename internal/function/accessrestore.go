@@ -123,9 +123,12 @@ func (c accessFacts) decideMembers(labelled []*unstructured.Unstructured) (membe
 func (c accessFacts) wasComposedHere(o *unstructured.Unstructured) bool {
 	// The labels alone prove nothing: a team can set them on its access, and Crossplane copies them.
 	access, _, composed := grant.AccessOf(o)
-	hasName := composed && access.Name == c.Name
-	// A claim and an APIAccess can have the same name.
-	hasKind := (o.GetLabels()[labelClaimName] != "") == c.isClaim()
+	// The first releases did not annotate the name, and the labels of a nested access have another name. The
+	// Secret's default name is then the only sign, and a team cannot rename its access to match.
+	hasNameInSecret := o.GetAnnotations()[grant.AnnotationAccess] == "" && c.secretName() == c.Name
+	hasName := composed && (access.Name == c.Name || hasNameInSecret)
+	// A claim and an APIAccess can have the same name. So can an APIAccess and the claim of its parent.
+	hasKind := grant.IsOfClaim(o) == c.isClaim() || c.Root.Claim != "" && o.GetLabels()[labelClaimName] == c.Root.Claim
 	// A Subscription with another Secret was left behind on purpose, and its callers may still use it.
 	hasSecret := text(o.Object, "spec", "writeConnectionSecretToRef", "name") == c.secretName()
 	return metav1.GetControllerOf(o) == nil && hasName && hasKind && hasSecret

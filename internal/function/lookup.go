@@ -129,6 +129,7 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	c := productFacts{
 		Name:          p.Metadata.Name,
 		Namespace:     p.Metadata.Namespace,
+		Root:          rootOf(xr),
 		Generation:    p.Metadata.Generation,
 		Spec:          p.Spec,
 		Status:        p.Status,
@@ -155,6 +156,7 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	c.Accesses = slices.DeleteFunc(append(c.Accesses, elsewhere...), onlyTakesOver)
 	if c.Spec.rules().HasManualPlan() || len(c.Spec.Denials) > 0 {
 		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
+		c.Requests = slices.DeleteFunc(c.Requests, isAbandoned)
 	}
 	if llm := c.Spec.LLM; llm != nil {
 		c.Provider, c.ProviderLookedUp = l.managed(requireProvider, v1alpha1.LlmProviderKind, c.Namespace, llm.ProviderRef.Name)
@@ -178,6 +180,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		Name:          a.Metadata.Name,
 		Namespace:     a.Metadata.Namespace,
 		CompositeName: a.Metadata.Name,
+		Root:          rootOf(xr),
 		CompositeUID:  text(xr, "metadata", "uid"),
 		Created:       grant.ParseInstant(text(xr, "metadata", "creationTimestamp")).Time(),
 		Spec:          a.Spec,

@@ -17,7 +17,9 @@ limitations under the License.
 package function
 
 import (
+	"cmp"
 	"encoding/base64"
+	"maps"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -30,6 +32,7 @@ const (
 	requireOwnSubscriptions = "own-subscriptions"
 	requireOwnKeys          = "own-keys"
 	requireSecret           = "secret"
+	suffixOfRoot            = "-of-root"
 )
 
 // Crossplane's labels on a composed resource.
@@ -37,6 +40,21 @@ const (
 	labelComposite = "crossplane.io/composite"
 	labelClaimName = "crossplane.io/claim-name"
 )
+
+// A rootComposite is the outermost composite resource around an access or product, or else that access or
+// product itself. Crossplane labels and names the composed resources of every level after it:
+// https://github.com/crossplane/crossplane/blob/v2.4.0/internal/controller/apiextensions/composite/composition_render.go
+type rootComposite struct {
+	// Claim is empty if the composite resource has none.
+	Name, Claim string
+}
+
+func rootOf(xr map[string]any) rootComposite {
+	return rootComposite{
+		Name:  cmp.Or(text(xr, "metadata", "labels", labelComposite), text(xr, "metadata", "name")),
+		Claim: text(xr, "metadata", "labels", labelClaimName),
+	}
+}
 
 // withMembers adds the Subscriptions or the ApiKey of an access to its facts.
 func (l lookup) withMembers(c accessFacts) accessFacts {
@@ -69,19 +87,49 @@ func (l lookup) labelled(c accessFacts) (found []*unstructured.Unstructured) {
 		keys = c.Product.Spec.LLM != nil
 		subscriptions = !keys
 	}
-	// Select by the name, and not by the access's own labels, which a team can set.
-	labels := map[string]string{labelComposite: c.Name}
-	if c.isClaim() {
-		labels = map[string]string{labelClaimName: c.Name}
+	own, root := c.ownSelector(), c.rootSelector()
+	find := func(requirement, kind string) {
+		more, _ := l.byLabels(requirement, gatewayAPIVersion, kind, c.Namespace, own)
+		found = append(found, more...)
+		if !maps.Equal(own, root) {
+			// This also finds the resources of the composite's other accesses, which decideMembers leaves out.
+			more, _ = l.byLabels(requirement+suffixOfRoot, gatewayAPIVersion, kind, c.Namespace, root)
+			found = append(found, more...)
+		}
 	}
 	if subscriptions {
-		found, _ = l.byLabels(requireOwnSubscriptions, gatewayAPIVersion, v1alpha1.SubscriptionKind, c.Namespace, labels)
+		find(requireOwnSubscriptions, v1alpha1.SubscriptionKind)
 	}
 	if keys {
-		more, _ := l.byLabels(requireOwnKeys, gatewayAPIVersion, v1alpha1.ApiKeyKind, c.Namespace, labels)
-		found = append(found, more...)
+		find(requireOwnKeys, v1alpha1.ApiKeyKind)
 	}
 	return found
+}
+
+// ownSelector selects what the access composed while it was no part of another composite.
+func (c accessFacts) ownSelector() map[string]string {
+	if c.isClaim() {
+		return map[string]string{labelClaimName: c.Name}
+	}
+	return map[string]string{labelComposite: c.Name}
+}
+
+// rootSelector selects what the access composes as a part of another composite.
+func (c accessFacts) rootSelector() map[string]string {
+	switch {
+	case c.isClaim():
+		return c.ownSelector()
+	case c.Root.Claim != "":
+		// A claim that returns from Git gets a composite with another name.
+		return map[string]string{labelClaimName: c.Root.Claim}
+	}
+	return map[string]string{labelComposite: c.Root.Name}
+}
+
+// isAbandoned reports whether a stored Usage has no access. That happens if it is restored after its access,
+// which has composed another by then. The Usages that the plugin's diff simulates have no UID and no controller.
+func isAbandoned(usage *unstructured.Unstructured) bool {
+	return usage.GetUID() != "" && metav1.GetControllerOf(usage) == nil
 }
 
 func (l lookup) teamSecret(namespace, name string) teamSecret {

@@ -30,7 +30,7 @@ import (
 const keptPrefixLength = 50
 
 // avoidInvalidNames sets a generateName without dots on the composed resources that Crossplane would name.
-// Crossplane shortens a long composite name to make the prefix, and a cut right after a dot gives an
+// Crossplane shortens the root composite's name to make the prefix, and a cut right after a dot gives an
 // invalid name. Existing resources keep their names.
 func avoidInvalidNames(composite string, composed map[string]desiredResource) {
 	if len(composite) <= keptPrefixLength || !strings.Contains(composite, ".") {

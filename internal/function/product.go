@@ -60,6 +60,7 @@ const (
 // productFacts are the input of decideProduct.
 type productFacts struct {
 	Name, Namespace string
+	Root            rootComposite
 	Generation      int64
 	Spec            productSpec
 	Status          productStatus
@@ -110,7 +111,7 @@ func decideProduct(c productFacts) decision {
 	c.showOpenDenial(&v, listings)
 	c.composeRoster(&v, listings, unmatched.former)
 	c.warnOfEmptySelector(&v)
-	avoidInvalidNames(c.Name, v.Composed)
+	avoidInvalidNames(c.Root.Name, v.Composed)
 	return v
 }
 

@@ -93,10 +93,11 @@ func (c productFacts) listings(v decision) []grant.Listing {
 		}
 		r, annotations := requestIn(usage), usage.GetAnnotations()
 		if i, ok := held[key{r, isOfClaim(usage)}]; ok {
-			// A holder asks again when it has lost its approval.
+			// A holder asks again when it has lost its approval, and a restore can give a claim two composites.
 			all[i].Purpose = annotations[AnnotationPurpose]
 			continue
 		}
+		held[key{r, isOfClaim(usage)}] = len(all)
 		all = append(all, grant.Listing{
 			Request: r, Claim: isOfClaim(usage), Application: annotations[AnnotationApplication], API: annotations[grant.AnnotationAPI],
 			Purpose: annotations[AnnotationPurpose], State: grant.Requested, Reason: cmp.Or(rules.Answer(r, c.Now).Refusal, reasonPending),

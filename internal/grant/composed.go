@@ -76,6 +76,17 @@ func AccessOf(o metav1.Object) (a Access, plan string, ok bool) {
 	return a, plan, a.Product.Name != "" && a.Name != "" && plan != ""
 }
 
+// IsOfClaim reports whether a resource was composed for a claim, and not for an APIAccess.
+func IsOfClaim(o metav1.Object) bool {
+	if owner := metav1.GetControllerOfNoCopy(o); owner != nil {
+		// Prefer the owner reference to the label: a team can set labels on its APIAccess, and Crossplane copies them.
+		return owner.Kind != KindAccess
+	}
+	// A restore removes the owner reference. The label may name the claim of a composite around an APIAccess.
+	access, _, _ := AccessOf(o)
+	return access.Name != "" && o.GetLabels()[labelClaim] == access.Name
+}
+
 // Recorded returns the permission in the annotations of a Subscription or ApiKey.
 func Recorded(annotations map[string]string) Permission {
 	return Permission{

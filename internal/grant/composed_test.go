@@ -48,3 +48,24 @@ func TestAccessOf(t *testing.T) {
 		})
 	}
 }
+
+func TestIsOfClaim(t *testing.T) {
+	for name, tc := range map[string]struct {
+		ownerKind, claim string
+		want             bool
+	}{
+		"Claim":                   {"XAPIAccess", "named", true},
+		"InClaimedParent":         {KindAccess, "named", false},
+		"RestoredAccess":          {"", "", false},
+		"RestoredClaim":           {"", "named", true},
+		"RestoredInClaimedParent": {"", "parent", false},
+	} {
+		o := &metav1.ObjectMeta{Labels: map[string]string{labelClaim: tc.claim}, Annotations: map[string]string{AnnotationAccess: "named"}}
+		if tc.ownerKind != "" {
+			o.OwnerReferences = []metav1.OwnerReference{{Kind: tc.ownerKind, Controller: new(true)}}
+		}
+		if got := IsOfClaim(o); got != tc.want {
+			t.Errorf("%s: got %t", name, got)
+		}
+	}
+}
