@@ -138,8 +138,9 @@ func (s *Snapshots) run(p chainedPolicy, api string, header http.Header) int {
 			return http.StatusForbidden
 		}
 	case "api-key-auth":
-		if !slices.ContainsFunc(s.Keys, func(k Key) bool {
-			return k.APIID == api && k.APIKey == HashOf(header.Get(p.Parameters.Key)) && k.Status == "active"
+		key, hasPrefix := strings.CutPrefix(header.Get(p.Parameters.Key), p.Parameters.ValuePrefix)
+		if !hasPrefix || !slices.ContainsFunc(s.Keys, func(k Key) bool {
+			return k.APIID == api && k.APIKey == HashOf(strings.TrimSpace(key)) && k.Status == "active"
 		}) {
 			return http.StatusUnauthorized
 		}

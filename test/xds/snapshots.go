@@ -62,10 +62,10 @@ type policyChain struct {
 type chainedPolicy struct {
 	Name, ExecutionCondition string
 	Parameters               struct {
-		Key, Host             string
-		SubscriptionKeyHeader string
-		StatusCode            int
-		Request               struct {
+		Key, ValuePrefix, Host string
+		SubscriptionKeyHeader  string
+		StatusCode             int
+		Request                struct {
 			Headers []struct{ Name, Value string }
 		}
 	}
