@@ -508,7 +508,8 @@ spec:
                 description: >-
                   If true, the product cannot be deleted, even when no APIAccess uses it.
                   Regardless of this field, deletion is refused while an APIAccess uses the
-                  product. Defaults to false.
+                  product. Neither prevents the deletion of the product's namespace, which
+                  deletes the product. Defaults to false.
                 type: boolean
           status:
             description: Observed state of the product.

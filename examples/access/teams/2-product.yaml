@@ -15,6 +15,9 @@ spec:
   # Lets teams rotate tokens and change plans on gateways before 2026.10.0. A plan change
   # can refuse calls there for a few seconds.
   replacementPolicy: AllowDowntime
+  # After a rotation, the old token works for this long, so that Pods can pick up the new one.
+  rotation:
+    overlap: 24h
   apis:
   - name: v1
     forProvider:

@@ -1305,7 +1305,9 @@ spec:
               protected:
                 description: If true, the product cannot be deleted, even when no
                   APIAccess uses it. Regardless of this field, deletion is refused
-                  while an APIAccess uses the product. Defaults to false.
+                  while an APIAccess uses the product. Neither prevents the deletion
+                  of the product's namespace, which deletes the product. Defaults
+                  to false.
                 type: boolean
               providerConfigRef:
                 default:
