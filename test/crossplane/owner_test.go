@@ -82,7 +82,11 @@ func (w *world) lists(product string, want ...string) {
 // the router.
 func (w *world) confirmed(ask *unstructured.Unstructured, call emulator.Call, status int) {
 	w.t.Helper()
-	if sub, _ := w.gw.Subscription(string(w.secretOf(ask, "token").Data["subscriptionId"])); (sub.Status == "ACTIVE") != (status == http.StatusOK) {
+	sub, err := w.management().GetSubscription(w.t.Context(), string(w.secretOf(ask, "token").Data["subscriptionId"]))
+	if err != nil {
+		w.t.Fatal(err)
+	}
+	if (sub.Status == "ACTIVE") != (status == http.StatusOK) {
 		w.t.Errorf("the subscription of %s is still %q", ask.GetName(), sub.Status)
 	}
 	w.answers(call, status)
@@ -155,7 +159,7 @@ func ownerRunsProduct(w *world) {
 		w.as("shop").apply(kiosk)
 		owner.lists("music", "mobile/radio gold REQUESTED ApprovalPending", "shop/kiosk gold REQUESTED ApprovalPending", "mobile/player gold ACTIVE", "shop/jukebox bronze ACTIVE")
 		patch(w, `{"op":"copy","from":"/spec/apis/0","path":"/spec/apis/-"},{"op":"replace","path":"/spec/apis/1/name","value":"v2"},`+
-			`{"op":"replace","path":"/spec/apis/1/forProvider/version","value":"v2.0"},{"op":"add","path":"/spec/rotation","value":{"overlap":"24h"}}`)
+			`{"op":"replace","path":"/spec/apis/1/forProvider/version","value":"v2.0"}`)
 
 		// Two owners decide at once.
 		var deciding sync.WaitGroup
@@ -319,7 +323,7 @@ func (p *pod) mount(w *world, ask *unstructured.Unstructured) {
 // call fails the test if the router refuses the call.
 func (p *pod) call(w *world) {
 	w.t.Helper()
-	router, dir := httptest.NewServer(w.gw.Router()), w.t.TempDir()
+	router, dir := httptest.NewServer(w.router()), w.t.TempDir()
 	defer router.Close()
 	for name, content := range p.files {
 		var err error

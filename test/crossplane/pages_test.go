@@ -29,8 +29,10 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
@@ -86,10 +88,11 @@ func (p *pages) wasPlayed(link string) bool {
 	return ok
 }
 
-// unplayed sections.
+// unplayed returns the sections that this tier should have played. Only the nightly TestStories plays two of them.
 func (p *pages) unplayed() (left []string) {
 	for _, b := range p.blocks {
-		if !p.wasPlayed(section(b)) {
+		isDue := nightly.On() || !slices.Contains([]string{createApp, moveProducts}, section(b))
+		if isDue && !p.wasPlayed(section(b)) {
 			left = append(left, section(b))
 		}
 	}
@@ -109,11 +112,11 @@ func (w *world) play(link string) {
 	if len(blocks) == 0 {
 		w.t.Fatalf("%s has no commands for %s", link, page.Crossplane)
 	}
-	router := httptest.NewServer(w.gw.Router())
+	router := httptest.NewServer(w.router())
 	defer router.Close()
 	reader := shared.pages.reader
 	reader.Env = slices.Concat(reader.Env, []string{
-		"KUBECONFIG=" + w.kubeconfig, "GATEWAY=" + w.gw.Endpoint(), "ROUTER=" + router.URL,
+		"KUBECONFIG=" + w.kubeconfig, "GATEWAY=" + w.gatewayURL() + emulator.BasePath, "ROUTER=" + router.URL,
 		// Core finds nothing in this organisation unless a page tells it of it.
 		"REGISTRY=" + w.core.Registry() + "/platform", "REGISTRY_USER=somebody", "REGISTRY_PASSWORD=secret",
 	})
@@ -148,6 +151,18 @@ func TestHelm(t *testing.T) {
 	w.uninstalled()
 }
 
+// getStarted sets up what make sandbox CORE=1 does, and plays the tutorial.
+func (w *world) getStarted() {
+	w.t.Helper()
+	product := w.example("access/teams/2-product.yaml")
+	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/policy.yaml"), w.example("access/owner.yaml"),
+		w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
+	w.has(ready, product...)
+	w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
+	w.play("docs/getting-started.md")
+	w.has(ready, w.example("access/teams/4-claim.yaml")...)
+}
+
 // A newcomer gets an access on what make sandbox CORE=1 starts, where the Configuration
 // brings provider and function. The product's owner then takes the product to the sunset of its API.
 //
@@ -164,21 +179,12 @@ func TestGettingStarted(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := &world{t: t, core: box.Crossplane, kube: kube, gw: box.Emulator, kubeconfig: box.ControlPlane.Kubeconfig()}
-	product := w.example("access/teams/2-product.yaml")
-	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/policy.yaml"), w.example("access/owner.yaml"),
-		w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
-	w.has(ready, product...)
-	w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
-	w.play("docs/getting-started.md")
-	w.has(ready, w.example("access/teams/4-claim.yaml")...)
-	t.Run("Further", func(t *testing.T) {
-		for name, story := range map[string]func(*world){"Owner": ownerRunsProduct, "Entries": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit, "Denied": deniedRequestLetsProductGo} {
-			t.Run(name, func(t *testing.T) {
-				t.Parallel()
-				story(&world{t: t, core: w.core, kube: kube, gw: w.gw, kubeconfig: w.kubeconfig})
-			})
-		}
+	w.getStarted()
+	w.sideBySide("Further", map[string]func(*world){
+		"Owner": ownerRunsProduct, "Entries": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit, "Denied": deniedRequestLetsProductGo,
+		"Nested": func(w *world) { w.play(installApps); nestedForm.teamManagesAccess(w) },
 	})
+	w.play(protectNamespace)
 
 	w.then("Restore", accessesAreRestored)
 	w.then("Withdrawals", func(w *world) { productsClose(w, box.ControlPlane.RESTConfig()) })

@@ -195,11 +195,12 @@ func (n *refusedTenant) isClosed(w *world) {
 	}
 }
 
-// newCluster starts a cluster that alone manages a gateway, and returns how it is lost.
-func newCluster(t *testing.T, gw *emulator.Server) (w *world, lose func()) {
+// startCluster starts a cluster with self-service, and without a provider config. All such clusters have one ID.
+func startCluster(t *testing.T, gw *emulator.Server) (*world, *sandbox.Sandbox) {
 	t.Helper()
+	w := &world{t: t, gw: gw}
 	box, err := sandbox.Start(t.Context(), sandbox.Options{
-		Gateway: sandbox.Gateway{URL: gw.URL()}, ProviderArgs: []string{"--cluster-id=production"},
+		Gateway: sandbox.Gateway{URL: w.gatewayURL()}, ProviderArgs: []string{"--cluster-id=production"},
 		Packages: shared.packages, LogDir: t.TempDir(),
 	})
 	if err != nil {
@@ -210,7 +211,14 @@ func newCluster(t *testing.T, gw *emulator.Server) (w *world, lose func()) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	w = &world{t: t, core: box.Crossplane, kube: kube, gw: gw, kubeconfig: box.ControlPlane.Kubeconfig()}
+	w.core, w.kube, w.kubeconfig = box.Crossplane, kube, box.ControlPlane.Kubeconfig()
+	return w, box
+}
+
+// newCluster starts a cluster that alone manages a gateway, and returns how it is lost.
+func newCluster(t *testing.T, gw *emulator.Server) (w *world, lose func()) {
+	t.Helper()
+	w, box := startCluster(t, gw)
 	connection := w.example("quickstart/1-gateway.yaml")
 	w.apply(connection...)
 	w.edit(connection[1], `{"spec":{"ownership":"Exclusive","gateway":{"eventPollInterval":"100ms"}}}`)

@@ -49,7 +49,7 @@ func (w *world) secretOf(ask *unstructured.Unstructured, key string) *corev1.Sec
 func (w *world) answers(call emulator.Call, status int) (got emulator.Answer) {
 	w.t.Helper()
 	w.eventually(fmt.Sprintf("%s answers %d", call.Path, status), func() error {
-		if got = w.gw.Call(call); got.Status != status {
+		if got = w.call(call); got.Status != status {
 			return fmt.Errorf("it answers %d", got.Status)
 		}
 		return nil

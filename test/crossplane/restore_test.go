@@ -60,6 +60,8 @@ type backedUp struct {
 	name                     string
 	order                    arrival
 	claim, model, withStatus bool
+	// labels are those that a composite around the access would give it.
+	labels map[string]string
 	// losesSecret leaves the Secret out of the restore.
 	losesSecret bool
 	// end ends the access before the provider has seen its restored Subscription.
@@ -87,6 +89,9 @@ func restoreCases() []*backedUp {
 	}
 	all := []*backedUp{
 		{name: "suspended", order: accessRaces, end: suspend},
+		{name: "in-claimed-app", order: accessRaces, end: suspend, labels: map[string]string{
+			"crossplane.io/composite": "app-x7f3k", "crossplane.io/claim-name": "app", "crossplane.io/claim-namespace": restoredNamespace,
+		}},
 		{name: "deleted", order: accessRaces, end: remove, withStatus: true},
 		{name: "deleted-claim", order: accessRaces, end: remove, claim: true},
 		{name: "leaked", order: accessRaces, end: report},
@@ -136,7 +141,7 @@ func (b *backedUp) composed(w *world) []unstructured.Unstructured {
 	if l.SetGroupVersionKind(v1alpha1.SubscriptionGroupVersionKind); b.model {
 		l.SetGroupVersionKind(v1alpha1.ApiKeyGroupVersionKind)
 	}
-	if err := w.kube.List(w.t.Context(), l, client.InNamespace(restoredNamespace)); err != nil {
+	if err := w.kube.List(w.t.Context(), l, client.InNamespace(b.ask.GetNamespace())); err != nil {
 		w.t.Fatal(err)
 	}
 	return slices.DeleteFunc(l.Items, func(o unstructured.Unstructured) bool { return o.GetAnnotations()[grant.AnnotationAccess] != b.name })
@@ -259,6 +264,7 @@ func (w *world) deployForBackup(cases []*backedUp) {
 			approvals = append(approvals, fmt.Sprintf(`{"namespace":%q,"name":%q,"plan":"team"}`, team.name, b.name))
 		}
 		b.ask = w.variant(form, b.name, spec)
+		b.ask.SetLabels(b.labels)
 	}
 	model := w.example("access/models/2-product.yaml")[0]
 	model.SetName("tapes-llm")

@@ -60,7 +60,7 @@ func (w *world) promptly() time.Duration {
 // management returns a client of the gateway that the teams' story uses.
 func (w *world) management() *gateway.Client {
 	w.t.Helper()
-	endpoint, err := gateway.ParseEndpoint(cmp.Or(os.Getenv(realGateway), w.gw.URL()))
+	endpoint, err := gateway.ParseEndpoint(cmp.Or(os.Getenv(realGateway), w.gatewayURL()))
 	if err != nil {
 		w.t.Fatal(err)
 	}

@@ -60,7 +60,8 @@ type world struct {
 	t    *testing.T
 	core *crossplane.Crossplane
 	kube client.Client
-	gw   *emulator.Server
+	// gw is nil if the gateway is the real one at GATEWAY_URL.
+	gw *emulator.Server
 	// kubeconfig is to commands what kube is to the test.
 	kubeconfig string
 }
@@ -113,6 +114,19 @@ func (w *world) then(name string, do func(*world)) {
 		w.t.FailNow() // What follows builds on it.
 	}
 	w.t.Logf("%s: %.1f s", name, time.Since(started).Seconds())
+}
+
+// sideBySide runs stories that share no product, and returns when all have ended.
+func (w *world) sideBySide(name string, stories map[string]func(*world)) {
+	w.t.Helper()
+	w.t.Run(name, func(t *testing.T) {
+		for name, story := range stories {
+			t.Run(name, func(t *testing.T) {
+				t.Parallel()
+				story(&world{t: t, core: w.core, kube: w.kube, gw: w.gw, kubeconfig: w.kubeconfig})
+			})
+		}
+	})
 }
 
 // eventually waits until something holds.
@@ -336,7 +350,7 @@ func (w *world) example(path string) []*unstructured.Unstructured {
 	}
 	for _, o := range objects {
 		if strings.HasSuffix(o.GetKind(), "ProviderConfig") {
-			if err := unstructured.SetNestedField(o.Object, w.gw.URL(), "spec", "endpoint"); err != nil {
+			if err := unstructured.SetNestedField(o.Object, w.gatewayURL(), "spec", "endpoint"); err != nil {
 				w.t.Fatal(err)
 			}
 		}
