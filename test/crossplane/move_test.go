@@ -132,7 +132,7 @@ func namespaceNeedsGuard(w *world, call emulator.Call) {
 		w.t.Fatal("the guarded namespace was deleted")
 	}
 	w.answers(call, http.StatusOK)
-	w.delete(w.example("cluster/crossplane/protect-namespace.yaml")...)
+	w.edit(w.namespace("platform"), `{"metadata":{"labels":{"apiplatform.example.org/protected":null}}}`)
 	w.eventually("the namespace can be deleted", remove)
 	w.eventually("the team's access ends", func() error {
 		if status := w.call(call).Status; status != http.StatusNotFound {
