@@ -339,3 +339,14 @@ func TestProxyNames(t *testing.T) {
 		}
 	})
 }
+
+// The gateway's LLM provider would refuse every call with a header that only the spec has.
+func TestProxyKeepsHeaderUntilProviderHasTheNewOne(t *testing.T) {
+	const edit = `spec: {forProvider: {globalPolicies: [{name: api-key-auth, params: {key: X-New, in: header}}]}}`
+	for applied, want := range map[string]string{isFalse: "X-Provider-Key", isTrue: "X-New"} {
+		rsp := modelProduct(t, settledProduct(t), nil, edit, `status: {conditions: [{type: Applied, status: "`+applied+`"}]}`)
+		if got := text(composedIn(rsp, theProxy), "spec", "forProvider", "provider", "auth", "header"); got != want {
+			t.Errorf("Applied=%s: want %s, got %s", applied, want, got)
+		}
+	}
+}

@@ -131,13 +131,22 @@ func (c productFacts) proxy(r grant.Request, key string, observed *resource) map
 		"context":     fmt.Sprintf("%s/%s/%s", c.Spec.LLM.Context, r.Namespace, r.Name),
 		"provider": map[string]any{
 			"idRef": map[string]any{"name": c.Spec.LLM.ProviderRef.Name},
-			"auth":  map[string]any{"header": cmp.Or(keyHeader(c.Provider), text(had, "provider", "auth", "header"), "X-API-Key"), "apiKeyRef": map[string]any{"name": key}},
+			"auth":  map[string]any{"header": c.providerHeader(text(had, "provider", "auth", "header")), "apiKeyRef": map[string]any{"name": key}},
 		},
 		"globalPolicies": uncompressed(policies),
 	}
 	proxy := c.object(v1alpha1.LlmProxyKind, name, spec)
 	annotate(proxy, grant.AnnotationPlan, r.Plan)
 	return proxy
+}
+
+// providerHeader returns the header in which a proxy sends the LlmProvider's key. sent is the header so far, or "".
+func (c productFacts) providerHeader(sent string) string {
+	if _, applied := managedState(nil, c.Provider); sent != "" && applied.Status != isTrue {
+		// The gateway may lack the header in the LlmProvider's spec.
+		return sent
+	}
+	return cmp.Or(keyHeader(c.Provider), sent, "X-API-Key")
 }
 
 // keyHeader returns the header in which an LlmProvider demands a key for every call, or "".

@@ -23,7 +23,6 @@ import (
 	"slices"
 	"strings"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/utils/ptr"
 
@@ -92,14 +91,14 @@ func (c productFacts) listings(v decision) []grant.Listing {
 			continue
 		}
 		r, annotations := requestIn(usage), usage.GetAnnotations()
-		if i, ok := held[key{r, isOfClaim(usage)}]; ok {
+		if i, ok := held[key{r, grant.IsOfClaim(usage)}]; ok {
 			// A holder asks again when it has lost its approval, and a restore can give a claim two composites.
 			all[i].Purpose = annotations[AnnotationPurpose]
 			continue
 		}
-		held[key{r, isOfClaim(usage)}] = len(all)
+		held[key{r, grant.IsOfClaim(usage)}] = len(all)
 		all = append(all, grant.Listing{
-			Request: r, Claim: isOfClaim(usage), Application: annotations[AnnotationApplication], API: annotations[grant.AnnotationAPI],
+			Request: r, Claim: grant.IsOfClaim(usage), Application: annotations[AnnotationApplication], API: annotations[grant.AnnotationAPI],
 			Purpose: annotations[AnnotationPurpose], State: grant.Requested, Reason: cmp.Or(rules.Answer(r, c.Now).Refusal, reasonPending),
 		})
 	}
@@ -109,11 +108,6 @@ func (c productFacts) listings(v decision) []grant.Listing {
 	return all
 }
 
-func isOfClaim(composed *unstructured.Unstructured) bool {
-	owner := metav1.GetControllerOfNoCopy(composed)
-	return owner != nil && owner.Kind == kindLegacyAccess
-}
-
 // listHolder lists a Subscription or ApiKey under the plan that the gateway has. While a change of plan is
 // not applied, it also lists the request for the new plan.
 func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.Unstructured) []grant.Listing {
@@ -121,7 +115,7 @@ func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.
 	r := &resource{Object: o}
 	listing := func(plan string, state grant.State) grant.Listing {
 		return grant.Listing{
-			Request: grant.Request{Namespace: access.Namespace, Name: access.Name, Plan: plan}, Claim: isOfClaim(o), API: access.API,
+			Request: grant.Request{Namespace: access.Namespace, Name: access.Name, Plan: plan}, Claim: grant.IsOfClaim(o), API: access.API,
 			Application: cmp.Or(ptr.Deref(r.subscription().Spec.ForProvider.ApplicationID, ""), o.GetLabels()[labelApplication]),
 			State:       state, Reason: c.holderReason(rules, access, plan, r),
 			ExpiresAt: grant.Instant(instant(cmp.Or(r.subscription().Spec.ExpiresAt, r.key().Spec.ForProvider.ExpiresAt))),

@@ -23,7 +23,6 @@ import (
 	"slices"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -54,7 +53,13 @@ func NewRef(kind schema.GroupVersionKind, namespace, name string) Ref {
 	return Ref{APIVersion: kind.GroupVersion().String(), Kind: kind.Kind, Namespace: namespace, Name: name}
 }
 
-func (r Ref) String() string { return fmt.Sprintf("%s %s/%s", r.Kind, r.Namespace, r.Name) }
+func (r Ref) String() string {
+	text := fmt.Sprintf("%s %s/%s", r.Kind, r.Namespace, r.Name)
+	if r.APIVersion == ClaimKind.GroupVersion().String() {
+		text += " (claim)"
+	}
+	return text
+}
 
 // Empty returns an object with only the kind and the name.
 func (r Ref) Empty() client.Object {
@@ -153,23 +158,13 @@ func Describe(object client.Object) Owner {
 		}
 		if a, plan, ok := grant.AccessOf(mg); ok {
 			ref := NewRef(AccessKind, a.Namespace, a.Name)
-			if isOfClaim(mg) {
+			if grant.IsOfClaim(mg) {
 				ref = NewRef(ClaimKind, a.Namespace, a.Name)
 			}
 			o.Access, o.Product, o.Plan = &ref, cmp.Or(a.Product.Namespace, a.Namespace)+"/"+a.Product.Name, cmp.Or(o.Plan, plan)
 		}
 	}
 	return o
-}
-
-// isOfClaim reports whether a Subscription or ApiKey was composed for a claim.
-func isOfClaim(mg metav1.Object) bool {
-	if owner := metav1.GetControllerOfNoCopy(mg); owner != nil {
-		// Prefer the owner reference to the label: a team can set labels on its APIAccess, and Crossplane copies them.
-		return owner.Kind != grant.KindAccess
-	}
-	// A restore removes the owner reference.
-	return mg.GetLabels()[xcrd.LabelKeyClaimName] != ""
 }
 
 // A Role says which of its owner's values a value is.

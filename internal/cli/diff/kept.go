@@ -62,7 +62,7 @@ func keptNotes(kept []fieldmanager.Kept) (notes []string) {
 		// The entries of one list share a note, because there may be a thousand.
 		first, entries := kept[0], []string{}
 		kept = slices.DeleteFunc(kept, func(k fieldmanager.Kept) bool {
-			same := k.Path == first.Path && slices.Equal(k.Owners, first.Owners)
+			same := k.Path == first.Path && k.Removed == first.Removed && slices.Equal(k.Owners, first.Owners)
 			if same {
 				entries = append(entries, k.Entry)
 			}
@@ -83,7 +83,12 @@ func keptNote(k fieldmanager.Kept, entries []string) string {
 	if k.Entry == "" {
 		return fmt.Sprintf("%s stays although the manifest lacks it, because %s; give the field a value in the manifest, or remove it with kubectl edit", k.Path, why)
 	}
-	return fmt.Sprintf("in %s, %s stays although the manifest lacks it, because %s; remove the entry with kubectl edit", k.Path, firstOf(entries), why)
+	advice := "remove the entry with kubectl edit"
+	if !k.Removed {
+		// The entry may be an owner's approval or denial, whose removal would end a token or revive one.
+		advice = "ask the entry's author before you remove it with kubectl edit"
+	}
+	return fmt.Sprintf("in %s, %s stays although the manifest lacks it, because %s; %s", k.Path, firstOf(entries), why, advice)
 }
 
 func (p *preview) warnOfKept(object string, kept []fieldmanager.Kept) {
