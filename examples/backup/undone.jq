@@ -4,8 +4,8 @@
 #
 #   kubectl apiplatform diff -f - -o json | jq -rf examples/backup/undone.jq
 .resources[]
-| select(.action != "unchanged" and .action != "unknown")
+| select(.resumes or (.action != "unchanged" and .action != "unknown"))
 # A leaked value that stays ended undoes nothing.
-| select(.reason != "CredentialLeaked")
+| select(.resumes or .reason != "CredentialLeaked")
 | ["\(.kind) \(.namespace)/\(.name): \(.action)", (.changes[]? | "\(.path) \(.from) -> \(.to)")]
 | join(", ")

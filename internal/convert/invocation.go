@@ -94,6 +94,8 @@ func InvocationAt(api *v1alpha1.RestApi, asked v1alpha1.Invocation) ServedInvoca
 		result.PathUnproven = true
 	case !followsGateway, len(rest) < len(restOfServed): // Of /books and /books/v2, the longer context is meant.
 		result.Path = cmp.Or(strings.TrimSuffix(served.Path, "/")+rest, "/")
+		// But the path may also be an operation below the served context, which the Secret has already.
+		result.PathUnproven = followsGateway
 	}
 
 	switch {

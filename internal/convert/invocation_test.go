@@ -39,7 +39,7 @@ func TestInvocationAt(t *testing.T) {
 		"Unapplied":      {"/shelf/$version", old, edited, ServedInvocation{Invocation: old}},
 		"OnlyAPIEdited":  {"/shelf/$version", old, old, ServedInvocation{Invocation: old}},
 		"Operation":      {"/shelf/v1", old, call{Path: "shelf/v1/search"}, ServedInvocation{Invocation: call{Path: "/books/v1/search"}}},
-		"LongerContext":  {"/books/v1/eu", old, call{Path: "/books/v1/eu"}, ServedInvocation{Invocation: call{Path: old.Path}}},
+		"LongerContext":  {"/books/v1/eu", old, call{Path: "/books/v1/eu"}, ServedInvocation{Invocation: call{Path: old.Path}, PathUnproven: true}},
 		"ShorterContext": {"/books", old, call{Path: old.Path}, ServedInvocation{Invocation: call{Path: old.Path}}},
 		"BehindAProxy":   {"/shelf", old, call{Path: "/shelfs", Header: "Proxy"}, ServedInvocation{Invocation: call{Path: "/shelfs", Header: "Proxy"}}},
 		"OtherCase":      {"/", edited, call{Header: "new"}, ServedInvocation{Invocation: call{Header: "new"}}},

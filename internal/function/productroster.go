@@ -113,6 +113,7 @@ func (c productFacts) listings(v decision) []grant.Listing {
 func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.Unstructured) []grant.Listing {
 	access, asked, _ := grant.AccessOf(o)
 	r := &resource{Object: o}
+	verdict := r.verdict(c.Now)
 	listing := func(plan string, state grant.State) grant.Listing {
 		return grant.Listing{
 			Request: grant.Request{Namespace: access.Namespace, Name: access.Name, Plan: plan}, Claim: grant.IsOfClaim(o), API: access.API,
@@ -122,16 +123,17 @@ func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.
 		}
 	}
 	if c.Spec.LLM != nil {
-		l := listing(asked, r.verdict(c.Now).State)
+		l := listing(asked, verdict.State)
+		l.Warning = verdict.Elsewhere
 		if proxy := v.Composed[prefixProxy+access.Namespace+"/"+access.Name]; l.Reason == "" && (!proxy.Ready || rules.IsSuperseded(l.Request)) {
 			// The proxy has the plan's budget.
 			l.Reason = reasonProductNotReady
 		}
 		return []grant.Listing{l}
 	}
-	l := listing(c.planAtGateway(rules, access, asked, r.subscription()), r.verdict(c.Now).State)
+	l := listing(c.planAtGateway(rules, access, asked, r.subscription()), verdict.State)
 	if l.State == grant.Inactive {
-		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r, c.Now), ". But "), c.ignoredSuspension(access.API))
+		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r, c.Now), ". But "), c.ignoredSuspension(access.API), verdict.Elsewhere)
 	}
 	if l.Plan == asked {
 		return []grant.Listing{l}

@@ -169,3 +169,11 @@ func TestRosterIsBounded(t *testing.T) {
 		}
 	}
 }
+
+func TestRosterWarnsOfFormerGateway(t *testing.T) {
+	moved := composedBy(t, teamCase{}, `status: {atProvider: {status: INACTIVE}, grant: {withdrawn: denied}}`, `metadata: {annotations: {`+v1alpha1.AnnotationFormerGateways+`: "http://old"}}`)
+	rsp := runArgs(t, testArgs{XR: "openProduct", Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {moved}}})
+	if got := rosterIn(t, rsp).Accesses[0]; !strings.Contains(got.Warning, "a former gateway may still accept the token") {
+		t.Errorf("got %+v", got)
+	}
+}

@@ -122,9 +122,17 @@ func Set(l *v1alpha1.Leak, state v1alpha1.LeakState) {
 // Reopen makes all leaks Reported, because the gateway's earlier answers may no longer hold.
 func (r Record) Reopen() {
 	for i, l := range r {
-		r[i].Reopened = l.Reopened || l.State == v1alpha1.LeakRemoved && l.Confirmed
+		r[i].RemovedBefore = l.RemovedBefore || l.State == v1alpha1.LeakRemoved && l.Confirmed
 		Set(&r[i], v1alpha1.LeakReported)
 		r[i].Located = false
+	}
+}
+
+// Revive is Reopen for a gateway whose database was restored, and so may have the values again.
+func (r Record) Revive() {
+	r.Reopen()
+	for i := range r {
+		r[i].RemovedBefore = false
 	}
 }
 

@@ -70,3 +70,14 @@ func TestRecord(t *testing.T) {
 		t.Errorf("%d leaks are open, want all", len(r.Open()))
 	}
 }
+
+// A move after a restore of the gateway must not take the value for ended at that gateway.
+func TestReviveForgetsRemoval(t *testing.T) {
+	r := Record{{State: v1alpha1.LeakRemoved, Confirmed: true}}
+	if r.Reopen(); !r[0].RemovedBefore {
+		t.Error("Reopen forgets the removal")
+	}
+	if r.Revive(); r[0].RemovedBefore || len(r.Open()) != 1 {
+		t.Errorf("got %+v", r)
+	}
+}

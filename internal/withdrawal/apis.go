@@ -37,8 +37,10 @@ func ofCertificate(c *v1alpha1.Certificate) string {
 }
 
 func ofArtifact(mg v1alpha1.Managed) string {
+	status := mg.CommonStatus()
+	mayServe := status.ID != "" && !isGone(mg) || isUnanswered(mg) && mayOwn(mg)
 	return cmp.Or(describe("serve calls", mayOwn(mg), deletion(mg).Cause),
-		describe("serve calls", mg.CommonStatus().UndeployPending && !isGone(mg), "spec.forProvider.deploymentState is undeployed"))
+		describe("serve calls", status.UndeployPending && mayServe, "spec.forProvider.deploymentState is undeployed"))
 }
 
 func clientCAEnd(api *v1alpha1.RestApi) string {

@@ -47,6 +47,9 @@ type Verdict struct {
 	// Pending describes a withdrawal that the gateway may not have yet, or is empty. A leak withdraws
 	// one value, and so can be pending without an End.
 	Pending string
+	// Elsewhere warns that a gateway which the resource has left may ignore the End. The provider cannot reach
+	// that gateway, so nothing is pending.
+	Elsewhere string
 }
 
 // Show returns the state for a user. ended is a more exact word for Inactive, such as REVOKED.

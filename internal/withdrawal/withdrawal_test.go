@@ -71,6 +71,8 @@ func TestJudge(t *testing.T) {
 		"DeletedStaleKey":  {key(t, owns, deleted, gone, stale), xpv2.ReasonDeleting, grant.Unknown, "being deleted"},
 		"StillDeployed":    {api(t, owns, undeploys, `status: {atProvider: {state: deployed}}`), "", "", "is undeployed"},
 		"Undeployed":       {api(t, owns, undeploys, `status: {atProvider: {state: undeployed}}`), "", "", ""},
+		"NewUndeployed":    {api(t, undeploys), "", "", ""},
+		"RestoredAPI":      {api(t, undeploys, `metadata: {annotations: {`+v1alpha1.AnnotationBaseline+`: '{"v":1,"id":"a"}'}}`), "", "", "is undeployed"},
 		"DeletedAPI":       {api(t, owns, deleted), "", "", "being deleted"},
 		"HeldFinalizer":    {api(t, owns, deleted, gone), "", "", ""},
 	} {

@@ -649,7 +649,7 @@ spec:
                         Secrets when it was reported, or later. Otherwise the value
                         may never have been this resource's.
                       type: boolean
-                    reopened:
+                    removedBefore:
                       description: True if the leak was Removed once, and had to be
                         checked again. A gateway that the resource has left since
                         then does not have the value.

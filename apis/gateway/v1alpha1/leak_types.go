@@ -65,5 +65,5 @@ type Leak struct {
 	// True if the leak was Removed once, and had to be checked again. A gateway that the resource
 	// has left since then does not have the value.
 	// +optional
-	Reopened bool `json:"reopened,omitempty"`
+	RemovedBefore bool `json:"removedBefore,omitempty"`
 }

@@ -85,7 +85,7 @@ type CommonStatus struct {
 	Origin        Origin
 	CreationStamp *metav1.MicroTime
 	UpdatedAt     *metav1.Time
-	// UndeployPending is true if the spec undeploys an artifact that the gateway still serves.
+	// UndeployPending is true if the spec undeploys an artifact that status shows as deployed, or not at all.
 	UndeployPending bool
 }
 
@@ -95,10 +95,10 @@ func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, withd
 		Deployed: deployed, CreateAttempt: attempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
-		UndeployPending: undeployPending(desired, at.State),
+		UndeployPending: undeployPending(desired, at.ID, at.State),
 	}
 }
 
-func undeployPending(desired *DeploymentState, observed string) bool {
-	return desired != nil && *desired == DeploymentStateUndeployed && observed == string(DeploymentStateDeployed)
+func undeployPending(desired *DeploymentState, id, observed string) bool {
+	return desired != nil && *desired == DeploymentStateUndeployed && (id == "" || observed == string(DeploymentStateDeployed))
 }

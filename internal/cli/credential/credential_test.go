@@ -229,7 +229,7 @@ func TestFind(t *testing.T) {
 		},
 		"TeamWithAClaim": {
 			stdin: "s3cret-player", namespace: "mobile", role: credentialtest.Team("mobile"),
-			want: want{[]string{"APIAccess mobile/player current player/token"}, []string{
+			want: want{[]string{"APIAccess mobile/player (claim) current player/token"}, []string{
 				"APIAccess claims outside namespace mobile", "APIAccesses outside namespace mobile", "ApiKeys", "Secrets outside namespace mobile", "Subscriptions",
 			}},
 		},

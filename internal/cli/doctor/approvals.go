@@ -59,7 +59,7 @@ func reportReverts(out findings, product *unstructured.Unstructured, reverts []f
 		when, remedy string
 	}{
 		{fieldmanager.InManifest, "the next apply", "The manifest says otherwise. Make the same change there before it is applied again."},
-		{fieldmanager.Migration, "unless the manifest has them, the first apply after the restore", fmt.Sprintf("%s Before the next apply, run: kubectl -n %s annotate apiproduct %s %s-",
+		{fieldmanager.Migration, "unless the manifest has the same decisions, the first apply after the restore", fmt.Sprintf("%s Before the next apply, run: kubectl -n %s annotate apiproduct %s %s-",
 			serverSide, product.GetNamespace(), product.GetName(), corev1.LastAppliedConfigAnnotation)},
 		{fieldmanager.ClientSide, "the next client-side apply", serverSide},
 		{fieldmanager.FluxSync, "Flux's next sync", "Commit these decisions now. Flux undoes each edit by kubectl that has no --field-manager, such as --field-manager owner."},

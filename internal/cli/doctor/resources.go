@@ -146,7 +146,10 @@ func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Cond
 		// A team may be unable to read the API, so only the Subscription can tell.
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonApplied, Message: fmt.Sprintf(unprotected, s.Status.AtProvider.Status, s.Status.AtProvider.APIID)}, "its API checks no token on some or all calls"
 	}
-	pending = cmp.Or(withdrawal.Judge(mg, "", now).Pending, withdrawal.Stored(mg))
+	verdict := withdrawal.Judge(mg, "", now)
+	if pending = cmp.Or(verdict.Pending, withdrawal.Stored(mg)); pending == "" && verdict.Elsewhere != "" {
+		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonGatewayChanged, Message: verdict.Elsewhere}, "it has moved from another gateway"
+	}
 	cause = progress.Decide(mg, pending)
 	if cause != nil && cause.Message == pending {
 		cause.Message = "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions"

@@ -180,3 +180,15 @@ func TestSubscriptionWithoutItsAccess(t *testing.T) {
 		t.Errorf("with a controller: got %+v", run)
 	}
 }
+
+func TestRevocationAfterAMove(t *testing.T) {
+	for status, code := range map[v1alpha1.SubscriptionStatusValue]int{v1alpha1.SubscriptionActive: 0, v1alpha1.SubscriptionRevoked: 1} {
+		s := reporting("default", "reader", v1alpha1.ReasonApplied, "")
+		s.Annotations = map[string]string{v1alpha1.AnnotationFormerGateways: "http://old"}
+		s.Spec.ForProvider.Status, s.Status.AtProvider.Status = &status, string(status)
+		run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(s)})
+		if run.Code != code || strings.Count(run.Stdout, "a former gateway may still accept the token") != code {
+			t.Errorf("%s: got %+v", status, run)
+		}
+	}
+}

@@ -225,10 +225,10 @@ func (r *report) nextSteps() []string {
 	}
 	if s, ok := r.owner.Object.(*v1alpha1.Subscription); ok {
 		if applied := s.GetCondition(v1alpha1.TypeApplied); applied.Reason == v1alpha1.ReasonPlanMissing {
-			return []string{"  It gets no new token until you open its plan or choose another: " + applied.Message, "  After that: " + r.next}
+			return []string{"  The Subscription gets no new token until you open its plan or choose another: " + applied.Message, "  After that: " + r.next}
 		}
 	}
-	return []string{"  " + r.next, "  Check that it becomes Ready. Before gateway 2026.10.0, a new token needs a plan that takes new subscriptions."}
+	return []string{"  " + r.next, "  Check that the " + r.owner.Kind + " becomes Ready. Before gateway 2026.10.0, a new token needs a plan that takes new subscriptions."}
 }
 
 // verdict calls a value ended only if every resource with that value refuses it.

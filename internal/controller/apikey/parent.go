@@ -113,14 +113,18 @@ const pollsPerParentRead = 10
 
 // callDetails returns the keys of a connection Secret that say how to call the parent. They come from the
 // gateway, because the parent's spec may have an edit that is not applied.
-func (e *external) callDetails(ctx context.Context, s step) map[string][]byte {
+func (e *external) callDetails(ctx context.Context, s step) (map[string][]byte, error) {
 	call, err := e.Gateway.KeyCall(ctx, s.id.Parent, pollsPerParentRead*e.Options.PollInterval)
+	if err != nil && s.value.stored(keyValue) == "" && !gateway.IsHidden(err) {
+		// A Pod that starts with a Secret that has only the key would never learn the URL.
+		return nil, err
+	}
 	if err != nil {
 		// The Secret keeps these keys until the next poll, and still gets a new value.
 		scheduling.KeepPolling(ctx)
-		return map[string][]byte{}
+		return map[string][]byte{}, nil
 	}
-	return map[string][]byte{keyAPIURL: []byte(connectionsecret.APIURL(e.Gateway.InvocationURL(), call.Path)), keyHeader: []byte(call.Header), keyValuePrefix: []byte(call.ValuePrefix)}
+	return map[string][]byte{keyAPIURL: []byte(connectionsecret.APIURL(e.Gateway.InvocationURL(), call.Path)), keyHeader: []byte(call.Header), keyValuePrefix: []byte(call.ValuePrefix)}, nil
 }
 
 // followParent updates only the call details, for consumers who go on using the published value while the
@@ -129,7 +133,8 @@ func (e *external) followParent(ctx context.Context, s step) {
 	if s.value.stored(keyValue) == "" || !metav1.IsControlledBy(s.value.connection, e.cr) {
 		return
 	}
-	c := connectionsecret.Change{Data: e.callDetails(ctx, s)}
+	details, _ := e.callDetails(ctx, s) // It fails only for a Secret without a value.
+	c := connectionsecret.Change{Data: details}
 	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c); err != nil {
 		scheduling.KeepPolling(ctx) // An error would hold up the end of an old value.
 	}

@@ -175,3 +175,25 @@ func TestSecretFollowsTheGateway(t *testing.T) {
 	w.Gateway.Inject(emulator.While(func() bool { return true }, readsOfAPI, emulator.Status(http.StatusInternalServerError, "internal server error")))
 	want("new")
 }
+
+// contract: Y7
+func TestFirstSecretIsWhole(t *testing.T) {
+	k := newKey()
+	w := startWith(t, scenario.Options{Unrecorded: true}, k)
+	w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) {
+		c.Spec.Gateway = &configv1alpha1.GatewaySettings{InvocationURL: life.Router}
+	})
+	mend := w.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodGet, Kind: emulator.RestAPIs}, emulator.Status(http.StatusInternalServerError, "oops")))
+	w.ReconcileTimes(2, k)
+	if ready := w.Get(k).GetCondition(xpv2.TypeReady); len(w.secret(k.Name).Data["apiKey"]) > 0 || ready.Reason == xpv2.ReasonAvailable {
+		t.Fatalf("the key is published, or Ready, without its URL: %+v", ready)
+	}
+	mend()
+	w.Advance(time.Minute)
+	w.ReconcileTimes(2, k)
+	data := w.secret(k.Name).Data
+	if w.wantCalls(true, string(data["apiKey"])); len(data["apiUrl"]) == 0 {
+		t.Error("the Secret has no URL")
+	}
+	w.wantKeys(1)
+}

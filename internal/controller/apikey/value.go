@@ -358,7 +358,11 @@ func (e *external) publish(ctx context.Context, s step) (v value, err error) {
 
 func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, error) {
 	issuedAt := s.record.IssuedAt.UTC().Format(time.RFC3339)
-	c := connectionsecret.Change{Data: e.callDetails(ctx, s), Annotations: map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt}}
+	details, err := e.callDetails(ctx, s)
+	if err != nil {
+		return nil, err
+	}
+	c := connectionsecret.Change{Data: details, Annotations: map[string]string{v1alpha1.AnnotationTokenIssuedAt: issuedAt}}
 	c.Data[keyValue], c.Data[keyNext], c.Data[keyPrevious] = []byte(s.value.secret.Reveal()), nil, nil
 	if e.cr.Spec.ForProvider.APIKeySecretRef == nil {
 		c.APISeenAt = s.keys.desired.CreatedAt

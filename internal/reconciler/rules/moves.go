@@ -76,7 +76,7 @@ const endFormerAccess = "delete it there or shut that gateway down, and then rem
 func LeakAtFormerGateway(mg resource.Managed, l v1alpha1.Leak) string {
 	former := formerGateways(mg)
 	// A value whose leak had ended before the move was never sent to a gateway again.
-	if len(former) == 0 || l.State == v1alpha1.LeakRemoved || l.Reopened {
+	if len(former) == 0 || l.State == v1alpha1.LeakRemoved || l.RemovedBefore {
 		return ""
 	}
 	return fmt.Sprintf("the former gateway %.500s may have the leaked value; %s", strings.Join(former, " or "), endFormerAccess)

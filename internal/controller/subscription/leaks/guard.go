@@ -107,8 +107,7 @@ func (g *Guard) Store(ctx context.Context) {
 	}
 }
 
-// Reopen has all leaks checked again, because the resource has another subscription than before, or the
-// gateway's database was restored.
+// Reopen has all leaks checked again, because the resource has another subscription than before.
 func (g *Guard) Reopen() {
 	leak.Record(g.CR.Status.Leaks).Reopen()
 }
@@ -127,7 +126,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 		g.FindRevived(ctx, in)
 	}
 	if o.History == verdict.RolledBack {
-		g.Reopen()
+		leak.Record(g.CR.Status.Leaks).Revive()
 	}
 	f, err := g.gatherFacts(ctx, in, o)
 	if err != nil {

@@ -176,7 +176,7 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 		if !slices.Contains(b.FormerIDs, s.ID) || !records.MatchesBaseline(b, &s) {
 			continue
 		}
-		g.Reopen()
+		leak.Record(g.CR.Status.Leaks).Revive()
 		if g.Policies.ShouldUpdate() && g.Policies.ShouldDelete() {
 			g.found.Revived = append(g.found.Revived, s.ID)
 		}

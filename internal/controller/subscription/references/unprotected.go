@@ -33,15 +33,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// Both indexes have the values of apiKey.
+// Both indexes have the values of offerKey.
 const (
 	// indexUnprotectedAPI finds the RestApis that let some calls pass without a subscription.
 	indexUnprotectedAPI = "references.unprotectedAPI"
 	// indexEndedOn finds the Subscriptions that deny access to an API.
 	indexEndedOn = "references.endedOn"
 )
-
-func apiKey(endpoint, handle string) string { return endpoint + " " + handle }
 
 // weakValidation returns the validation of a RestApi that lets some calls pass without a subscription, or "".
 func weakValidation(o client.Object) v1alpha1.SubscriptionValidation {
@@ -54,7 +52,7 @@ func weakValidation(o client.Object) v1alpha1.SubscriptionValidation {
 
 func keyOfAPI(o client.Object) string {
 	if api, ok := o.(*v1alpha1.RestApi); ok {
-		return apiKey(api.Status.AtProvider.Endpoint, api.Status.AtProvider.ID)
+		return offerKey(api.Status.AtProvider.Endpoint, api.Status.AtProvider.ID)
 	}
 	return ""
 }
@@ -81,7 +79,7 @@ func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube clien
 		if !deniesAccess(cr) {
 			return nil
 		}
-		return []string{apiKey(cr.Status.AtProvider.Endpoint, cr.Status.AtProvider.APIID)}
+		return []string{offerKey(cr.Status.AtProvider.Endpoint, cr.Status.AtProvider.APIID)}
 	})
 	rules.AddWatch(k, &v1alpha1.RestApi{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
@@ -101,7 +99,7 @@ func (r Resolver) ExplainUnprotectedAPI(ctx context.Context) string {
 	}
 	at, open := &r.CR.Status.AtProvider, &v1alpha1.RestApiList{}
 	// A failed read must not hold up a revocation.
-	if err := r.Kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: apiKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
+	if err := r.Kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: offerKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
 		return ""
 	}
 	if weakValidation(&open.Items[0]) == v1alpha1.SubscriptionValidationConditional {
