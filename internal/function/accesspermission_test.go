@@ -113,6 +113,9 @@ func TestAcrossNamespaces(t *testing.T) {
 	}{
 		"New":     {"A Subscription has IDs in place of references.", teamCase{}, outcome{Accepted: reasonAccepted, Gets: bronze}},
 		"InForce": {"Nothing changes at rest.", teamCase{subscription: existing}, outcome{Accepted: reasonAccepted, Gets: bronze, Ready: true}},
+		"PlanRecreatedWhileWaiting": {"The gateway has lost its data, and the plan that the access keeps has a new ID.",
+			teamCase{subscription: existing, access: []string{wantsGold}, product: []string{`status: {plans: [{name: bronze, subscriptionPlan: books.bronze, id: new-id}]}`}},
+			outcome{Accepted: grant.ReasonApprovalPending, Gets: "books.v1 new-id ACTIVE", Waits: true}},
 		"NotAllowed": {"A product that is closed to a namespace does not exist for it.",
 			teamCase{namespace: []string{unlabelled}, access: []string{wantsGold}}, outcome{Accepted: reasonProductMissing}},
 		"NoLongerAllowed": {"The subscription is suspended, not deleted.",

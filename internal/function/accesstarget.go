@@ -44,6 +44,10 @@ func (c accessFacts) target(sub *resource) (*target, condition) {
 	if c.Namespace != "" && !c.LookedUp {
 		return current, lookingUp()
 	}
+	if current != nil && current.PlanID != "" && c.productOf(*current) != nil {
+		// A plan gets a new ID when the gateway loses its data. An access that keeps the plan needs that ID too.
+		current.PlanID = cmp.Or(partOf(c.productOf(*current).Status.Plans, current.PlanObject).ID, current.PlanID)
+	}
 	t, accepted := c.requestedTarget(sub)
 	t, accepted = c.undoRefusedMove(cmp.Or(t, current), sub, accepted)
 	if t != nil && accepted.Status != isTrue {

@@ -36,13 +36,14 @@ const active = string(v1alpha1.SubscriptionActive)
 
 // withPending completes the verdict on a Subscription or ApiKey. noun is token or key.
 func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Record) Verdict {
-	if v.End.Reason != "" && mg.GetAnnotations()[v1alpha1.AnnotationFormerGateways] != "" {
+	leaks, _ := recorded.With(mg.GetAnnotations()[v1alpha1.AnnotationLeaked])
+	hasLeak := slices.ContainsFunc(leaks, func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakReported })
+	if (v.End.Reason != "" || hasLeak) && mg.GetAnnotations()[v1alpha1.AnnotationFormerGateways] != "" {
 		v.Elsewhere = "a former gateway may still accept the " + noun + "; the platform team has to delete it there or shut that gateway down, " +
 			"and then remove the annotation " + v1alpha1.AnnotationFormerGateways + ", which names the gateway"
 	}
-	leaks, _ := recorded.With(mg.GetAnnotations()[v1alpha1.AnnotationLeaked])
 	switch {
-	case !isGone(mg) && slices.ContainsFunc(leaks, func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakReported }):
+	case hasLeak && !isGone(mg):
 		v.Pending = prefix + "accept a " + noun + " that has leaked"
 	case mg.CommonStatus().ID == "" && !mayOwn(mg):
 		// A new resource that begins suspended has nothing to withdraw, although its state is still unknown.

@@ -47,8 +47,8 @@ type Verdict struct {
 	// Pending describes a withdrawal that the gateway may not have yet, or is empty. A leak withdraws
 	// one value, and so can be pending without an End.
 	Pending string
-	// Elsewhere warns that a gateway which the resource has left may ignore the End. The provider cannot reach
-	// that gateway, so nothing is pending.
+	// Elsewhere warns that a gateway which the resource has left may lack the End or a leak. The provider cannot
+	// reach that gateway, so an End does not stay pending for it.
 	Elsewhere string
 }
 

@@ -34,7 +34,12 @@ spec:
                   product: {type: string}
                   api: {type: string}
                   plan: {type: string}
-                  purpose: {type: string}
+                  purpose:
+                    type: string
+                    maxLength: 200
+                    x-kubernetes-validations:
+                    - rule: "!self.matches(r'[\\x7f-\\x9f]')"
+                      message: Crossplane cannot apply an invisible character in the text, such as U+0092; type the text again
           status:
             type: object
             properties:

@@ -270,3 +270,19 @@ func TestArgoCDHazards(t *testing.T) {
 		}
 	}
 }
+
+// After a return to plain kubectl apply, the next apply drops an owner's decision.
+func TestBackToClientSideApply(t *testing.T) {
+	const plans = "plans: [{name: gold}]"
+	s, manifest := newServer(t), productWith(t, plans).Object
+	s.write(write{"kubectl", plans})
+	applied := s.live()
+	applied.SetAnnotations(map[string]string{"kubectl.kubernetes.io/last-applied-configuration": compact(manifest)})
+	if err := s.Update(applied, "kubectl-client-side-apply"); err != nil {
+		t.Fatal(err)
+	}
+	s.write(write{"kubectl-edit", "plans: [{name: gold, approval: Manual}]"})
+	if after, _, err := deployed(s.live(), manifest); err != nil || rulesOf(after).HasManualPlan() {
+		t.Errorf("the decision stays: %v, %v", after["spec"], err)
+	}
+}

@@ -152,7 +152,7 @@ func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Cond
 	}
 	cause = progress.Decide(mg, pending)
 	if cause != nil && cause.Message == pending {
-		cause.Message = "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions"
+		cause.Message = cmp.Or(verdict.Elsewhere, "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions")
 	}
 	return cause, pending
 }

@@ -39,7 +39,8 @@ const (
 
 const (
 	// Kubectl is the field manager of kubectl apply --server-side.
-	Kubectl = "kubectl"
+	Kubectl           = "kubectl"
+	clientSideKubectl = "kubectl-client-side-apply"
 	// Plugin is that of access approve and deny. It must not begin with kubectl, or Flux would undo a denial.
 	Plugin = "apiplatform-access"
 )
@@ -110,6 +111,10 @@ func Of(o metav1.Object, required ...string) *Managers {
 	if _, clientSide := o.GetAnnotations()[corev1.LastAppliedConfigAnnotation]; clientSide && chosen.Manager != argoCD && chosen.Manager != flux && chosen.Manager != Kubectl {
 		return nil
 	}
+	// kubectl apply --server-side takes that annotation from its client-side manager, so the last apply was a plain one.
+	if chosen.Manager == Kubectl && slices.Contains(all.lastAppliers(), clientSideKubectl) {
+		return nil
+	}
 	all[chosenIndex].role = deployer
 	const fluxPolicy = "kustomize.toolkit.fluxcd.io/ssa"
 	merges := strings.EqualFold(o.GetAnnotations()[fluxPolicy], "merge") || strings.EqualFold(o.GetLabels()[fluxPolicy], "merge")
@@ -137,6 +142,11 @@ func managersOf(o metav1.Object) (all managers) {
 		all = append(all, m)
 	}
 	return all
+}
+
+// lastAppliers returns the managers that have written the annotation of a client-side apply.
+func (ms managers) lastAppliers() []string {
+	return ms.at([]string{"metadata", "annotations", corev1.LastAppliedConfigAnnotation}).owners(editor)
 }
 
 // deploysNow chooses between two managers that have applied a whole manifest: a GitOps tool, or else the later one.

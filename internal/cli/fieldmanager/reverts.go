@@ -156,7 +156,7 @@ func revertedByKubectl(product metav1.Object, serverSide *Managers, spec grant.R
 		return nil
 	}
 	all := managersOf(product)
-	writers := all.at([]string{"metadata", "annotations", corev1.LastAppliedConfigAnnotation}).owners(editor)
+	writers := all.lastAppliers()
 	// kubectl keeps the annotation up to date after a switch to --server-side. Other tools leave an old copy.
 	isClientSide := serverSide == nil || len(writers) > 0
 	if !isClientSide && serverSide.Deployer != Kubectl {
@@ -167,7 +167,7 @@ func revertedByKubectl(product metav1.Object, serverSide *Managers, spec grant.R
 	// kubectl create overwrites the annotation with the restored object, whose lists have their defaults. The
 	// manifest is then unknown, and may lack any decision.
 	isApplier := func(name string) bool {
-		return name == "kubectl-client-side-apply" || strings.HasPrefix(name, "argocd-")
+		return name == clientSideKubectl || strings.HasPrefix(name, "argocd-")
 	}
 	if len(writers) > 0 && !slices.ContainsFunc(writers, isApplier) && hasList["approvals"] && hasList["denials"] {
 		applied = nil

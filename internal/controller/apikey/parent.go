@@ -115,9 +115,10 @@ const pollsPerParentRead = 10
 // gateway, because the parent's spec may have an edit that is not applied.
 func (e *external) callDetails(ctx context.Context, s step) (map[string][]byte, error) {
 	call, err := e.Gateway.KeyCall(ctx, s.id.Parent, pollsPerParentRead*e.Options.PollInterval)
-	if err != nil && s.value.stored(keyValue) == "" && !gateway.IsHidden(err) {
-		// A Pod that starts with a Secret that has only the key would never learn the URL.
-		return nil, err
+	isFirst := s.value.stored(keyHeader) == "" && s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt).IsZero()
+	if err != nil && isFirst && !gateway.IsHidden(err) {
+		// The key must not become Ready before its Secret is enough for a call.
+		return nil, rules.Unavailable(err)
 	}
 	if err != nil {
 		// The Secret keeps these keys until the next poll, and still gets a new value.
@@ -133,7 +134,10 @@ func (e *external) followParent(ctx context.Context, s step) {
 	if s.value.stored(keyValue) == "" || !metav1.IsControlledBy(s.value.connection, e.cr) {
 		return
 	}
-	details, _ := e.callDetails(ctx, s) // It fails only for a Secret without a value.
+	details, err := e.callDetails(ctx, s)
+	if err != nil {
+		return // The first publication reads the parent again.
+	}
 	c := connectionsecret.Change{Data: details}
 	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c); err != nil {
 		scheduling.KeepPolling(ctx) // An error would hold up the end of an old value.
