@@ -175,7 +175,7 @@ func applied(kind, reason string) report {
 func accessReports(t *testing.T) (all []report) {
 	t.Helper()
 	const constant = `\n\treason\w+ += "(\w+)"`
-	for _, reason := range matches(t, "internal/function/state.go", constant) {
+	for _, reason := range matches(t, "internal/function/conditions.go", constant) {
 		all = append(all, applied("APIAccess", reason))
 	}
 	for _, reason := range append(matches(t, "internal/function/access.go", constant), "ImmutableField") {
