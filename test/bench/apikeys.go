@@ -42,7 +42,12 @@ func (e *environment) keyBacklog(ctx context.Context, n int) (backlog, error) {
 	other, edited := all[0], all[1:]
 	api := *other.Spec.ForProvider.Parent.ID
 	expiry := mergePatch(`{"spec":{"forProvider":{"expiresAt":%q}}}`, time.Now().AddDate(1, 0, 0).UTC().Format(time.RFC3339))
+	names := make([]string, n)
+	for i, k := range edited {
+		names[i] = k.Namespace + "/" + k.Name
+	}
 	return backlog{
+		edited: names,
 		editAll: func(ctx context.Context) error {
 			return each(ctx, users, edited, func(ctx context.Context, k *gatewayv1alpha1.ApiKey) error {
 				return errors.Wrapf(e.kube.Patch(ctx, k, expiry), "cannot edit the ApiKey %s", k.Name)

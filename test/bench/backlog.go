@@ -28,6 +28,8 @@ import (
 // A backlog is many edits of one kind, and the withdrawal of another credential of that kind.
 type backlog struct {
 	editAll, withdraw func(context.Context) error
+	// edited are the keys of the edited resources.
+	edited []string
 	// isWithdrawal recognizes the request that ends the credential.
 	isWithdrawal func(request) bool
 	// works reports whether the router accepts the credential.
@@ -62,6 +64,14 @@ func (e *environment) measureBacklog(ctx context.Context, work backlog, r *resul
 	if err := work.editAll(ctx); err != nil {
 		return err
 	}
+	// The edits saturate the API server, whose watches then lag. No provider can know of a withdrawal meanwhile,
+	// so that lag is a figure of its own.
+	lastEdit := time.Now()
+	shown, err := e.waitFor(ctx, stateEdited, work.edited)
+	if err != nil {
+		return err
+	}
+	r.add("lag of the benchmark's own watch after the edits", "ms", ms(max(shown.Sub(lastEdit), 0)), guard{})
 	if err := work.withdraw(ctx); err != nil {
 		return err
 	}
@@ -112,6 +122,7 @@ func (e *environment) subscriptionBacklog(ctx context.Context, n int) (backlog, 
 	}
 	other, edited := all[0], all[1:]
 	return backlog{
+		edited:       keysOf(edited),
 		editAll:      func(ctx context.Context) error { return each(ctx, users, edited, e.togglePlan) },
 		withdraw:     func(ctx context.Context) error { return e.revoke(ctx, other) },
 		isWithdrawal: func(r request) bool { return r.method == http.MethodPut && r.id == other.id },

@@ -42,6 +42,7 @@ const (
 	stateReady     state = "Ready"
 	stateRevoked   state = "revoked"
 	stateSuspended state = "spec says INACTIVE"
+	stateEdited    state = "edited"
 	stateGone      state = "gone"
 )
 
@@ -95,6 +96,9 @@ func (t *tracker) changed(o any) {
 	ready, synced := mg.GetCondition(xpv2.TypeReady), mg.GetCondition(xpv2.TypeSynced)
 	if ready.Status == corev1.ConditionTrue {
 		t.record(key, stateReady)
+	}
+	if mg.GetGeneration() > 1 {
+		t.record(key, stateEdited)
 	}
 	if s, ok := o.(*v1alpha1.Subscription); ok {
 		if s.Status.AtProvider.Status == gateway.SubscriptionRevoked {
