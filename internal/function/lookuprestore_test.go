@@ -70,7 +70,7 @@ func TestNestedAccessFindsRestoredResource(t *testing.T) {
 				if isAdopted := text(got, "metadata", "name") == "old"; isAdopted != tc.want {
 					t.Fatalf("%s\nadopted: %t", tc.reason, isAdopted)
 				}
-				if tc.want && text(got, "spec", "forProvider", "status") != "INACTIVE" && fields(got, "spec")["suspended"] != true {
+				if tc.want && text(got, "spec", "forProvider", "status") != "INACTIVE" && !flag(got, "spec", "suspended") {
 					t.Errorf("the suspension does not reach %v", got)
 				}
 			})

@@ -225,7 +225,10 @@ func (d *draft) manifest() string {
 		text += c.before + c.alternatives[c.chosen]
 	}
 	if d.leaked != "" {
-		for doc := range input.Parse("estate", withAPIVersion(text)) {
+		for doc, err := range input.Parse("estate", withAPIVersion(text)) {
+			if err != nil {
+				panic(err) // The test has written the text itself.
+			}
 			object := doc.Object()
 			ensure(object, "metadata", "annotations")[v1alpha1.AnnotationLeaked] = d.leaked
 			return "---\n" + compact(object) + "\n"

@@ -123,7 +123,7 @@ func (e *external) callDetails(ctx context.Context, s step) (map[string][]byte, 
 	if err != nil {
 		// The Secret keeps these keys until the next poll, and still gets a new value.
 		scheduling.KeepPolling(ctx)
-		return map[string][]byte{}, nil
+		return map[string][]byte{}, nil //nolint:nilerr // The error must not hold up a rotation.
 	}
 	return map[string][]byte{keyAPIURL: []byte(connectionsecret.APIURL(e.Gateway.InvocationURL(), call.Path)), keyHeader: []byte(call.Header), keyValuePrefix: []byte(call.ValuePrefix)}, nil
 }
