@@ -45,7 +45,7 @@ func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Rec
 	switch {
 	case hasLeak && !isGone(mg):
 		v.Pending = prefix + "accept a " + noun + " that has leaked"
-	case mg.CommonStatus().ID == "" && !mayOwn(mg):
+	case isUnanswered(mg) && !mayOwn(mg) && !isStale(mg):
 		// A new resource that begins suspended has nothing to withdraw, although its state is still unknown.
 	case v.End.Reason == v1alpha1.ReasonWithdrawn:
 		// The product's own cause ends with advice on how to get the access back.
@@ -111,13 +111,17 @@ func keyState(k *v1alpha1.ApiKey, now time.Time) grant.State {
 	case !isGone(k) && at.CreationStamp != nil && !hasPassed(at.ExpiresAt, now):
 		// The gateway enforces its own expiry time, and not the spec's.
 		return grant.Active
-	case k.GetCondition(v1alpha1.TypeStaleAtRouter).Status == corev1.ConditionTrue, len(at.DeletedEarly) > 0:
+	case isStale(k), len(at.DeletedEarly) > 0:
 		// The router can keep an overwritten or very new value after the gateway has deleted the key.
 		return grant.Unknown
 	case !isGone(k) && isUnanswered(k):
 		return grant.Unknown
 	}
 	return grant.Inactive
+}
+
+func isStale(mg v1alpha1.Managed) bool {
+	return mg.GetCondition(v1alpha1.TypeStaleAtRouter).Status == corev1.ConditionTrue
 }
 
 func hasPassed(t *metav1.Time, now time.Time) bool { return t != nil && !now.Before(t.Time) }

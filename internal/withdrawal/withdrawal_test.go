@@ -68,6 +68,7 @@ func TestJudge(t *testing.T) {
 		"RestoredDeletion": {token(t, owns, isActive, gone), "", grant.Active, ""},
 		"SuspendedKey":     {key(t, owns, suspended), v1alpha1.ReasonSuspended, grant.Inactive, ""},
 		"StaleKey":         {key(t, owns, suspended, stale), v1alpha1.ReasonSuspended, grant.Unknown, "is true"},
+		"StaleWithoutID":   {key(t, suspended, stale), v1alpha1.ReasonSuspended, grant.Unknown, "is true"},
 		"DeletedStaleKey":  {key(t, owns, deleted, gone, stale), xpv2.ReasonDeleting, grant.Unknown, "being deleted"},
 		"StillDeployed":    {api(t, owns, undeploys, `status: {atProvider: {state: deployed}}`), "", "", "is undeployed"},
 		"Undeployed":       {api(t, owns, undeploys, `status: {atProvider: {state: undeployed}}`), "", "", ""},
