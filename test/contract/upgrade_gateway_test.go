@@ -133,11 +133,11 @@ func readRecording(t *testing.T, dir string, texts *strings.Replacer) (r recordi
 }
 
 // without drops the corrected objects, and the update times of the subscriptions that may be written.
-func (r recording) without(corrected []correction, mayPut map[string]bool) recording {
+func (r recording) without(corrected []correction, mayPut map[string]int) recording {
 	r.APIs = slices.DeleteFunc(r.APIs, func(a emulator.API) bool { return slices.Contains(corrected, correction{emulator.RestAPIs, a.Handle}) })
 	r.Documents = slices.DeleteFunc(r.Documents, func(d recordedDocument) bool { return slices.Contains(corrected, correction{d.Kind, d.Handle}) })
 	for i, s := range r.Subscriptions {
-		if mayPut[s.ID] {
+		if mayPut[s.ID] > 0 {
 			r.Subscriptions[i].UpdatedAt = time.Time{}
 		}
 	}

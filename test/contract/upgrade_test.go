@@ -368,7 +368,7 @@ func (w *world) readsOf(kind, id string) emulator.Match {
 
 // onlyWrote checks that the gateway got each correction once, and no other write but the deletion of the
 // leftovers, and those that mayPut and mayProbe allow.
-func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map[string]bool, probes int) {
+func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map[string]int, probes int) {
 	w.t.Helper()
 	asked, missing := false, slices.Clone(corrected)
 	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
@@ -383,12 +383,12 @@ func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map
 			probes--
 			continue
 		}
-		if !mayPut[req.ID] || req.Method != http.MethodPut {
+		if mayPut[req.ID] <= 0 || req.Method != http.MethodPut {
 			w.t.Errorf("%s of %s %q at the gateway", req.Method, req.Kind, req.ID)
 		}
 		// One that is refused asks what the gateway can do, once, and changes nothing.
 		if req.Committed || w.inPlace && asked {
-			delete(mayPut, req.ID)
+			mayPut[req.ID]--
 		}
 		asked = asked || !req.Committed
 	}
@@ -506,10 +506,10 @@ func (w *world) idToKeep(o *unstructured.Unstructured) string {
 	return askedID(o)
 }
 
-// mayPut are the subscriptions that may be written once, by ID: nothing that is kept
+// mayPut counts the updates that each subscription may get, by ID: one if nothing that is kept
 // knows which token the gateway has. What was written since a create, or created by
 // another, is known to status alone; and the Secret may be another one by now.
-func (w *world) mayPut(objects []unstructured.Unstructured, keepStatus bool) map[string]bool {
+func (w *world) mayPut(objects []unstructured.Unstructured, keepStatus bool) map[string]int {
 	w.t.Helper()
 	if !w.inPlace {
 		// A legacy gateway keeps the token that a subscription was created with.
@@ -524,7 +524,7 @@ func (w *world) mayPut(objects []unstructured.Unstructured, keepStatus bool) map
 			return token["uid"] == string(s.GetUID()) && token["resourceVersion"] == s.GetResourceVersion()
 		})
 	}
-	may := map[string]bool{}
+	may := map[string]int{}
 	for _, o := range objects {
 		if o.GetKind() != gatewayv1alpha1.SubscriptionKind || onlyObserved(&o) {
 			continue
@@ -532,13 +532,26 @@ func (w *world) mayPut(objects []unstructured.Unstructured, keepStatus bool) map
 		id := askedID(&o)
 		last, _, _ := unstructured.NestedMap(o.Object, "status", "atProvider", "token")
 		if _, has, _ := unstructured.NestedMap(o.Object, "status", "atProvider"); has && keepStatus {
-			may[id] = lost(last)
+			if lost(last) {
+				may[id]++
+			}
 			continue
 		}
 		var created map[string]any
 		_ = json.Unmarshal([]byte(o.GetAnnotations()[recordedTokenMemory]), &created)
 		at, _ := w.gw.Subscription(id)
-		may[id] = created == nil || lost(created) || last != nil && !reflect.DeepEqual(created, last) || !at.UpdatedAt.Equal(at.CreatedAt)
+		if created == nil || lost(created) || last != nil && !reflect.DeepEqual(created, last) || !at.UpdatedAt.Equal(at.CreatedAt) {
+			may[id]++
+		}
+		if o.GetAnnotations()[gatewayv1alpha1.AnnotationLeaked] != "" {
+			// Only status knew that the leak had ended, and the new proof takes an update of its own (S50).
+			may[id]++
+		}
+		if phase, _, _ := unstructured.NestedString(o.Object, "status", "replacement", "phase"); phase == string(gatewayv1alpha1.ReplacementBridging) {
+			// The owned subscription refuses the token, because the overlap's temporary subscription has it (S40).
+			second, _, _ := unstructured.NestedString(o.Object, "status", "replacement", "secondId")
+			may[second]++
+		}
 	}
 	return may
 }
