@@ -408,9 +408,10 @@ func (c *chaos) edit(t *rapid.T) {
 		// It would be left as it is.
 		d.status = v1alpha1.SubscriptionActive
 	}
-	held := c.stored(name).Status.Deployed || baselineOf(c.t, c.stored(name)) != nil
-	if d.imported && !held && d.plan == "" {
-		// The spec would get the plan that it has.
+	recorded := baselineOf(c.t, c.stored(name)) != nil
+	held := c.stored(name).Status.Deployed || recorded
+	if d.imported && !recorded && d.plan == "" {
+		// Without a baseline, the spec would get the plan that the subscription has, even if status says deployed (S19).
 		d.plan = "Gold"
 	}
 	if cr := c.stored(name); !d.imported && !held {
@@ -568,6 +569,7 @@ func (c *chaos) something(t *rapid.T) (*place, emulator.Subscription) {
 
 func (c *chaos) writeThere(t *rapid.T) {
 	p, s := c.something(t)
+	c.allowOnePoll()
 	if !p.legacy && c.wasRead(p, s) && rapid.Bool().Draw(t, "token") {
 		p.SetSubscriptionToken(s.ID, c.token("strangers", p))
 		return
@@ -590,6 +592,7 @@ func (c *chaos) wasRead(p *place, s emulator.Subscription) bool {
 
 func (c *chaos) deleteThere(t *rapid.T) {
 	p, s := c.something(t)
+	c.allowOnePoll()
 	p.DeleteSubscription(s.ID)
 }
 
@@ -597,6 +600,7 @@ func (c *chaos) deleteThere(t *rapid.T) {
 // it again.
 func (c *chaos) loseAPI(t *rapid.T) {
 	p, api := c.somewhere(t), rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
+	c.allowOnePoll()
 	p.DeleteAPI(api)
 	p.addAPI(api)
 	p.strangers = slices.DeleteFunc(p.strangers, func(s emulator.Subscription) bool {

@@ -84,6 +84,8 @@ type world struct {
 	controller *controller
 	// others are the gateways beside the first.
 	others []testGateway
+	// staleUntil is until when cached reads may hide an external change.
+	staleUntil time.Time
 }
 
 // generations are both generations of gateways.
@@ -359,13 +361,18 @@ func (w *world) remove(name string) {
 func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
 	wasBroken := w.readyButRefused(w.stored(name))
+	mayBeStale := !w.h.Now().After(w.staleUntil)
 	r := w.h.Run(clientKey(name))
-	// A reconcile that cannot store status, or that fails, need not notice an external change.
-	if r.RuntimeErr == nil && (r.ExternalErr == nil || !wasBroken) && w.readyButRefused(r.Stored) {
+	// A reconcile that cannot store status, fails or reads from the cache need not notice an external change.
+	mustNotice := r.ExternalErr == nil && !mayBeStale
+	if r.RuntimeErr == nil && (mustNotice || !wasBroken) && w.readyButRefused(r.Stored) {
 		w.t.Errorf("%s is Ready, but the router refuses the token in its connection Secret: %+v", name, r.Stored.Status)
 	}
 	return r.Stored, r.ExternalErr
 }
+
+// allowOnePoll gives the provider the poll that it may take to notice an external change (S30).
+func (w *world) allowOnePoll() { w.staleUntil = w.h.Now().Add(w.h.DriftInterval) }
 
 // readyButRefused reports whether a Subscription is Ready and grants access, while no router lets its
 // published token through. Every reconcile of every scenario is checked for that.
