@@ -47,10 +47,10 @@ func TestProductInUse(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			args := testArgs{XR: "openProduct", Observed: map[string]testObserved{nameInUse: {testObject: testObject{Is: "usage"}}}, Required: map[string][]testObject{}}
 			if tc.lookedUp {
-				args.Required[requireOwn] = nil
+				args.Required[requireAccesses] = nil
 			}
 			if tc.subscription != nil {
-				args.Required[requireOwnElsewhere] = []testObject{composedBy(t, teamCase{}, tc.subscription...)}
+				args.Required[requireOtherAccesses] = []testObject{composedBy(t, teamCase{}, tc.subscription...)}
 			}
 			if got := text(composedIn(runArgs(t, args), nameInUse), "spec", "of", "resourceRef", "name") == "books"; got != tc.want {
 				t.Errorf("%s\nprotected: want %t, got %t", tc.reason, tc.want, got)

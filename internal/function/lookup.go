@@ -39,8 +39,6 @@ const (
 	requireNamespace      = "namespace"
 	requireAccesses       = "accesses"
 	requireOtherAccesses  = "accesses-elsewhere"
-	requireOwn            = "own-accesses"
-	requireOwnElsewhere   = "own-accesses-elsewhere"
 	requireProvider       = "llm-provider"
 	requireProxy          = "llm-proxy"
 	requireRequests       = "requests"
@@ -142,17 +140,18 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	if c.Spec.LLM != nil {
 		kind = v1alpha1.ApiKeyKind
 	}
-	// Crossplane answers all requirements together, so one LookedUp covers the lookups of accesses and requests.
-	var elsewhere []*unstructured.Unstructured
+	inNamespace := map[string]string{grant.LabelProduct: c.Name}
+	inOthers := map[string]string{grant.LabelProduct: c.Name, grant.LabelProductNamespace: c.Namespace}
 	if c.needsAccessLookup() {
-		// Require all Subscriptions of the namespace: one that uses an API or plan may not be
-		// composed, may belong to another product, or may have lost its label.
-		c.Accesses, c.LookedUp = l.byLabels(requireAccesses, gatewayAPIVersion, kind, c.Namespace, nil)
-		elsewhere, _ = l.byLabels(requireOtherAccesses, gatewayAPIVersion, kind, "", map[string]string{grant.LabelProductNamespace: c.Namespace})
-	} else {
-		c.Accesses, c.LookedUp = l.byLabels(requireOwn, gatewayAPIVersion, kind, c.Namespace, map[string]string{grant.LabelProduct: c.Name})
-		elsewhere, _ = l.byLabels(requireOwnElsewhere, gatewayAPIVersion, kind, "", map[string]string{grant.LabelProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
+		// Require all Subscriptions of the namespace: one that uses an API or plan may not be composed, may belong
+		// to another product, or may have lost its label. The requirements keep their names, or Crossplane would
+		// send the former results too. It calls the function again if the new selectors find more.
+		inNamespace = nil
+		delete(inOthers, grant.LabelProduct)
 	}
+	// Crossplane answers all requirements together, so one LookedUp covers the lookups of accesses and requests.
+	c.Accesses, c.LookedUp = l.byLabels(requireAccesses, gatewayAPIVersion, kind, c.Namespace, inNamespace)
+	elsewhere, _ := l.byLabels(requireOtherAccesses, gatewayAPIVersion, kind, "", inOthers)
 	c.Accesses = slices.DeleteFunc(append(c.Accesses, elsewhere...), onlyTakesOver)
 	if c.Spec.rules().HasManualPlan() || len(c.Spec.Denials) > 0 {
 		c.Requests, _ = l.byLabels(requireRequests, usageAPIVersion, usageKind, "", map[string]string{LabelRequestedProduct: c.Name, grant.LabelProductNamespace: c.Namespace})
@@ -252,6 +251,7 @@ func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*p
 	if found == nil {
 		return nil, known, nil
 	}
+	keepDecisionsAbout(namespace, found)
 	xr := &compositeResource[productSpec, productStatus]{}
 	if err := decode(found.Object, xr); err != nil {
 		return nil, false, err
@@ -271,6 +271,20 @@ func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*p
 	}
 	p.Excluded = !p.Spec.rules().Allows(labels)
 	return p, true, nil
+}
+
+// keepDecisionsAbout removes the approvals and denials of other namespaces from a product. Each access of a
+// large product would otherwise decode them all.
+func keepDecisionsAbout(namespace string, product *unstructured.Unstructured) {
+	spec, _ := product.Object["spec"].(map[string]any)
+	for _, field := range []string{"approvals", "denials"} {
+		if entries, ok := spec[field].([]any); ok {
+			spec[field] = slices.DeleteFunc(entries, func(e any) bool {
+				entry, _ := e.(map[string]any)
+				return entry["namespace"] != namespace
+			})
+		}
+	}
 }
 
 // contextUnwatched is a key of the pipeline's context, which lasts for one reconcile.

@@ -108,7 +108,7 @@ func TestRestoredRequestIsListedOnce(t *testing.T) {
 		"AccessDeleted":     {[]testObject{restored}, nil},
 	} {
 		var got []bool
-		for _, l := range rosterIn(t, runArgs(t, testArgs{XR: "openProduct", Required: map[string][]testObject{requireOwn: nil, requireRequests: tc.requests}})).Accesses {
+		for _, l := range rosterIn(t, runArgs(t, testArgs{XR: "openProduct", Required: map[string][]testObject{requireAccesses: nil, requireRequests: tc.requests}})).Accesses {
 			got = append(got, l.Claim)
 		}
 		if !slices.Equal(got, tc.claims) {

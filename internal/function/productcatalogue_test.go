@@ -96,7 +96,7 @@ func TestWaiting(t *testing.T) {
 	for i := 30; i > 0; i-- {
 		requests = append(requests, request(fmt.Sprintf("app-%d", i), "gold", i))
 	}
-	rsp := runArgs(t, testArgs{XR: "openProduct", Change: patch(t, approved), Required: map[string][]testObject{requireRequests: requests, requireOwn: nil}})
+	rsp := runArgs(t, testArgs{XR: "openProduct", Change: patch(t, approved), Required: map[string][]testObject{requireRequests: requests, requireAccesses: nil}})
 	waiting := objects(statusIn(rsp), "waiting")
 	if total := statusIn(rsp)["waitingCount"]; len(waiting) != maxWaiting || total != 30.0 {
 		t.Fatalf("%d of %v requests are listed", len(waiting), total)

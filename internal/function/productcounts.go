@@ -30,7 +30,8 @@ import (
 )
 
 // Each change of a product's status reconciles all of its accesses. So the counts in status are updated
-// only once no access has been added for countsQuiet, and at most every countsEvery.
+// only once no access has been added for countsQuiet, and at most every countsEvery. An edit of the product
+// changes its status anyway, and brings its counts at once.
 const (
 	countsQuiet = 10 * time.Second
 	countsEvery = 30 * time.Second
@@ -71,20 +72,46 @@ func (c productFacts) granted() []*unstructured.Unstructured {
 	})
 }
 
+// countPermitted calls add for each access that the product grants. It goes by the product's spec, so that
+// the counts do not change again when the accesses follow a decision.
+func (c productFacts) countPermitted(add func(api, plan string)) {
+	type key struct {
+		namespace, name string
+		claim           bool
+	}
+	rules, approved := c.Spec.rules(), map[key]bool{}
+	for _, usage := range c.Requests {
+		r := requestIn(usage)
+		access := grant.Access{Namespace: r.Namespace, Name: r.Name, API: usage.GetAnnotations()[grant.AnnotationAPI]}
+		// A Usage that is being deleted counts too, because the Subscription that follows it may not be here yet.
+		if _, offered := c.Spec.plan(r.Plan); !offered || rules.Permit(access, grant.Permission{}, c.Now, r.Plan).Withheld != "" {
+			continue
+		}
+		approved[key{r.Namespace, r.Name, grant.IsOfClaim(usage)}] = true
+		add(access.API, r.Plan)
+	}
+	for _, o := range c.granted() {
+		access, asked, _ := grant.AccessOf(o)
+		if o.GetDeletionTimestamp() != nil || approved[key{access.Namespace, access.Name, grant.IsOfClaim(o)}] {
+			continue
+		}
+		r := &resource{Object: o}
+		recorded, p := c.permit(rules, access, r, c.planAtGateway(rules, access, asked, r.subscription()), asked)
+		// The provider's veto ends with the recorded suspension. Without one, it has a cause that the product cannot see.
+		if p.Withheld == "" && (recorded.Withheld != "" || !isVetoed(r)) {
+			add(access.API, asked)
+		}
+	}
+}
+
 // countAccesses counts the accesses. listed has the APIs and plans that the status will show.
 func (c productFacts) countAccesses(listed map[string]any, unmatched unmatchedEntries) accessCounts {
 	apis, plans, total := map[string]int{}, map[string]int{}, 0
-	for _, o := range c.granted() {
-		if o.GetDeletionTimestamp() != nil {
-			continue
-		}
-		a, plan, _ := grant.AccessOf(o)
-		if o.GetAnnotations()[grant.AnnotationWithheld] == "" && !isVetoed(&resource{Object: o}) {
-			total++
-			apis[a.API]++
-			plans[plan]++
-		}
-	}
+	c.countPermitted(func(api, plan string) {
+		total++
+		apis[api]++
+		plans[plan]++
+	})
 	return accessCounts{
 		total: total, apis: onlyListed(apis, objects(listed, "apis")), plans: onlyListed(plans, objects(listed, "plans")),
 		unowned: onlyListed(c.countUnowned(), objects(listed, "apis")), unlisted: max(len(c.waiting())-maxWaiting, 0),
@@ -156,6 +183,12 @@ func (c productFacts) showCounts(v *decision, unmatched unmatchedEntries) {
 	if fresh := c.countAccesses(v.Status, unmatched); c.LookedUp && !fresh.equal(n) {
 		if v.Until = c.countsDue(); v.Until.HasPassed(c.Now) {
 			n, countedAt = fresh, grant.InstantOf(c.Now)
+		} else if c.Status.ObservedGeneration != c.Generation {
+			// The warnings still wait, because the rest of a commit may end their cause.
+			fresh.unmatchedApprovals, fresh.unmatchedDenials, fresh.unowned = n.unmatchedApprovals, n.unmatchedDenials, n.unowned
+			if !fresh.equal(n) {
+				n, countedAt = fresh, grant.InstantOf(c.Now)
+			}
 		}
 	}
 

@@ -38,7 +38,7 @@ func TestCounts(t *testing.T) {
 	now := time.Now().Add(time.Hour).UTC().Format(time.RFC3339) // However slow the test, this is recent.
 	bronze, onGold := teamCase{}, teamCase{access: []string{wantsGold}, product: []string{approved}}
 	withdrawn := teamCase{access: []string{wantsGold}, subscription: []string{specGold, hasGold}}
-	const published = `status: {accessCount: 7, apis: [{name: v1, accesses: 7}], plans: [{name: gold, accesses: 7}]}`
+	const published = `{metadata: {generation: 1}, status: {observedGeneration: 1, accessCount: 7, apis: [{name: v1, accesses: 7}], plans: [{name: gold, accesses: 7}]}}`
 	cases := map[string]struct {
 		reason             string
 		product            []string
@@ -49,8 +49,8 @@ func TestCounts(t *testing.T) {
 		"Gone": {"Neither a suspended nor a deleted access counts.", []string{published},
 			[]testObject{composedBy(t, withdrawn), composedBy(t, bronze, `status: {grant: {withdrawn: closed}}`), composedBy(t, bronze, `metadata: {deletionTimestamp: "`+past+`"}`)}, nil, "0: v1 0, v2 0, bronze 0, gold 0, "},
 		"Typo": {"An approval for another plan, or name, matches nothing.", []string{approved}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
-		"JustApproved": {"The request matches until the access follows.", []string{approved}, nil,
-			[]testObject{request}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
+		"JustApproved": {"The request matches and counts until the access follows.", []string{approved}, nil,
+			[]testObject{request}, "1: v1 1, v2 0, bronze 0, gold 1, Matched"},
 		"DeniedHolder":      {"A denial matches the plan that an access has.", []string{denied("bronze")}, []testObject{composedBy(t, bronze, withheld)}, nil, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
 		"DeniedRequest":     {"Or the plan that it asks for.", []string{denied("gold")}, nil, []testObject{deniedRequest}, "0: v1 0, v2 0, bronze 0, gold 0, Matched"},
 		"DeniedOtherPlan":   {"A denial of another plan ends nothing.", []string{denied("gold")}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
@@ -63,7 +63,7 @@ func TestCounts(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			args := testArgs{XR: "openProduct", Change: patched(t, "", tc.product...).Change, Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: tc.accesses, requireRequests: tc.requests}}
+			args := testArgs{XR: "openProduct", Change: patched(t, "", tc.product...).Change, Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: tc.accesses, requireRequests: tc.requests}}
 			rsp := runArgs(t, args)
 			status := statusIn(rsp)
 			got := fmt.Sprint(status["accessCount"], ": ")
@@ -74,7 +74,7 @@ func TestCounts(t *testing.T) {
 				t.Errorf("%s\nwant %q, got %q", tc.reason, tc.want, got)
 			}
 
-			for key, want := range rsp.GetRequirements().GetResources()[requireOwnElsewhere].GetMatchLabels().GetLabels() {
+			for key, want := range rsp.GetRequirements().GetResources()[requireOtherAccesses].GetMatchLabels().GetLabels() {
 				if got := text(composedBy(t, bronze).Change, "metadata", "labels", key); got != want {
 					t.Errorf("the product selects %s=%s, and the Subscription has %q", key, want, got)
 				}
@@ -91,12 +91,47 @@ func TestCounts(t *testing.T) {
 	}
 }
 
+// Each new status reconciles all accesses, so a decision brings its counts before the access follows it.
+//
+// contract: R8
+func TestDecisionChangesCountsOnce(t *testing.T) {
+	asks := []testObject{requestOf(t, teamCase{access: []string{wantsGold}})}
+	onBronze, onGold := composedBy(t, teamCase{}), composedBy(t, teamCase{access: []string{wantsGold}, product: []string{approved}})
+	suspended := composedBy(t, teamCase{access: []string{wantsGold}, subscription: []string{specGold, hasGold}})
+	for name, tc := range map[string]struct {
+		decision         []string
+		requests, before []testObject
+		after            testObject
+		want             string
+	}{
+		"Approval":   {[]string{approved}, asks, nil, onGold, "1: bronze 0, gold 1"},
+		"NewPlan":    {[]string{approved}, asks, []testObject{onBronze}, onGold, "1: bronze 0, gold 1"},
+		"Return":     {[]string{approved}, nil, []testObject{suspended}, onGold, "1: bronze 0, gold 1"},
+		"Withdrawal": {nil, asks, []testObject{onGold}, suspended, "0: bronze 0, gold 0"},
+		"Denial":     {[]string{approved, denied("gold")}, nil, []testObject{onGold}, suspended, "0: bronze 0, gold 0"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			edited := `{metadata: {generation: 2}, status: {observedGeneration: 1, accessCount: 7, countedAt: "` + time.Now().Add(time.Hour).UTC().Format(time.RFC3339) + `"}}`
+			for when, required := range map[string]map[string][]testObject{
+				"before": {requireAccesses: nil, requireOtherAccesses: tc.before, requireRequests: tc.requests},
+				"after":  {requireAccesses: nil, requireOtherAccesses: {tc.after}, requireRequests: nil},
+			} {
+				status := statusIn(runArgs(t, testArgs{XR: "openProduct", Change: patched(t, "", append(tc.decision, edited)...).Change, Required: required}))
+				plans := objects(status, "plans")
+				if got := fmt.Sprintf("%v: bronze %v, gold %v", status["accessCount"], plans[0]["accesses"], plans[1]["accesses"]); got != tc.want {
+					t.Errorf("%s the access follows: want %q, got %q", when, tc.want, got)
+				}
+			}
+		})
+	}
+}
+
 // contract: R8
 func TestMistypedDenial(t *testing.T) {
 	// Without a plan that needs approval, only the denial makes the product look for requests.
 	rsp := runArgs(t, testArgs{
 		XR: "openProduct", Change: patched(t, "", onlyBronze, `spec: {denials: [{namespace: shop, name: web-shpo, plan: bronze}]}`).Change,
-		Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {composedBy(t, teamCase{})}},
+		Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: {composedBy(t, teamCase{})}},
 	})
 	unmatched := objects(statusIn(rsp), "unmatchedDenials")
 	if c := conditionIn(rsp, TypeApprovalsMatched); len(unmatched) != 1 || !strings.Contains(c.GetMessage(), "in these denials: {namespace: shop, name: web-shpo, plan: bronze}") {
@@ -111,7 +146,7 @@ func TestMistypedDenial(t *testing.T) {
 //
 // contract: R11
 func TestUnownedAreReported(t *testing.T) {
-	args := testArgs{XR: "openProduct", Required: map[string][]testObject{requireOwn: nil}, Observed: map[string]testObserved{
+	args := testArgs{XR: "openProduct", Required: map[string][]testObject{requireAccesses: nil}, Observed: map[string]testObserved{
 		"api-v1": {testObject: patched(t, "apiV1", `status: {atProvider: {unownedSubscriptions: 2}}`)},
 	}}
 	rsp := runArgs(t, args)

@@ -158,12 +158,17 @@ func (c productFacts) planAtGateway(rules grant.Rules, access grant.Access, aske
 	return rules.NameFor(access, c.Now, names)
 }
 
-// holderReason says why the gateway lacks what a holder asks for, or returns "".
-func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan string, r *resource) string {
-	recorded := grant.Recorded(r.Object.GetAnnotations())
+// permit returns the permission that a holder has recorded, and the one that the product's spec gives it now.
+func (c productFacts) permit(rules grant.Rules, access grant.Access, r *resource, plans ...string) (recorded, current grant.Permission) {
+	recorded = grant.Recorded(r.Object.GetAnnotations())
 	// The product does not read Namespaces. The access and the provider do.
 	access.Excluded = recorded.Withheld == grant.ReasonNamespaceNotAllowed || withdrawal.IsExclusion(r.veto())
-	p := rules.Permit(access, recorded, c.Now, plan)
+	return recorded, rules.Permit(access, recorded, c.Now, plans...)
+}
+
+// holderReason says why the gateway lacks what a holder asks for, or returns "".
+func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan string, r *resource) string {
+	recorded, p := c.permit(rules, access, r, plan)
 	_, applied := managedState(nil, r)
 	switch {
 	case p.Withheld != "":

@@ -94,7 +94,7 @@ func TestRoster(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			rsp := runArgs(t, testArgs{
 				XR: "openProduct", Change: patched(t, "", tc.product, `metadata: {generation: 7}`).Change,
-				Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: tc.accesses, requireRequests: tc.requests},
+				Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: tc.accesses, requireRequests: tc.requests},
 			})
 			roster := rosterIn(t, rsp)
 			if diff := cmp.Diff(tc.want, linesOf(roster)); diff != "" || roster.Generation != 7 {
@@ -126,7 +126,7 @@ func TestRosterWarnsOfAnOpenAPI(t *testing.T) {
 		api := testObject{Is: "apiV1", Change: changes(t, fmt.Sprintf(`status: {atProvider: %s}`, status))}
 		rsp := runArgs(t, testArgs{
 			XR: "openProduct", Change: changes(t, denied("bronze")), Observed: map[string]testObserved{prefixAPI + "v1": {testObject: api}},
-			Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {holder}, requireRequests: nil},
+			Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: {holder}, requireRequests: nil},
 		})
 		got := rosterIn(t, rsp).Accesses[0]
 		if got.State != grant.Inactive || !strings.HasPrefix(got.Warning, want) || (got.Warning == "") != (want == "") {
@@ -142,7 +142,7 @@ func TestRosterOfAModel(t *testing.T) {
 	key := settledModelAccess(t, "access").Observed[nameKey].testObject
 	for want, observed := range map[string]map[string]testObserved{"small ACTIVE": settledProduct(t), "small ACTIVE ProductNotReady": nil} {
 		rsp := runArgs(t, testArgs{XR: "modelProduct", Observed: observed, Required: map[string][]testObject{
-			requireProvider: {{Is: "llmProvider"}}, requireOwn: nil, requireOwnElsewhere: {key},
+			requireProvider: {{Is: "llmProvider"}}, requireAccesses: nil, requireOtherAccesses: {key},
 		}})
 		if diff := cmp.Diff([]string{want}, linesOf(rosterIn(t, rsp))); diff != "" {
 			t.Errorf("-want, +got:\n%s", diff)
@@ -172,7 +172,7 @@ func TestRosterIsBounded(t *testing.T) {
 
 func TestRosterWarnsOfFormerGateway(t *testing.T) {
 	moved := composedBy(t, teamCase{}, `status: {atProvider: {status: INACTIVE}, grant: {withdrawn: denied}}`, `metadata: {annotations: {`+v1alpha1.AnnotationFormerGateways+`: "http://old"}}`)
-	rsp := runArgs(t, testArgs{XR: "openProduct", Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {moved}}})
+	rsp := runArgs(t, testArgs{XR: "openProduct", Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: {moved}}})
 	if got := rosterIn(t, rsp).Accesses[0]; !strings.Contains(got.Warning, "a former gateway may still accept the token") {
 		t.Errorf("got %+v", got)
 	}

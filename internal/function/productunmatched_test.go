@@ -44,7 +44,7 @@ func TestOnlyPossibleTyposAreUnmatched(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			args, got := testArgs{XR: "openProduct"}, ""
 			for _, s := range tc.steps {
-				args.Change, args.Required = patch(t, s.entries), map[string][]testObject{requireOwn: nil, requireOwnElsewhere: s.accesses}
+				args.Change, args.Required = patch(t, s.entries), map[string][]testObject{requireAccesses: nil, requireOtherAccesses: s.accesses}
 				rsp := runArgs(t, args)
 				args.Observed = map[string]testObserved{nameRoster: {testObject: testObject{Is: "namespace", Change: composedIn(rsp, nameRoster)}}}
 				got = conditionIn(rsp, TypeApprovalsMatched).GetReason()

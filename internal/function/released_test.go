@@ -146,7 +146,7 @@ func TestReleasedRosters(t *testing.T) {
 		} {
 			rsp := runArgs(t, testArgs{
 				XR: "openProduct", Change: patched(t, "", tc.product, `metadata: {generation: 7}`).Change,
-				Required: map[string][]testObject{requireOwn: nil, requireOwnElsewhere: {tc.holder}, requireRequests: {requestOf(t, asksGold)}},
+				Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: {tc.holder}, requireRequests: {requestOf(t, asksGold)}},
 			})
 			if err := json.NewEncoder(&out).Encode(composedIn(rsp, nameRoster)); err != nil {
 				t.Fatal(err)

@@ -160,6 +160,7 @@ type productStatus struct {
 	APIs  []partStatus `json:"apis,omitempty"`
 	Plans []partStatus `json:"plans,omitempty"`
 
+	ObservedGeneration int64           `json:"observedGeneration,omitempty"`
 	AccessCount        int             `json:"accessCount,omitempty"`
 	UnmatchedApprovals []grant.Request `json:"unmatchedApprovals,omitempty"`
 	UnmatchedDenials   []grant.Request `json:"unmatchedDenials,omitempty"`

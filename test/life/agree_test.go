@@ -114,7 +114,7 @@ func (w *world) askOwnersList(o object) grant.State {
 	product := fmt.Sprintf(`{"apiVersion": "%s/%s", "kind": %q, "metadata": {"namespace": %q, "name": "books"}, "spec": %s}`, grant.Group, grant.Version, grant.KindProduct, team, offer)
 	rsp, err := (&function.Function{}).RunFunction(w.t.Context(), &fnv1.RunFunctionRequest{
 		Observed:          &fnv1.State{Composite: &fnv1.Resource{Resource: fnresource.MustStructJSON(product)}},
-		RequiredResources: map[string]*fnv1.Resources{"own-accesses": {Items: []*fnv1.Resource{{Resource: fnresource.MustStructJSON(w.describe(o))}}}},
+		RequiredResources: map[string]*fnv1.Resources{"accesses": {Items: []*fnv1.Resource{{Resource: fnresource.MustStructJSON(w.describe(o))}}}},
 	})
 	w.must(err)
 	var roster grant.Roster

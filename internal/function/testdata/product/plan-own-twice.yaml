@@ -224,14 +224,14 @@ want:
         kind: SubscriptionPlan
         matchName: books.gold
         namespace: shop
-      own-accesses:
+      accesses:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: Subscription
         matchLabels:
           labels:
             access.apiplatform.crossplane.io/product: books
         namespace: shop
-      own-accesses-elsewhere:
+      accesses-elsewhere:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: Subscription
         matchLabels:

@@ -216,14 +216,14 @@ want:
     ttl: 60s
   requirements:
     resources:
-      own-accesses:
+      accesses:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: Subscription
         matchLabels:
           labels:
             access.apiplatform.crossplane.io/product: books
         namespace: shop
-      own-accesses-elsewhere:
+      accesses-elsewhere:
         apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
         kind: Subscription
         matchLabels:
