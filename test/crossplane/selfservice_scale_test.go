@@ -134,8 +134,8 @@ func compareAccesses(t *testing.T, baseline string, n, clients int) {
 const approved = 10
 
 // startAsInProduction starts a cluster in which Crossplane and the provider have their default flags,
-// apart from CORE_ARGS.
-func startAsInProduction(t *testing.T, packages string) *measurement {
+// apart from coreArgs and CORE_ARGS.
+func startAsInProduction(t *testing.T, packages string, coreArgs ...string) *measurement {
 	ctx, dir := t.Context(), t.TempDir()
 	must := func(err error) {
 		t.Helper()
@@ -150,7 +150,7 @@ func startAsInProduction(t *testing.T, packages string) *measurement {
 	t.Cleanup(plane.Stop)
 	w := &world{t: t, kubeconfig: plane.Kubeconfig()}
 	w.core, err = crossplane.Start(ctx, crossplane.Options{
-		ControlPlane: plane, Dir: filepath.Join(dir, "crossplane"), LogDir: os.Getenv("LOG_DIR"), Quiet: true, CoreArgs: strings.Fields(os.Getenv("CORE_ARGS")),
+		ControlPlane: plane, Dir: filepath.Join(dir, "crossplane"), LogDir: os.Getenv("LOG_DIR"), Quiet: true, CoreArgs: append(coreArgs, strings.Fields(os.Getenv("CORE_ARGS"))...),
 	})
 	must(err)
 	t.Cleanup(w.core.Stop)
@@ -201,7 +201,7 @@ func (m *measurement) offerToMany(n int) estate {
 		}
 		if i < approved {
 			asks[i].Object["spec"].(map[string]any)["plan"] = "gold"
-			entries[i] = fmt.Sprintf(`{"namespace":%q,"name":%q,"plan":"gold"}`, asks[i].GetNamespace(), asks[i].GetName())
+			entries[i] = entryFor(asks[i])
 		}
 	}
 	approvals := `{"spec":{"approvals":[` + strings.Join(entries, ",") + `]}}`

@@ -121,13 +121,7 @@ func (w *world) upgradeSelfService(product, ask *unstructured.Unstructured) {
 		p := &unstructured.Unstructured{}
 		p.SetGroupVersionKind(schema.GroupVersionKind{Group: "pkg.crossplane.io", Version: "v1", Kind: kind})
 		p.SetName(name)
-		w.eventually(kind+" runs the new version", func() error {
-			if is, _, _ := unstructured.NestedString(w.get(p).Object, "status", "currentIdentifier"); !strings.HasSuffix(is, ":"+upgradedVersion) {
-				return fmt.Errorf("it runs %s", is)
-			}
-			return nil
-		})
-		w.has(healthy, p)
+		w.runsUpgraded(p)
 	}
 
 	// The first release has no apiUrl, which passes through the Function and the Provider.
@@ -143,4 +137,16 @@ func (w *world) upgradeSelfService(product, ask *unstructured.Unstructured) {
 	if after := w.gives(secret, "still gives access", w.letThrough); after.token != before.token || after.sub.ID != before.sub.ID {
 		w.t.Error("the upgrade changed the token or the subscription's ID")
 	}
+}
+
+// runsUpgraded waits until a package is healthy in upgradedVersion.
+func (w *world) runsUpgraded(p *unstructured.Unstructured) {
+	w.t.Helper()
+	w.eventually(p.GetKind()+" runs the new version", func() error {
+		if is, _, _ := unstructured.NestedString(w.get(p).Object, "status", "currentIdentifier"); !strings.HasSuffix(is, ":"+upgradedVersion) {
+			return fmt.Errorf("it runs %s", is)
+		}
+		return nil
+	})
+	w.has(healthy, p)
 }
