@@ -567,7 +567,7 @@ spec:
                       type: string
               accessCount:
                 description: >-
-                  Number of accesses that the product grants. Those that it has suspended do not
+                  Number of accesses that the product grants, also before their token works. Those that it has suspended do not
                   count. All counts follow a change within about 30 seconds, once no more accesses arrive.
                 type: integer
               countedAt:

@@ -18,18 +18,21 @@ package function
 
 import (
 	"context"
-	"maps"
 	"sync"
 	"time"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"google.golang.org/protobuf/types/known/structpb"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// A product's reconciles take longer with each access, whose Subscription Crossplane sends to the function.
 const (
+	// A product's reconciles take longer with each access, whose Subscription Crossplane sends to the function.
 	headStartPerAccess = 10 * time.Millisecond
 	maxHeadStart       = 10 * time.Second
+	// Waiting calls can occupy all of Crossplane's workers, so a series of edits must not keep them waiting.
+	betweenHeadStarts = 30 * time.Second
 )
 
 // A Server is the Function as Crossplane calls it. It gives an edited product a head start on its accesses.
@@ -37,17 +40,19 @@ const (
 // After an edit, Crossplane writes the product three more times: its status, its conditions and its
 // managedFields. Each write queues all accesses, which then compete with the product for Crossplane's CPU and
 // delay its next write. While the first accesses wait here, the others stay in the queue, where the writes merge
-// into one reconcile. Withdrawals do not wait, because the provider reads the product itself.
+// into one reconcile. The owner's withdrawals do not wait, because the provider reads the product itself.
+// https://github.com/crossplane/crossplane/blob/v2.4.0/internal/controller/apiextensions/composite/composition_functions.go
 type Server struct {
 	Function
 
 	mu         sync.Mutex
-	headStarts map[productEdit]time.Time
+	headStarts map[grant.Ref]headStart
 }
 
-type productEdit struct {
-	uid        string
+// A headStart is the latest one of a product.
+type headStart struct {
 	generation float64
+	end        time.Time
 }
 
 // RunFunction is Function.RunFunction, after the head start of the request's product.
@@ -62,21 +67,24 @@ func (s *Server) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest) 
 	return s.Function.RunFunction(ctx, req)
 }
 
-// headStartEnd returns the time until which a product's accesses wait, or the zero time.
+// headStartEnd returns the time until which a product's accesses wait, which is usually in the past.
 func (s *Server) headStartEnd(product *structpb.Struct, now time.Time) time.Time {
 	metadata, status := product.GetFields()["metadata"].GetStructValue().GetFields(), product.GetFields()["status"].GetStructValue().GetFields()
-	edit := productEdit{metadata["uid"].GetStringValue(), metadata["generation"].GetNumberValue()}
+	ref := grant.Ref{Namespace: metadata["namespace"].GetStringValue(), Name: metadata["name"].GetStringValue()}
+	generation := metadata["generation"].GetNumberValue()
 
 	s.mu.Lock()
 	defer s.mu.Unlock()
+	last := s.headStarts[ref]
 	// An edit gets one head start, because a paused product never catches up.
-	if end, known := s.headStarts[edit]; known || status["observedGeneration"].GetNumberValue() == edit.generation {
-		return end
+	isNewEdit := generation != status["observedGeneration"].GetNumberValue() && generation != last.generation
+	if !isNewEdit || now.Sub(last.end) < betweenHeadStarts {
+		return last.end
 	}
 	if s.headStarts == nil {
-		s.headStarts = map[productEdit]time.Time{}
+		s.headStarts = map[grant.Ref]headStart{}
 	}
-	maps.DeleteFunc(s.headStarts, func(_ productEdit, end time.Time) bool { return now.Sub(end) > time.Hour })
-	s.headStarts[edit] = now.Add(min(time.Duration(status["accessCount"].GetNumberValue())*headStartPerAccess, maxHeadStart))
-	return s.headStarts[edit]
+	end := now.Add(min(time.Duration(status["accessCount"].GetNumberValue())*headStartPerAccess, maxHeadStart))
+	s.headStarts[ref] = headStart{generation, end}
+	return end
 }

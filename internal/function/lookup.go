@@ -145,7 +145,8 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 	if c.needsAccessLookup() {
 		// Require all Subscriptions of the namespace: one that uses an API or plan may not be composed, may belong
 		// to another product, or may have lost its label. The requirements keep their names, or Crossplane would
-		// send the former results too. It calls the function again if the new selectors find more.
+		// send the former results too. It calls the function again if the new selectors find more:
+		// https://github.com/crossplane/crossplane/blob/v2.4.0/internal/xfn/required_resources.go
 		inNamespace = nil
 		delete(inOthers, grant.LabelProduct)
 	}

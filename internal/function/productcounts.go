@@ -83,12 +83,11 @@ func (c productFacts) countPermitted(add func(api, plan string)) {
 	for _, usage := range c.Requests {
 		r := requestIn(usage)
 		access := grant.Access{Namespace: r.Namespace, Name: r.Name, API: usage.GetAnnotations()[grant.AnnotationAPI]}
-		// A Usage that is being deleted counts too, because the Subscription that follows it may not be here yet.
-		if _, offered := c.Spec.plan(r.Plan); !offered || rules.Permit(access, grant.Permission{}, c.Now, r.Plan).Withheld != "" {
-			continue
+		k := key{r.Namespace, r.Name, grant.IsOfClaim(usage)}
+		if !approved[k] && c.precedesSubscription(usage) && rules.Permit(access, grant.Permission{}, c.Now, r.Plan).Withheld == "" {
+			approved[k] = true
+			add(access.API, r.Plan)
 		}
-		approved[key{r.Namespace, r.Name, grant.IsOfClaim(usage)}] = true
-		add(access.API, r.Plan)
 	}
 	for _, o := range c.granted() {
 		access, asked, _ := grant.AccessOf(o)
@@ -97,11 +96,25 @@ func (c productFacts) countPermitted(add func(api, plan string)) {
 		}
 		r := &resource{Object: o}
 		recorded, p := c.permit(rules, access, r, c.planAtGateway(rules, access, asked, r.subscription()), asked)
-		// The provider's veto ends with the recorded suspension. Without one, it has a cause that the product cannot see.
+		// If only the provider suspends an access, the cause is not in the product's spec.
 		if p.Withheld == "" && (recorded.Withheld != "" || !isVetoed(r)) {
 			add(access.API, asked)
 		}
 	}
+}
+
+// precedesSubscription reports whether a request's Usage stands for the Subscription that an approval will bring.
+func (c productFacts) precedesSubscription(usage *unstructured.Unstructured) bool {
+	if c.Spec.LLM != nil {
+		// An access to a model has neither a Usage nor an ApiKey while its proxy is deployed, so its count would drop again.
+		return false
+	}
+	// Crossplane deletes the Usage just before it creates the Subscription. A deleted Usage that lasts is a former request.
+	if deleted := usage.GetDeletionTimestamp(); deleted != nil && c.Now.Sub(deleted.Time) > countsEvery {
+		return false
+	}
+	_, offered := c.Spec.plan(requestIn(usage).Plan)
+	return offered
 }
 
 // countAccesses counts the accesses. listed has the APIs and plans that the status will show.

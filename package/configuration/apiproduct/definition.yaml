@@ -1439,9 +1439,10 @@ spec:
             description: Observed state of the product.
             properties:
               accessCount:
-                description: Number of accesses that the product grants. Those that
-                  it has suspended do not count. All counts follow a change within
-                  about 30 seconds, once no more accesses arrive.
+                description: Number of accesses that the product grants, also before
+                  their token works. Those that it has suspended do not count. All
+                  counts follow a change within about 30 seconds, once no more accesses
+                  arrive.
                 type: integer
               apis:
                 description: State of each API of the product.
