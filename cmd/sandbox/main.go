@@ -165,8 +165,8 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 		o.Packages = s.Packages
 	} else if _, err := binaries.FindBuilt(ctx, binaries.ControllerManager); err != nil && ctx.Err() == nil {
 		// Its build would take longer than all the rest, and the tutorial does not need it.
-		_, _ = fmt.Fprintf(out, "Running without kube-controller-manager, which the tutorial does not need. "+
-			"Kubernetes will not remove deleted namespaces, or the Secrets of deleted Subscriptions.\n  (%v)\n", err)
+		_, _ = fmt.Fprintln(out, "Running without kube-controller-manager, which the tutorial does not need. "+
+			"Kubernetes will not remove deleted namespaces, or the Secrets of deleted Subscriptions. To build it, run make tools-integration in a clone.")
 		o.NoControllers = true
 	}
 	box, err := s.start(ctx, out, o)

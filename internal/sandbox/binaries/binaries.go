@@ -84,7 +84,7 @@ func lookUp(ctx context.Context, name string, mayBuild bool) (string, error) {
 		return "", err
 	}
 	if !mayBuild {
-		built.unavailable = "it has not been built, which make tools-integration does in a clone"
+		built.unavailable = "the cache has no earlier build"
 	}
 	sources = append(sources, built)
 	if assets != "" {
