@@ -78,7 +78,12 @@ func (p *preview) readPlan(ctx context.Context, it *item, observed managedResour
 		}
 		return &rules.Problem{Reason: problem.Reason, Message: problem.Message}
 	}
-	if !slices.ContainsFunc(it.plan.Steps, func(s plan.Step) bool { return s.Action != plan.Adopt }) {
+	appliesSpec := func(s plan.Step) bool {
+		// The provider tidies up after a key even while it refuses the ApiKey's spec.
+		tidiesUp := it.plan.Key != nil && s.Reason == plan.InProgress
+		return s.Action != plan.Adopt && !tidiesUp
+	}
+	if !slices.ContainsFunc(it.plan.Steps, appliesSpec) {
 		if err := it.readConditions(observed); err != nil {
 			return err
 		}

@@ -24,7 +24,9 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 func planLine(name, fields string) string {
@@ -62,6 +64,7 @@ func TestOneWriteAfterAnother(t *testing.T) {
 		offers  = ", subscriptionPlanRefs: [{name: gold}, {name: silver}]"
 		noValue = ", auth: {header: A, valueSecretRef: {name: values, key: none}}"
 	)
+	spareLeaked := fmt.Sprintf("annotations: {%s: %q}", v1alpha1.AnnotationLeaked, leak.Fingerprint("SECRET-4567890123456789012345678901234567891"))
 	on := func(plan string) string { return ", subscriptionPlanIdRef: {name: " + plan + "}" }
 	until := func(year, key string) string {
 		return strings.Replace(key, "parent:", "expiresAt: '"+year+"-01-01T00:00:00Z', parent:", 1)
@@ -189,6 +192,16 @@ func TestOneWriteAfterAnother(t *testing.T) {
 			history: []files{{books, keyLine("partner", "key"), until("2101", keyLine("guest", "spare"))}},
 			change:  files{books, keyLine("partner", "spare"), until("2100", keyLine("guest", "key"))},
 			want:    want{"ApiKey/partner": "update", "ApiKey/guest": "update"},
+		},
+		// The provider's only write deletes the key that has held the record since the first change of expiry.
+		"LeakOfATakenValue": {
+			history: []files{
+				{books, until("2100", keyLine("partner", "key")), keyLine("guest", "spare")},
+				{books, until("2101", keyLine("partner", "key")), keyLine("guest", "spare")},
+				{books, until("2100", keyLine("partner", "spare")), keyLine("guest", "spare")},
+			},
+			change: files{books, strings.Replace(until("2100", keyLine("partner", "spare")), "name: partner", "name: partner, "+spareLeaked, 1), keyLine("guest", "spare")},
+			want:   want{"ApiKey/partner": "refused CredentialLeaked"},
 		},
 		"ValueOfARefusedKey": {
 			history: []files{{books, keyLine("partner", "key")}, {books, keyLine("partner", "none")}},
