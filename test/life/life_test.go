@@ -77,6 +77,7 @@ func TestShortLives(t *testing.T) {
 		"RestoredObserver":                 {setup{}, []string{"only observe", "back up", "manage all", "rotate", "restore"}},
 
 		"ResumeWhileOverlapIsClosed":          {setup{Own: true, Overlap: true}, []string{"rotate", report, "back up", "expire or extend", "restore the Secrets", "expire or extend"}},
+		"ObserverLosesAnOverlap":              {setup{Overlap: true}, []string{"rotate", "only observe", "wipe the gateway"}},
 		"GatewayRestoredTwice":                {setup{}, []string{"rotate", "restore the gateway", "restore the gateway"}},
 		"ObserverWithRestoredSecret":          {setup{}, []string{"rotate", "only observe", "restore the Secrets"}},
 		"ObserverWithRestoredOwnSecret":       {setup{Own: true}, []string{"rotate", "only observe", "restore the Secrets"}},

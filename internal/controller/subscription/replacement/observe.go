@@ -41,8 +41,13 @@ import (
 // step, and the inputs for the next phases.
 func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *Step, error) {
 	r.ReportOverlap()
+	if !r.Policies.ShouldUpdate() {
+		// Status must still show whether the second subscription is active. After an error, it keeps the last answer.
+		_, _ = r.ReadSecond(ctx, in.Baseline, false)
+		return in, nil, nil
+	}
 	active := r.CR.Status.Replacement != nil || records.PendingReplacement(in) != nil
-	if !r.Policies.ShouldUpdate() || !active && (!r.Wanted() || live == nil) {
+	if !active && (!r.Wanted() || live == nil) {
 		return in, nil, nil
 	}
 	step, f, err := r.gatherFacts(ctx, in, live)
