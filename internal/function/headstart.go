@@ -17,12 +17,8 @@ limitations under the License.
 package function
 
 import (
-	"context"
 	"sync"
 	"time"
-
-	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
-	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
@@ -35,56 +31,43 @@ const (
 	betweenHeadStarts = 30 * time.Second
 )
 
-// A Server is the Function as Crossplane calls it. It gives an edited product a head start on its accesses.
+// headStarts lets an edited product go before its accesses.
 //
 // After an edit, Crossplane writes the product three more times: its status, its conditions and its
 // managedFields. Each write queues all accesses, which then compete with the product for Crossplane's CPU and
-// delay its next write. While the first accesses wait here, the others stay in the queue, where the writes merge
+// delay its next write. While the first accesses wait for the function, the others stay in the queue, where the writes merge
 // into one reconcile. The owner's withdrawals do not wait, because the provider reads the product itself.
 // https://github.com/crossplane/crossplane/blob/v2.4.0/internal/controller/apiextensions/composite/composition_functions.go
-type Server struct {
-	Function
-
-	mu         sync.Mutex
-	headStarts map[grant.Ref]headStart
+type headStarts struct {
+	mu     sync.Mutex
+	latest map[grant.Ref]headStart
 }
 
-// A headStart is the latest one of a product.
 type headStart struct {
-	generation float64
+	generation int64
 	end        time.Time
 }
 
-// RunFunction is Function.RunFunction, after the head start of the request's product.
-func (s *Server) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest) (*fnv1.RunFunctionResponse, error) {
-	for _, product := range req.GetRequiredResources()[requireProduct].GetItems() {
-		select {
-		case <-time.After(time.Until(s.headStartEnd(product.GetResource(), time.Now()))):
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
-	}
-	return s.Function.RunFunction(ctx, req)
+// A productProgress says whether Crossplane has reconciled a product's last edit.
+type productProgress struct {
+	grant.Ref
+	Generation, ObservedGeneration, Accesses int64
 }
 
-// headStartEnd returns the time until which a product's accesses wait, which is usually in the past.
-func (s *Server) headStartEnd(product *structpb.Struct, now time.Time) time.Time {
-	metadata, status := product.GetFields()["metadata"].GetStructValue().GetFields(), product.GetFields()["status"].GetStructValue().GetFields()
-	ref := grant.Ref{Namespace: metadata["namespace"].GetStringValue(), Name: metadata["name"].GetStringValue()}
-	generation := metadata["generation"].GetNumberValue()
-
-	s.mu.Lock()
-	defer s.mu.Unlock()
-	last := s.headStarts[ref]
+// end returns the time until which a product's accesses wait, which is usually in the past.
+func (h *headStarts) end(p productProgress, now time.Time) time.Time {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	last := h.latest[p.Ref]
 	// An edit gets one head start, because a paused product never catches up.
-	isNewEdit := generation != status["observedGeneration"].GetNumberValue() && generation != last.generation
+	isNewEdit := p.Generation != p.ObservedGeneration && p.Generation != last.generation
 	if !isNewEdit || now.Sub(last.end) < betweenHeadStarts {
 		return last.end
 	}
-	if s.headStarts == nil {
-		s.headStarts = map[grant.Ref]headStart{}
+	if h.latest == nil {
+		h.latest = map[grant.Ref]headStart{}
 	}
-	end := now.Add(min(time.Duration(status["accessCount"].GetNumberValue())*headStartPerAccess, maxHeadStart))
-	s.headStarts[ref] = headStart{generation, end}
+	end := now.Add(min(time.Duration(p.Accesses)*headStartPerAccess, maxHeadStart))
+	h.latest[p.Ref] = headStart{p.Generation, end}
 	return end
 }

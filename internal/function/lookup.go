@@ -274,6 +274,17 @@ func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*p
 	return p, true, nil
 }
 
+// progressOfProduct reads a few fields of a required product, and spares the conversion of its approvals.
+func progressOfProduct(product *structpb.Struct) productProgress {
+	metadata, status := product.GetFields()["metadata"].GetStructValue().GetFields(), product.GetFields()["status"].GetStructValue().GetFields()
+	return productProgress{
+		Ref:                grant.Ref{Namespace: metadata["namespace"].GetStringValue(), Name: metadata["name"].GetStringValue()},
+		Generation:         int64(metadata["generation"].GetNumberValue()),
+		ObservedGeneration: int64(status["observedGeneration"].GetNumberValue()),
+		Accesses:           int64(status["accessCount"].GetNumberValue()),
+	}
+}
+
 // keepDecisionsAbout removes the approvals and denials of other namespaces from a product. Each access of a
 // large product would otherwise decode them all.
 func keepDecisionsAbout(namespace string, product *unstructured.Unstructured) {
