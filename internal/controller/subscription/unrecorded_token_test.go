@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -110,4 +111,67 @@ func TestRecoveredCreateChecksItsGeneratedToken(t *testing.T) {
 	if s := w.only(); s != created {
 		t.Errorf("the subscription was %+v and is %+v", created, s)
 	}
+}
+
+// The API server stores the token that replaces a leaked token, and its response is lost.
+//
+// contract: S47, S50
+func TestUnansweredSecretWriteInOverlap(t *testing.T) {
+	inEachGeneration(t, func(t *testing.T, g emulator.Generation) {
+		t.Helper()
+		w, old, leaked := leakWorldInOverlap(t, g, tokenKinds()["Generated"])
+		var stored string
+		w.h.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+			err := c.Patch(ctx, o, p, opts...)
+			if stored == "" && w.published() != leaked {
+				stored = w.published()
+				return kerrors.NewServiceUnavailable("oops")
+			}
+			return err
+		}})
+		w.report(leaked)
+		w.wantRecovered(leaked)
+		w.wantWorking(true, old, stored)
+
+		w.wait(time.Hour)
+		w.finish()
+		w.wantWorking(true, stored)
+		w.wantWorking(false, old, leaked)
+	})
+}
+
+// Another client creates a subscription again on a legacy gateway, which cannot show its token.
+//
+// contract: S47
+func TestAdoptionWithAPublishedToken(t *testing.T) {
+	adopt := func(t *testing.T, token string) *world {
+		t.Helper()
+		w := leakWorld(t, emulator.Legacy, tokenKinds()["Own"], application("app"))
+		w.wait(time.Minute)
+		w.Do(http.MethodDelete, "/subscriptions/"+w.only().ID, nil)
+		id := w.twin(token)
+		w.setToken("tok", token)
+		if w.reconcileThrice("s"); w.ownedID() != id || w.published() != secretToken {
+			t.Fatalf("want subscription %q and the first token, got %q and %q", id, w.ownedID(), w.published())
+		}
+		return w
+	}
+	t.Run("SameToken", func(t *testing.T) { wantApplied(t, adopt(t, secretToken).settle("s")) })
+	t.Run("OtherToken", func(t *testing.T) {
+		w := adopt(t, otherToken)
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+
+		w.edit("s", zeroDowntime)
+		w.setToken("tok", thirdToken)
+		w.propagate()
+		wantApplied(t, w.finish())
+		w.wantWorking(true, thirdToken, w.published())
+	})
+	t.Run("Revoked", func(t *testing.T) {
+		w := adopt(t, otherToken)
+		w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.Status = new(v1alpha1.SubscriptionRevoked) })
+		wantApplied(t, w.settle("s"))
+		w.wantWorking(false, otherToken)
+	})
 }

@@ -260,6 +260,10 @@ func (r *Replacer) reportStep(ctx context.Context, step Step, live *gateway.Subs
 	r.records.ReportReplacing(ctx, step.Inputs, live)
 	if slices.Contains([]stepKind{stepCreate, stepRecordCreate, stepAwaitCreate, stepAwaitRouter, stepRotateOwned}, step.kind) {
 		r.Found.Outcome = spec.Replacing
+		// An unreadable Secret is reported when the new token is published.
+		if doubt, _ := r.tokens.CheckPublished(ctx, step.Inputs, live, step.Token); doubt != nil {
+			r.Found.Unready = "the gateway may refuse the token in the connection Secret, until the new token is published"
+		}
 		if step.Token.State == token.Changed {
 			r.Found.Token = &spec.TokenFinding{State: token.Changed, Replaces: true}
 		}

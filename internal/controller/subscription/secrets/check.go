@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -128,6 +129,27 @@ func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, err
 		return v, k.unpublishStale(ctx)
 	}
 	return v, nil
+}
+
+// CheckPublished returns a problem if the connection Secret has another token than the spec, and no record says
+// which token the subscription has. After an adoption, the published token is probably a former subscription's.
+// It is not removed, because a legacy gateway cannot prove that.
+func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gateway.Subscription, t token.Token) (*rules.Problem, error) {
+	unrecorded := t.State == token.Unknown && k.LastApplied(in, live) == nil
+	copiesToken := !spec.GeneratesToken(k.CR) && connectionsecret.Name(k.CR) != ""
+	if !k.Gateway.UpdatesOnlyStatus() || !unrecorded || !copiesToken || live.Status != gateway.SubscriptionActive {
+		return nil, nil
+	}
+	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
+	if s == nil || !records.IsConnectionSecretOf(s, k.CR) {
+		return nil, err
+	}
+	if published := gateway.Secret(s.Data[records.KeyToken]); published == "" || published == t.Value || published == t.Uncleaned {
+		return nil, nil
+	}
+	source, _ := spec.TokenSource(k.CR)
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; "+
+		"set spec.replacementPolicy to ZeroDowntime, and put a new token into Secret %q", s.Name, source, live.ID, source), nil
 }
 
 // CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription

@@ -129,6 +129,8 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 	case err != nil:
 		const why = "the gateway accepted a generated token that could not be written to the connection Secret; another token is generated once the Secret is writable"
 		k.Found.Unready, k.Found.TokenDoubt = why, why
+		// The write may have succeeded. Remember the token, so that the next reconcile does not take it for a new token.
+		k.memory.applied = k.key.MAC(t.Value)
 	default:
 		// A generated token counts only once it is published. Until then each retry generates anew.
 		k.MarkApplied(t.Value, version)

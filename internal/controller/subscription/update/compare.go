@@ -140,7 +140,12 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 
 	switch {
 	case decided.Action == actionNone && decided.Problem == nil:
-		return nil, u.upToDate(ctx, c)
+		if c.decision.Problem, err = u.tokens.CheckPublished(ctx, in, live, t); err != nil {
+			return nil, err
+		}
+		if c.decision.Problem == nil {
+			return nil, u.upToDate(ctx, c)
+		}
 	case decided.Action == actionNone:
 		// The applied token stays published. Should that fail, the spec's problem matters more.
 		_, _ = u.tokens.PublishApplied(ctx, in.Baseline, t)
