@@ -497,9 +497,8 @@ func (c *scene) tidyUp() {
 		pc.SetFinalizers(nil)
 		_ = c.kube.Update(ctx, pc)
 	}
-	// Deleting a namespace takes requests for every kind, and only a run of all points has enough
-	// namespaces to need it.
-	if !shared.all && !c.t.Failed() {
+	// Deleting a namespace takes requests for every kind, which cost more than its leftovers do.
+	if !c.t.Failed() {
 		return
 	}
 	if err := c.kube.Delete(ctx, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: c.ns}}); err != nil {
