@@ -109,9 +109,11 @@ func goInstall(t *testing.T, root, bin string) {
 	env := append(os.Environ(), "GIT_CONFIG_GLOBAL="+config, "GIT_CONFIG_NOSYSTEM=1", "GOBIN="+bin, "GOPRIVATE="+module, "GONOPROXY="+module, "GOSUMDB=off",
 		// A module cache of its own keeps the invented version out of the user's, which serves the dependencies.
 		"GOMODCACHE="+t.TempDir(), "GOPROXY=file://"+goEnv("GOMODCACHE")+"/cache/download,"+goEnv("GOPROXY"), "GOFLAGS=-modcacherw "+goEnv("GOFLAGS"))
+	// With this setting and -trimpath, Go's build cache has the dependencies from the other builds.
+	env = append(env, "CGO_ENABLED=0")
 	run(t, repository, env, "sh", "-ec", "git init -q; git add -A; git commit -qm test; git tag "+version)
 	// The go that runs this test may be a downloaded toolchain, which the new cache lacks.
-	run(t, t.TempDir(), env, filepath.Join(goEnv("GOROOT"), "bin", "go"), "install", "-ldflags=-s -w", module+"/cmd/provider@"+version, module+"/cmd/sandbox@"+version)
+	run(t, t.TempDir(), env, filepath.Join(goEnv("GOROOT"), "bin", "go"), "install", "-trimpath", "-ldflags=-s -w", module+"/cmd/provider@"+version, module+"/cmd/sandbox@"+version)
 }
 
 func unpackArchive(t *testing.T, root, bin string) {
@@ -158,7 +160,7 @@ func sandboxRunsAlone(t *testing.T, sandbox string) {
 	p, err := process.Start(t.Context(), process.Options{Name: "sandbox", Path: sandbox, Args: []string{"sandbox"}, Dir: dir, LogPath: filepath.Join(dir, "log"), Env: withoutGo(t)})
 	must(t, err)
 	defer p.Stop(time.Minute)
-	logs(t, p, "cannot get kube-controller-manager", "The quickstart is applied", "export PATH=")
+	logs(t, p, "Running without kube-controller-manager", "The quickstart is applied", "export PATH=")
 }
 
 func providerGetsItsCRDs(t *testing.T, provider, version string) {

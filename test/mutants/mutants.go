@@ -325,7 +325,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "replaced-token-goes-unnoticed", promise: "S22",
-		pkg: subscription + "/update", fn: "decideUpdate", edit: forces("Changed", false),
+		pkg: subscription + "/verdict", fn: "History.Changed", edit: returns("false"),
 		test: "TestExternalWrites", testPkg: subscription,
 	},
 	{
