@@ -175,10 +175,13 @@ test-integration: tools-integration ## Run the tests that need a real API server
 	for suite in $(ALONE); do (cd $$suite && $(RUN) -count=1 $(TESTFLAGS)) || status=1; done; \
 	exit $$status
 
-.PHONY: test-e2e
-test-e2e: tools-e2e ## Run the tests that need Crossplane, Helm and the other tools
-	@# The tests build the packages, and wait ten minutes at most. Compiling their dependencies can take longer.
+# Some tests build the packages, and wait ten minutes at most. Compiling their dependencies can take longer.
+.PHONY: precompile
+precompile:
 	@GOGC=400 CGO_ENABLED=0 go build -trimpath ./cmd/...
+
+.PHONY: test-e2e
+test-e2e: tools-e2e precompile ## Run the tests that need Crossplane, Helm and the other tools
 	@$(RUN) -p 3 -count=1 $(TESTFLAGS) $(E2E)
 
 .PHONY: test-all
@@ -188,6 +191,10 @@ test-all: ## Run make test, test-race, test-integration and test-e2e, also after
 .PHONY: test-nightly
 test-nightly: ## Run make test-all with the repeats on other gateway generations and installations, and more random cases
 	@NIGHTLY=1 $(MAKE) test-all TIMEOUT=2h
+
+.PHONY: test-slice
+test-slice: tools-e2e precompile ## Run a few minutes of the nightly cases: SLICE=1, or else the slice that the commit chooses
+	@$(TESTENV) SLICE='$(SLICE)' hack/nightly-slice.sh go $(GOTEST) -timeout $(TIMEOUT) -count=1 $(TESTFLAGS)
 
 .PHONY: test-long
 test-long: tools-integration ## Run every crash point and every field value, where make test-integration runs a sample

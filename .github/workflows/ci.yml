@@ -29,6 +29,7 @@ jobs:
         - {stage: race, tools: ""}
         - {stage: integration, tools: integration}
         - {stage: e2e, tools: e2e}
+        - {stage: slice, tools: e2e, go-cache: e2e}
     steps:
     - uses: actions/checkout@v7
       with:
@@ -38,7 +39,7 @@ jobs:
     - uses: ./.github/actions/setup
       with:
         tools: ${{ matrix.tools }}
-        go-cache: ${{ matrix.stage }}
-        save-go-cache: true
+        go-cache: ${{ matrix.go-cache || matrix.stage }}
+        save-go-cache: ${{ !matrix.go-cache }}
     # Contributors run the same script locally.
     - run: .ci/run ${{ matrix.stage }}

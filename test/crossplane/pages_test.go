@@ -32,7 +32,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
@@ -88,10 +87,10 @@ func (p *pages) wasPlayed(link string) bool {
 	return ok
 }
 
-// unplayed returns the sections that this tier should have played. Only the nightly TestStories plays two of them.
+// unplayed returns the sections that no test has played, apart from two that only the nightly TestStories plays.
 func (p *pages) unplayed() (left []string) {
 	for _, b := range p.blocks {
-		isDue := nightly.On() || !slices.Contains([]string{createApp, moveProducts}, section(b))
+		isDue := !slices.Contains([]string{createApp, moveProducts}, section(b))
 		if isDue && !p.wasPlayed(section(b)) {
 			left = append(left, section(b))
 		}

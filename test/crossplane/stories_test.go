@@ -63,7 +63,11 @@ func TestStories(t *testing.T) {
 		stories["Team-"+string(f)], stories["Owner-"+string(f)] = f.teamManagesAccess, f.ownerManagesAccess
 	}
 	w.sideBySide("Forms", stories)
-	w.then("Move", productsMove)
+	w.then("Move", func(w *world) {
+		if productsMove(w); !shared.pages.wasPlayed(moveProducts) {
+			w.t.Errorf("the story does not play the commands of %s", moveProducts)
+		}
+	})
 }
 
 // teamManagesAccess does all that the team's page offers, with only the shipped roles. Steps have their own

@@ -166,6 +166,7 @@ func (w *world) wantReadyToWork(c *consumer) {
 	o, value := w.get(c), w.published(c)
 	v := w.kind.view(o)
 	c.foundInactive = c.foundInactive && !v.active
+	c.hadValue[value] = c.hadValue[value] || w.gatewayHas(c, value) && !w.isTaken(c, value)
 	switch {
 	case c.foundInactive && v.keepsStatus:
 	case !isReady(o) || v.closed && may(o, xpv2.ManagementActionUpdate):
@@ -173,6 +174,8 @@ func (w *world) wantReadyToWork(c *consumer) {
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
 	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.secretWorks(c):
 		w.fail(c, "the resource is Ready, and a call with its Secret's URL, header and value is refused", value)
+	case w.Legacy && c.hadValue[value] && value == w.own() && o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown":
+		// A legacy gateway does not show that a restore has given the published token to a stranger (S47).
 	case !w.Exclusive && w.Own && mayDelete(o) && !w.hasForeignSecret(c) && w.isTaken(c, value):
 		// Only a takeover may count any subscription's 409 as proof.
 		w.fail(c, "the resource is Ready, and has published a stranger's value", value)

@@ -17,6 +17,9 @@ limitations under the License.
 package life
 
 import (
+	"flag"
+	"fmt"
+	"strconv"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -26,21 +29,48 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
+// TestLife runs its lives in batches, so that a slice of the nightly tier can select some.
+//
 // contract: S27, S47, S50, S53, Y7, Y13
 func TestLife(t *testing.T) {
-	spectest.Runs(t, nightly.Else(2000, 50))
-	rapid.Check(t, func(t *rapid.T) {
-		w := newWorld(t, drawSetup(t))
-		actions := map[string]func(*rapid.T){"": func(*rapid.T) { w.judge() }}
-		for name, step := range steps {
-			actions[name] = func(t *rapid.T) {
-				if !step(w) {
-					t.Skip("the step does not apply")
-				}
+	spectest.Runs(t, nightly.Else(200, 50))
+	for batch := range nightly.Else[uint64](10, 1) {
+		t.Run(fmt.Sprint("Batch", batch), func(t *testing.T) {
+			shiftSeed(t, batch<<32)
+			rapid.Check(t, live)
+		})
+	}
+}
+
+// shiftSeed adds an offset to RAPID_SEED until the test ends.
+func shiftSeed(t *testing.T, offset uint64) {
+	t.Helper()
+	f := flag.Lookup("rapid.seed")
+	if f.DefValue == "0" || f.Value.String() != f.DefValue {
+		// The seed 0 asks for random lives, and -rapid.seed repeats a failed life.
+		return
+	}
+	seed, err := strconv.ParseUint(f.DefValue, 10, 64)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := f.Value.Set(strconv.FormatUint(seed+offset, 10)); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() { _ = f.Value.Set(f.DefValue) })
+}
+
+func live(t *rapid.T) {
+	w := newWorld(t, drawSetup(t))
+	actions := map[string]func(*rapid.T){"": func(*rapid.T) { w.judge() }}
+	for name, step := range steps {
+		actions[name] = func(t *rapid.T) {
+			if !step(w) {
+				t.Skip("the step does not apply")
 			}
 		}
-		t.Repeat(actions)
-	})
+	}
+	t.Repeat(actions)
 }
 
 // TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each
@@ -98,6 +128,7 @@ func TestShortLives(t *testing.T) {
 		"SecretAfterTakingOverAStranger":      {setup{Legacy: true, Exclusive: true}, []string{"add an unowned subscription", "rename", "rebuild from Git"}},
 		"TakeoverWithoutDelete":               {setup{Legacy: true, Exclusive: true}, []string{"forbid Delete", "back up", "manage all", report, "restore"}},
 		"FaultInOverlap":                      {setup{Legacy: true, Overlap: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "fail a write", report}},
+		"AdoptionWithRestoredSecret":          {setup{Legacy: true, Own: true}, []string{"rotate", "back up", "delete at the gateway", "restore"}},
 		"RestoreAfterWipe":                    {setup{Keys: true}, []string{"wipe the gateway", "back up", report, "suspend or resume", "restore"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},

@@ -94,6 +94,8 @@ type consumer struct {
 
 	// reported are the values whose report the cluster has, and removed those that status has called Removed.
 	reported, removed map[string]bool
+	// hadValue has the values that the resource has published while its own subscription or key had them.
+	hadValue map[string]bool
 	// foundInactive is true if the resource may have found its subscription inactive. An import whose spec
 	// has no status leaves it so.
 	foundInactive bool
@@ -164,7 +166,7 @@ func newWorld(t *rapid.T, s setup) *world {
 		apis = append(apis, "south")
 	}
 	for i, api := range apis {
-		c := &consumer{api: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, predatesWipe: map[string]bool{}}
+		c := &consumer{api: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, hadValue: map[string]bool{}, predatesWipe: map[string]bool{}}
 		w.addAPI(c)
 		c.git.SetNamespace(team)
 		c.git.SetName(api)
