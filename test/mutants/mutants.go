@@ -543,7 +543,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "restored-gateway-reopens-no-leak", promise: "S53",
-		pkg: subscription + "/leaks", fn: "Guard.Reopen", edit: returns(),
+		pkg: "internal/leak", fn: "Record.Revive", edit: returns(),
 		test: "TestRestoredGatewayGetsTheTokenBack", testPkg: subscription,
 	},
 	{
