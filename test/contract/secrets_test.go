@@ -234,15 +234,18 @@ func TestNoSecretAnywhere(t *testing.T) {
 		// The gateway repeats the create, with the token in it, and its hash.
 		post := emulator.Match{Method: "POST", Kind: emulator.Subscriptions}
 		sum := sha256.Sum256([]byte(first))
-		w.gw.Inject(emulator.FailOnce(post, emulator.EchoRequest(400).Before()))
-		w.gw.Inject(emulator.FailOnce(post, emulator.Raw(500, "application/json", says(t, map[string]string{
-			"status": "error", "message": "duplicate key " + hex.EncodeToString(sum[:]) + " for " + first,
-		})).Before()))
+		// A refusal lasts until the test has seen it, because the Secret's event can cause a retry at once.
+		accept := w.gw.Inject(emulator.Always(post, emulator.EchoRequest(400).Before()))
 		w.create(w.secret("one", map[string]string{"token": first}), one)
 		if message := w.refused(one, gatewayv1alpha1.ReasonRefused); !strings.Contains(message, "[redacted]") {
 			t.Errorf("want the gateway's words without the token, got: %s", message)
 		}
 		h.look("refused create", map[string][]string{"gateway": {"password"}, "one": {"first token"}, "connection-one": {"first token"}})
+		w.gw.Inject(emulator.FailOnce(post, emulator.Raw(500, "application/json", says(t, map[string]string{
+			"status": "error", "message": "duplicate key " + hex.EncodeToString(sum[:]) + " for " + first,
+		})).Before()))
+		accept()
+		w.poked(one)
 		w.ready(one)
 		w.create(two)
 		w.ready(two)
@@ -251,17 +254,17 @@ func TestNoSecretAnywhere(t *testing.T) {
 
 		// Both are rotated, and the gateway repeats the changes.
 		second := h.invent("second token")
-		w.gw.Inject(emulator.FailOnce(emulator.Match{Method: "PUT", ID: externalName(one)}, emulator.EchoRequest(400).Before()))
+		accept = w.gw.Inject(emulator.Always(emulator.Match{Method: "PUT", ID: externalName(one)}, emulator.EchoRequest(400).Before()))
 		w.gw.Inject(emulator.FailOnce(emulator.Match{Method: "PUT", ID: externalName(two)}, emulator.EchoRequest(500).Before()))
 		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(second)} })
 		edit(w, two, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "now"})
 		})
 		w.says(one, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse)
-		// It is tried again a second later, and may be in force by now.
 		h.look("refused rotation", map[string][]string{
-			"gateway": {"password"}, "one": {"second token"}, "connection-one": {"first token", "second token"}, "connection-two": {"generated token"},
+			"gateway": {"password"}, "one": {"second token"}, "connection-one": {"first token"}, "connection-two": {"generated token"},
 		})
+		accept()
 		if w.inPlace {
 			w.poked(one)
 			w.ready(one, two)
