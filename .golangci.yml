@@ -110,7 +110,7 @@ linters:
       # a condition is written the way it is said.
       checks: [all, -ST1000, -ST1003, -ST1016, -ST1020, -ST1021, -ST1022, -QF1001]
     # Imports go down only:
-    #   cmd -> sandbox -> controller -> metrics -> connection, observation, emulator -> gateway, apis, ownership
+    #   cmd -> sandbox -> controller -> metrics -> connection, observation, emulator -> gateway, apis, ownerindex
     #   cmd -> function -> apis
     depguard:
       rules:
@@ -154,9 +154,9 @@ linters:
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform
               desc: the function and the provider share it, so it imports nothing of ours
-        ownership-is-below:
+        ownerindex-is-below:
           list-mode: lax
-          files: ["**/internal/ownership/**", "!$test"]
+          files: ["**/internal/ownerindex/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal
               desc: imports go down only
@@ -164,7 +164,7 @@ linters:
               desc: imports go down only
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
-            - github.com/crossplane-contrib/provider-apiplatform/internal/ownership
+            - github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex
         connection-and-cache-are-below-controllers:
           list-mode: lax
           files: ["**/internal/connection/**", "**/internal/gatewaycache/**", "!$test"]
@@ -268,7 +268,7 @@ linters:
             - "**/internal/manager/**"
             - "**/internal/metrics/**"
             - "**/internal/gatewaycache/**"
-            - "**/internal/ownership/**"
+            - "**/internal/ownerindex/**"
             - "**/internal/provider/**"
             - "**/internal/reconciler/**"
             - "!$test"
@@ -316,10 +316,10 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/
         subscription-has-one-writer:
           list-mode: lax
-          files: ["**/internal/controller/subscription/**", "!**/internal/controller/subscription/records/**", "!$test"]
+          files: ["**/internal/controller/subscription/**", "!**/internal/controller/subscription/kubestore/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist
-              desc: package records knows the order of the writes
+              desc: package kubestore knows the order of the writes
         the-manager-is-above-controllers:
           list-mode: lax
           files: ["**/internal/**", "!**/internal/provider/**", "!$test"]

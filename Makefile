@@ -139,7 +139,7 @@ E2E   := ./test/crossplane ./test/chart ./test/docs ./test/xpkg ./test/compositi
 # These suites use both cores, or depend on timing, and so run alone.
 ALONE := ./test/commits ./test/contract ./test/crash
 # The packages whose tests run goroutines side by side. A kind's scenarios reconcile one at a time.
-RACED := $(patsubst %,./internal/%/...,gateway connection gatewaycache metrics ownership emulator sandbox/process sandbox/binaries) \
+RACED := $(patsubst %,./internal/%/...,gateway connection gatewaycache metrics ownerindex emulator sandbox/process sandbox/binaries) \
          $(patsubst %,./internal/%,manager controller/providerconfig reconciler/scheduling reconciler/flapping)
 
 # The race detector needs a C compiler, which a machine with only Go lacks.

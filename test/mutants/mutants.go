@@ -27,11 +27,11 @@ const (
 	apiKey       = "internal/controller/apikey"
 	certificate  = "internal/controller/certificate"
 	llmProvider  = "internal/controller/llmprovider"
-	ownership    = "internal/ownership"
+	ownerindex   = "internal/ownerindex"
 	plan         = "internal/controller/subscriptionplan"
 	record       = "internal/record"
 	restAPI      = "internal/controller/restapi"
-	routes       = "internal/reconciler/routes"
+	routeguard   = "internal/reconciler/routeguard"
 	routing      = "internal/routing"
 	secret       = "internal/controller/managedsecret"
 	subscription = "internal/controller/subscription"
@@ -146,7 +146,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "undeployed-keeps-routes", promise: "O1",
-		pkg: routes, fn: "HideUndeployed", edit: returns("$2"),
+		pkg: routeguard, fn: "HideUndeployed", edit: returns("$2"),
 		test: "TestUndeployedTwinKeepsNoRoute", testPkg: restAPI,
 	},
 	{
@@ -259,12 +259,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "annotation-equals-status", promise: "S12",
-		pkg: ownership, fn: "Loses", edit: forces("InStatus", false),
+		pkg: ownerindex, fn: "Loses", edit: forces("InStatus", false),
 		test: "TestLoses",
 	},
 	{
 		name: "reservation-is-shared", promise: "S12",
-		pkg: ownership, fn: "Reservations.ReserveUntil", edit: returns("true"),
+		pkg: ownerindex, fn: "Reservations.ReserveUntil", edit: returns("true"),
 		test: "TestOneOfManyReserves",
 	},
 	{
@@ -320,7 +320,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "foreign-secret-is-used", promise: "S27",
-		pkg: subscription + "/records", fn: "IsConnectionSecretOf", edit: returns("true"),
+		pkg: subscription + "/kubestore", fn: "IsConnectionSecretOf", edit: returns("true"),
 		test: "TestConnectionSecretOfAnother", testPkg: subscription,
 	},
 	{
@@ -498,7 +498,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "leak-is-removed-without-proof", promise: "S50",
-		pkg: subscription + "/leaks", fn: "Guard.describeActive", edit: returns(`""`),
+		pkg: subscription + "/leakguard", fn: "Guard.describeActive", edit: returns(`""`),
 		test: "TestShortLives", testPkg: life,
 	},
 	{
@@ -518,12 +518,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "leak-ends-good-token", promise: "S50",
-		pkg: subscription + "/leaks", fn: "facts.holdersOf", edit: returns("verdict.Holders{}"),
+		pkg: subscription + "/leakguard", fn: "facts.holdersOf", edit: returns("verdict.Holders{}"),
 		test: "TestShortLives", testPkg: life,
 	},
 	{
 		name: "revived-subscription-stays", promise: "S53",
-		pkg: subscription + "/leaks", fn: "Guard.FindRevived", edit: returns(),
+		pkg: subscription + "/leakguard", fn: "Guard.FindRevived", edit: returns(),
 		test: "TestShortLives", testPkg: life,
 	},
 	{

@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 )
 
 const pageSize = 500
@@ -211,7 +211,7 @@ func (c *Cluster) Observers(kind gateway.Kind, id string, created time.Time) (fo
 	}
 	for _, r := range c.byID[objectID{kind, id}] {
 		// A certificate has no creation time, but its ID is random.
-		if c.gateway.IsAt(r.Endpoint) || kind == gateway.KindCertificate || (ownership.Candidate{ObjectCreatedAt: r.stamp}).HasObserved(created) {
+		if c.gateway.IsAt(r.Endpoint) || kind == gateway.KindCertificate || (ownerindex.Candidate{ObjectCreatedAt: r.stamp}).HasObserved(created) {
 			found = append(found, r)
 		}
 	}

@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
@@ -115,7 +115,7 @@ func (g guard) isFor(m credential.Match) bool {
 		return false
 	}
 	s := mg.CommonStatus()
-	saw := ownership.Candidate{ObjectCreatedAt: s.CreationStamp}.HasObserved
+	saw := ownerindex.Candidate{ObjectCreatedAt: s.CreationStamp}.HasObserved
 	return g.isAt(s.Endpoint) || g.artifact.owner != nil && g.artifact.owner.Endpoint == s.Endpoint ||
 		slices.ContainsFunc(g.subscriptions, func(l gateway.Subscription) bool { return l.ID == s.ID && saw(l.CreatedAt) }) ||
 		slices.ContainsFunc(g.keys, func(l gateway.APIKey) bool { return saw(l.CreatedAt) })

@@ -23,7 +23,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -52,7 +52,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if auth := state.Spec.Upstream.Auth; auth != nil {
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
-	desired, err := gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	desired, err := gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	return mutualtls.AddFindings(desired, findings), err
 }
 

@@ -31,7 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -97,7 +97,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	if a.Policies.ShouldUpdate() {
 		state.Spec = convert.OtherAsNone(state.Spec)
 	}
-	desired, err := gatewaysecrets.Attach(ctx, set, routes.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
+	desired, err := gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	if err == nil {
 		a.CheckCost(ctx, mg, &desired, state.Spec.LLMPolicies, handles[0])
 	}

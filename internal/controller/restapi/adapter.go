@@ -31,7 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 )
 
 type adapter struct{ lifecycle.Env }
@@ -65,7 +65,7 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 	if err != nil {
 		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
 	}
-	body = routes.HideUndeployed(a.Env, body, apiOf(in.Observed))
+	body = routeguard.HideUndeployed(a.Env, body, apiOf(in.Observed))
 	desired, err := gatewaysecrets.Attach(ctx, set, body, apiOf(in.Observed), func(w gateway.RestAPIWrite, _ *gateway.RestAPI) ([]string, error) {
 		return a.Diff(w, in.Observed)
 	})

@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -43,8 +43,8 @@ func (a adapter) Validate(ctx context.Context, mg *v1alpha1.RestApi, desired gat
 	return a.routes().Check(ctx, desired, apiOf(observed))
 }
 
-func (a adapter) routes() routes.Guard[gateway.RestAPISpec] {
-	return routes.Guard[gateway.RestAPISpec]{Env: a.Env, Noun: "API"}
+func (a adapter) routes() routeguard.Guard[gateway.RestAPISpec] {
+	return routeguard.Guard[gateway.RestAPISpec]{Env: a.Env, Noun: "API"}
 }
 
 func (a adapter) RoutesChanged() bool { return a.routes().Changed() }

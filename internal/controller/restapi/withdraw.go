@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 )
 
 var _ lifecycle.Withdrawer[*v1alpha1.RestApi, connection.ObservedRestAPI] = adapter{}
@@ -44,7 +44,7 @@ func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed 
 	if state := p.DeploymentState; state != nil && *state == v1alpha1.DeploymentStateUndeployed {
 		// Undeploying is how a user locks out an API's only CA.
 		body.Spec.DeploymentState = gateway.StateUndeployed
-		body = routes.HideUndeployed(a.Env, body, api)
+		body = routeguard.HideUndeployed(a.Env, body, api)
 	} else if removal, err = mutualtls.WithdrawCAs(ctx, a.Env, mg, tlsOf(p), &body, since); err != nil {
 		return nil, err
 	}

@@ -27,8 +27,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
@@ -80,7 +80,7 @@ func (e *external) checkMissedRead(c creation, there owner.Obstacles) error {
 func (e *external) refuseConflict(c creation, t token.Token, there owner.Obstacles) error {
 	e.memory.refusals.fingerprint = e.conflictFingerprint(t, there)
 	if !c.earlierInFlight {
-		records.SetConflict(e.CR, *c.Attempt, e.memory.refusals.fingerprint)
+		kubestore.SetConflict(e.CR, *c.Attempt, e.memory.refusals.fingerprint)
 	}
 	e.closeAttempt(c)
 	return e.owners.ConflictWith(c.Inputs, there)

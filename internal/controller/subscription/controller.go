@@ -25,9 +25,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
@@ -66,10 +66,10 @@ type external struct {
 	*remote.Env
 
 	references references.Resolver
-	records    records.Writer
+	records    kubestore.Writer
 	owners     *owner.Judge
 	tokens     *secrets.Keeper
-	leaks      *leaks.Guard
+	leaks      *leakguard.Guard
 	updater    *update.Updater
 	replacer   *replacement.Replacer
 
@@ -90,10 +90,10 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, giv
 	m := c.memoryOf(env)
 	e := &external{Env: env, contests: &c.contests, memory: m}
 	e.references = references.Resolver{Env: env}
-	e.records = records.Writer{Env: env}
+	e.records = kubestore.Writer{Env: env}
 	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)
 	e.owners = owner.NewJudge(env, &c.registry, e.tokens, c.started)
-	e.leaks = leaks.NewGuard(env, e.owners, e.tokens, &m.leaks)
+	e.leaks = leakguard.NewGuard(env, e.owners, e.tokens, &m.leaks)
 	e.updater = update.NewUpdater(env, e.owners, e.tokens, &c.contests, &m.updates)
 	e.replacer = replacement.NewReplacer(env, e.owners, e.tokens, e.updater, e.leaks, c.key, &m.replacement)
 	return e, nil
@@ -109,7 +109,7 @@ type memory struct {
 	now func() time.Time
 
 	tokens      secrets.Memory
-	leaks       leaks.Memory
+	leaks       leakguard.Memory
 	updates     update.Memory
 	replacement replacement.Memory
 
@@ -143,7 +143,7 @@ func (c *controller) memoryOf(env *remote.Env) *memory {
 func (e *external) forgetSubscription() {
 	e.tokens.ForgetApplied()
 	e.updater.ForgetUpdatedAt()
-	records.ReportMissing(e.CR, false)
+	kubestore.ReportMissing(e.CR, false)
 	e.memory.refusals, e.memory.hadSubscription = refusalMemory{}, true
 }
 

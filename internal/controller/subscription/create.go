@@ -24,8 +24,8 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -65,7 +65,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 		keepToken:      keepToken,
 		earlierPending: e.records.PendingHere(in) || e.records.PendingElsewhere(),
 		// The annotation alone does not show that a create was sent, so status has to confirm the create.
-		earlierInFlight: e.records.PendingHere(in) && records.ConfirmedCreate(e.CR) != nil && e.Now().Before(e.Target.WriteDeadline(records.SentAt(e.CR))),
+		earlierInFlight: e.records.PendingHere(in) && kubestore.ConfirmedCreate(e.CR) != nil && e.Now().Before(e.Target.WriteDeadline(kubestore.SentAt(e.CR))),
 	}
 	if p := cmp.Or(in.Desired.APIProblem, in.Desired.Plan.Problem); p != nil {
 		return nil, p
@@ -100,7 +100,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 	if e.records.PendingElsewhere() {
 		e.Recorder.Event(e.CR, events.LeftElsewhere(events.BecauseGatewayChanged, "subscription", in.Attempt))
 	}
-	c.Inputs, c.toSend = records.SetAttempt(e.CR, in, a, t.Version), t
+	c.Inputs, c.toSend = kubestore.SetAttempt(e.CR, in, a, t.Version), t
 	return &observation{create: &c}, nil
 }
 
@@ -114,7 +114,7 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 		a.Conflict = earlier.Conflict
 	}
 	if c.earlierPending {
-		same := sameRequest(*earlier, a) && (e.Gateway.UpdatesToken() || token.SameVersion(records.CreateToken(e.CR), t.Version))
+		same := sameRequest(*earlier, a) && (e.Gateway.UpdatesToken() || token.SameVersion(kubestore.CreateToken(e.CR), t.Version))
 		if same && c.earlierInFlight {
 			return earlier, nil
 		}
@@ -213,9 +213,9 @@ func (e *external) closeAttempt(c creation) {
 		return
 	}
 	e.owners.ReleaseAll()
-	records.SetRefused(e.CR)
+	kubestore.SetRefused(e.CR)
 	if c.Baseline != nil {
 		// A restore of the gateway can bring the recorded subscription back, which never got this create's token.
-		records.RemoveCreateToken(e.CR)
+		kubestore.RemoveCreateToken(e.CR)
 	}
 }

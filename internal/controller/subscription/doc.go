@@ -28,15 +28,15 @@ limitations under the License.
 //	spec         the desired state and the findings, as values
 //	verdict      whether a subscription has a token; no I/O
 //	remote       the gateway: lists, missing APIs, and reads that lag
-//	records      every write to Kubernetes, in a crash-safe order        the subscription, the pending create
+//	kubestore    every write to Kubernetes, in a crash-safe order        the subscription, the pending create
 //	references   resolves the API and the plan
 //	secrets      reads, checks, schedules and publishes the token        token, its times, handledRotation, tokenCheck
 //	owner        decides whether a subscription is this resource's       unownedIds
-//	leaks        decides which subscriptions to suspend for a leak       leaks
+//	leakguard    decides which subscriptions to suspend for a leak       leaks
 //	update       changes a subscription, and gets a revocation through   updatedAt, ignoredUpdate
 //	replacement  changes token or plan by way of a second subscription   replacement, retiring
 //
-// Exceptions: records resets status.atProvider, with handledRotation, when the resource gets or loses a subscription,
+// Exceptions: kubestore resets status.atProvider, with handledRotation, when the resource gets or loses a subscription,
 // and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
 //
 // The gateway never returns a token. Whether a subscription has a token is decided in one place, package verdict:

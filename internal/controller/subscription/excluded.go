@@ -23,8 +23,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -48,7 +48,7 @@ func (e *external) closeAll(ctx context.Context) error {
 	}
 	status, err := e.closeOne(ctx, at.ID, at.CreationStamp)
 	if err == nil {
-		records.ReportStatus(e.CR, status)
+		kubestore.ReportStatus(e.CR, status)
 	}
 	if r := e.CR.Status.Replacement; r != nil {
 		// A failure for one subscription must not leave the other's token working.
@@ -83,7 +83,7 @@ func (e *external) closeOne(ctx context.Context, id string, created *metav1.Micr
 		return closed, nil
 	case err != nil:
 		return "", err
-	case !records.MatchesBaseline(b, live), created != nil && !spec.SameMillisecond(created.Time, live.CreatedAt):
+	case !kubestore.MatchesBaseline(b, live), created != nil && !spec.SameMillisecond(created.Time, live.CreatedAt):
 		return "", scheduling.Unproven()
 	case live.Status != gateway.SubscriptionActive:
 		return live.Status, nil
@@ -100,6 +100,6 @@ func (e *external) closeOne(ctx context.Context, id string, created *metav1.Micr
 
 // mayOwnMore reports whether a create may have made a subscription that status does not name yet.
 func mayOwnMore(cr *v1alpha1.Subscription) bool {
-	b, err := records.LoadBaseline(cr)
-	return err != nil || cr.Status.CreateAttempt != nil || b != nil && b.ID != cr.Status.AtProvider.ID && b.ID != records.SecondID(cr)
+	b, err := kubestore.LoadBaseline(cr)
+	return err != nil || cr.Status.CreateAttempt != nil || b != nil && b.ID != cr.Status.AtProvider.ID && b.ID != kubestore.SecondID(cr)
 }

@@ -27,8 +27,8 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
@@ -52,10 +52,10 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 	case in.Desired.APIProblem != nil:
 		return nil, in.Desired.APIProblem
 	case !e.namesImport() && spec.OnlyTakesOver(e.CR, e.Policies):
-		records.ClearOwned(e.CR)
+		kubestore.ClearOwned(e.CR)
 		return e.reportNothingToTakeOver(in.Desired), nil
 	case !e.namesImport() && !mayCreate:
-		records.ClearOwned(e.CR)
+		kubestore.ClearOwned(e.CR)
 		return e.reportAbsent(v1alpha1.ReasonRefused, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
 	case !e.namesImport():
 		return nil, nil
@@ -130,7 +130,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	o, err := e.observeExisting(ctx, in, live)
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.
-		records.ClearOwned(e.CR)
+		kubestore.ClearOwned(e.CR)
 		return nil, err
 	}
 	e.Recorder.Event(e.CR, event.Normal("Imported", fmt.Sprintf("Imported subscription %q from the gateway", live.ID)))
@@ -160,7 +160,7 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 			return live, nil
 		}
 	}
-	records.ClearOwned(e.CR)
+	kubestore.ClearOwned(e.CR)
 	return nil, owner.ImportRefused(in.Desired.APIID, id)
 }
 
@@ -229,7 +229,7 @@ func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string
 // kubectl replace drops those fields together with the baseline. The next update would then remove the plan
 // and its rate limit, and a revocation would no longer be enforced.
 func (e *external) lateInitializeAgain(b *record.Baseline) bool {
-	if metav1.HasAnnotation(e.CR.ObjectMeta, v1alpha1.AnnotationBaseline) || !records.Imported(b) || !e.Policies.ShouldLateInitialize() {
+	if metav1.HasAnnotation(e.CR.ObjectMeta, v1alpha1.AnnotationBaseline) || !kubestore.Imported(b) || !e.Policies.ShouldLateInitialize() {
 		return false
 	}
 	at, status := e.CR.Status.AtProvider, e.CR.Spec.ForProvider.Status

@@ -24,8 +24,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -37,27 +37,27 @@ const (
 	fieldApplicationID = spec.FieldApplicationID
 	fieldExternalRefID = spec.FieldExternalRefID
 	fieldStatus        = spec.FieldStatus
-	keyToken           = records.KeyToken
-	keyPreviousToken   = records.KeyPreviousToken
-	keySubscriptionID  = records.KeySubscriptionID
-	keyAPIURL          = records.KeyAPIURL
-	keyHeader          = records.KeyHeader
-	maxFormerIDs       = records.MaxFormerIDs
+	keyToken           = kubestore.KeyToken
+	keyPreviousToken   = kubestore.KeyPreviousToken
+	keySubscriptionID  = kubestore.KeySubscriptionID
+	keyAPIURL          = kubestore.KeyAPIURL
+	keyHeader          = kubestore.KeyHeader
+	maxFormerIDs       = kubestore.MaxFormerIDs
 	maxKnown           = owner.MaxKnown
 	indexID            = owner.IndexID
 	indexPending       = owner.IndexPending
 )
 
 var (
-	confirmedCreate      = records.ConfirmedCreate
+	confirmedCreate      = kubestore.ConfirmedCreate
 	generatesToken       = spec.GeneratesToken
-	isConnectionSecretOf = records.IsConnectionSecretOf
-	operatorAnnotations  = records.OperatorAnnotations
+	isConnectionSecretOf = kubestore.IsConnectionSecretOf
+	operatorAnnotations  = kubestore.OperatorAnnotations
 	overlaps             = spec.Overlaps
 	replaceable          = spec.Replaceable
 	rotationRequested    = secrets.RotationRequested
 	sameMillisecond      = spec.SameMillisecond
-	secondID             = records.SecondID
+	secondID             = kubestore.SecondID
 	tokenSource          = spec.TokenSource
 	connectionSecretName = connectionsecret.Name
 )

@@ -21,7 +21,7 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -29,7 +29,7 @@ import (
 
 // loadInputs loads the records, and drops the state that an earlier reconcile has outdated.
 func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
-	records.ForgetUnnamedSecret(e.CR)
+	kubestore.ForgetUnnamedSecret(e.CR)
 	secrets.SkipPastRotation(e.CR)
 	if e.Veto.Changed {
 		// A veto changes the desired state without a new generation. Do not blame the difference on another client.
@@ -129,7 +129,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	if renamed := records.CheckExternalName(in.Baseline, e.CR); renamed != nil {
+	if renamed := kubestore.CheckExternalName(in.Baseline, e.CR); renamed != nil {
 		return nil, renamed
 	}
 	if o = e.observeLeaksWithout(ctx, in); o != nil {

@@ -23,8 +23,8 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -44,8 +44,8 @@ func (e *external) readOwned(ctx context.Context, in spec.Inputs) (*gateway.Subs
 	} else if lost {
 		return nil, e.reportLost(b)
 	}
-	renamed := records.CheckExternalName(b, e.CR)
-	if renamed == nil && records.NeedsStoring(e.CR, b) {
+	renamed := kubestore.CheckExternalName(b, e.CR)
+	if renamed == nil && kubestore.NeedsStoring(e.CR, b) {
 		if err := e.records.StoreBaseline(ctx, b); err != nil {
 			return nil, err
 		}
@@ -138,7 +138,7 @@ func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gatewa
 // application are proof enough.
 func (e *external) listUnlessRevoking(ctx context.Context, in spec.Inputs, live *gateway.Subscription) ([]gateway.Subscription, *observation, error) {
 	api := in.Baseline.Fields[spec.FieldAPIID]
-	if !e.updater.NeedsRevoking(in.Desired, live) || !records.MatchesBaseline(in.Baseline, live) {
+	if !e.updater.NeedsRevoking(in.Desired, live) || !kubestore.MatchesBaseline(in.Baseline, live) {
 		listed, err := e.ListAPI(ctx, api)
 		return listed, nil, err
 	}
@@ -170,7 +170,7 @@ func (e *external) relocate(ctx context.Context, b *record.Baseline, listed []ga
 		e.leaks.Reopen()
 	}
 	b = e.records.WithLocation(*b, live)
-	if records.CheckExternalName(b, e.CR) != nil {
+	if kubestore.CheckExternalName(b, e.CR) != nil {
 		// Storing the baseline would overwrite the external-name that the user edited.
 		return b, nil //nolint:nilerr // Updater.Compare reports the edit.
 	}
@@ -208,7 +208,7 @@ func (e *external) refuseGateway(in spec.Inputs, gatewayID string) *rules.Proble
 // reportLost reports that the recorded subscription is another resource's, and clears status.
 func (e *external) reportLost(b *record.Baseline) *rules.Problem {
 	confirmed := e.owners.ConfirmedByStatus(b)
-	records.ReportRefusedID(e.CR, b.ID)
+	kubestore.ReportRefusedID(e.CR, b.ID)
 	replacement.Drop(e.CR)
 	e.Found.Outcome = spec.Disowned
 	if !confirmed {

@@ -21,8 +21,8 @@ import (
 	"fmt"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
@@ -37,7 +37,7 @@ import (
 // has the only copy of the token that the original gateway accepts.
 func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken bool, o *observation, err error) {
 	b, at := in.Baseline, e.Target
-	if renamed := records.CheckExternalName(b, e.CR); renamed != nil {
+	if renamed := kubestore.CheckExternalName(b, e.CR); renamed != nil {
 		if o, err := e.recoverNamed(ctx, in); o != nil || err != nil {
 			return false, o, err
 		}
@@ -56,7 +56,7 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 	if at.Changed(b) {
 		return false, nil, e.refuseGateway(in, at.GatewayID)
 	}
-	records.ReportMissing(e.CR, true)
+	kubestore.ReportMissing(e.CR, true)
 	if e.contests.RecreationPaused(e.CR.GetUID(), e.Now()) {
 		return false, nil, rules.Contested(conditions.RepeatedlyDeleted())
 	}

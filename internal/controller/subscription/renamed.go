@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -75,7 +75,7 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 	if s == nil || !metav1.IsControlledBy(s, cr) {
 		return err
 	}
-	return records.GiveSecret(ctx, kube, s, &heirs[0])
+	return kubestore.GiveSecret(ctx, kube, s, &heirs[0])
 }
 
 // renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same
@@ -85,7 +85,7 @@ func renamedTo(deleted, o *v1alpha1.Subscription) bool {
 		p := cr.Spec.ForProvider
 		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}
 	}
-	return !meta.WasDeleted(o) && !records.MayOwn(o) && spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted) &&
+	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted) &&
 		scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted) && equality.Semantic.DeepEqual(access(o), access(deleted)) &&
 		!spec.Revives(cmp.Or(spec.Value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), spec.Value(o.Spec.ForProvider.Status))
 }

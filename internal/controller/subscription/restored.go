@@ -24,8 +24,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
@@ -63,7 +63,7 @@ func (e *external) observeRestoredToken(ctx context.Context, in spec.Inputs) (*o
 }
 
 // mayBeReplaced reports whether an unowned subscription may have replaced the recorded subscription after a backup.
-func (e *external) mayBeReplaced(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
+func (e *external) mayBeReplaced(ctx context.Context, in spec.Inputs, secret kubestore.RestoredSecret) (bool, error) {
 	// A snapshot of etcd keeps the Secret's owner, so to the provider it looks like a restart.
 	if !secret.Abandoned() && e.memory.hadSubscription {
 		return false, nil
@@ -71,7 +71,7 @@ func (e *external) mayBeReplaced(ctx context.Context, in spec.Inputs, secret rec
 	unowned, err := e.owners.ListUnowned(ctx, in)
 	return slices.ContainsFunc(unowned, func(s gateway.Subscription) bool {
 		// Without a sign of a restore, take only a replacement's result: a legacy gateway's, on the very same API.
-		likeReplacement := e.Gateway.UpdatesOnlyStatus() && records.MatchesBaseline(in.Baseline, &s)
+		likeReplacement := e.Gateway.UpdatesOnlyStatus() && kubestore.MatchesBaseline(in.Baseline, &s)
 		later := secret.Predates(s) && owner.MaySucceed(e.CR, in.Baseline, s, secret)
 		return later && (secret.Abandoned() || likeReplacement)
 	}), err
@@ -79,7 +79,7 @@ func (e *external) mayBeReplaced(ctx context.Context, in spec.Inputs, secret rec
 
 // dropIfWithdrawn removes the generated token from a restored Secret whose subscription the gateway lacks,
 // and reports whether it did. The token stays if the gateway has lost the whole API: then nobody withdrew it.
-func (e *external) dropIfWithdrawn(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
+func (e *external) dropIfWithdrawn(ctx context.Context, in spec.Inputs, secret kubestore.RestoredSecret) (bool, error) {
 	if !secret.Abandoned() || !spec.GeneratesToken(e.CR) || secret.Token() == "" {
 		return false, nil
 	}
@@ -90,7 +90,7 @@ func (e *external) dropIfWithdrawn(ctx context.Context, in spec.Inputs, secret r
 }
 
 // apiSurvived reports whether the gateway still has the very API that a restored token was issued for.
-func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret records.RestoredSecret) (bool, error) {
+func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret kubestore.RestoredSecret) (bool, error) {
 	if b := in.Baseline; b != nil && b.APIInternalID != "" {
 		_, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.APIInternalID, ApplicationID: in.Desired.ApplicationID})
 		return err == nil, resource.Ignore(gateway.IsAPIMissing, err)
@@ -98,7 +98,7 @@ func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret recor
 	return e.Gateway.ParentPredates(ctx, gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: in.Desired.APIID}, secret.APISeenAt())
 }
 
-func (e *external) dropToken(ctx context.Context, secret records.RestoredSecret) error {
+func (e *external) dropToken(ctx context.Context, secret kubestore.RestoredSecret) error {
 	if err := e.records.ClaimSecretWithoutToken(ctx, secret); err != nil {
 		return err
 	}

@@ -27,8 +27,8 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -124,7 +124,7 @@ func (e *external) ownedChanged(ctx context.Context, in spec.Inputs) (bool, erro
 	if lost, err := e.owners.Loses(ctx, in, owner.Recorded, nil); err != nil || lost {
 		return false, err
 	}
-	renamed := records.CheckExternalName(b, e.CR) != nil
+	renamed := kubestore.CheckExternalName(b, e.CR) != nil
 	live, err := e.updater.ReadOwned(ctx, b, e.Read)
 	switch {
 	case gateway.IsNotFound(err):
@@ -136,7 +136,7 @@ func (e *external) ownedChanged(ctx context.Context, in spec.Inputs) (bool, erro
 		return true, nil
 	}
 	isCopy := e.owners.IsCopy(b, live)
-	gatewayIsBack := !isCopy && e.Previous.Reason == v1alpha1.ReasonGatewayChanged && records.MatchesBaseline(b, live)
+	gatewayIsBack := !isCopy && e.Previous.Reason == v1alpha1.ReasonGatewayChanged && kubestore.MatchesBaseline(b, live)
 	tokenMayDiffer := e.Previous.TokenInForce && e.records.AsRecorded(b, live) && e.updater.HistoryOf(live).Changed()
 	if gatewayIsBack || tokenMayDiffer {
 		return true, nil

@@ -29,8 +29,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -63,7 +63,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		MayOwn:   records.MayOwn,
+		MayOwn:   kubestore.MayOwn,
 		Occupies: occupies,
 		Awaits:   awaits,
 		Secrets:  secretNames,
@@ -79,7 +79,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		BeforeRemoval: passSecretOn,
 		Forget:        c.forget,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
-			return cmp.Or(owner.AddIndexes(ctx, indexer), records.AddIndex(ctx, indexer), records.IndexHandles(ctx, indexer),
+			return cmp.Or(owner.AddIndexes(ctx, indexer), kubestore.AddIndex(ctx, indexer), kubestore.IndexHandles(ctx, indexer),
 				references.IndexOffers(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
 		},
 	}
@@ -87,7 +87,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)
-	records.WatchInvocations(k, kube)
+	kubestore.WatchInvocations(k, kube)
 	return k
 }
 

@@ -26,8 +26,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -141,7 +141,7 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
 		if err == nil && e.leaks.State().Replaces {
 			// Reconcile again soon, to activate the subscription that was suspended for the leak.
-			scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
+			scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
 		}
 	}
 	if gateway.IsNotFound(err) {
@@ -168,10 +168,10 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	if d.Baseline == nil {
 		// The subscription was the result of a pending create.
 		e.owners.ReleaseAll()
-		records.SetRefused(cr)
+		kubestore.SetRefused(cr)
 		return managed.ExternalDelete{}, e.records.StoreResultDeleted(ctx)
 	}
-	e.memory.deleted = err == nil && d.id != records.SecondID(cr)
+	e.memory.deleted = err == nil && d.id != kubestore.SecondID(cr)
 	if d.id == d.Baseline.ID {
 		e.owners.ReportLeftBehind()
 		e.EndReadLag()
@@ -198,7 +198,7 @@ func requestedID(cr *v1alpha1.Subscription, b *record.Baseline) (id string, pres
 		return b.ID, false, nil
 	case name != "" && ref != "" && name != ref:
 		return "", false, rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name is %q, but spec.forProvider.externalRefId is %q; both set the subscription's ID, so make them equal or remove either", name, ref).Final()
-	case name != "" && ref == "" && !records.ValidID.MatchString(name):
+	case name != "" && ref == "" && !kubestore.ValidID.MatchString(name):
 		return "", false, rules.Problemf(v1alpha1.ReasonRefused, "the annotation crossplane.io/external-name is %q, which is not a valid subscription ID: an ID must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit; correct or remove the annotation", name).Final()
 	}
 	return cmp.Or(ref, name, string(cr.GetUID())), name != "", nil
@@ -350,14 +350,14 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
 		b.SuspendedForLeak = was.SuspendedForLeak
 		if was.ID != s.ID && spec.Replaceable(e.CR) {
-			b.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(e.CR))
+			b.FormerIDs = kubestore.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(e.CR))
 		}
 		if t == nil || c.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = e.CR.Status.AtProvider.HandledRotation
 		}
 	}
-	records.SetCreated(e.CR, e.records.WithLocation(b, s), origin, rotation)
+	kubestore.SetCreated(e.CR, e.records.WithLocation(b, s), origin, rotation)
 	e.forgetSubscription()
 	switch {
 	case t != nil:
@@ -365,7 +365,7 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 	case origin == v1alpha1.OriginAdopted || !e.Gateway.UpdatesOnlyStatus():
 		// The token is unknown until an update sets it. A create that was recovered on a legacy gateway keeps the
 		// annotation: there no other token is sent until that create has expired, so the annotation is right.
-		records.RemoveCreateToken(e.CR)
+		kubestore.RemoveCreateToken(e.CR)
 	}
 }
 

@@ -26,8 +26,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -102,7 +102,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 
 // withoutStrangers drops the subscriptions that cannot have replaced the recorded subscription. If this process has
 // seen that subscription and has not replaced it, only a user can name a successor.
-func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscription, secret records.RestoredSecret) []gateway.Subscription {
+func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) []gateway.Subscription {
 	if in.Baseline == nil || !e.memory.hadSubscription || secret.Abandoned() {
 		return listed
 	}
@@ -138,7 +138,7 @@ func (e *external) mayHaveSuccessor() bool {
 
 // takeOver records a predecessor's subscription, and compares it with the spec. It claims the Secret before it
 // stores the baseline, so that the reconcile after a crash finds the Secret again.
-func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict, secret records.RestoredSecret) (o *observation, err error) {
+func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict, secret kubestore.RestoredSecret) (o *observation, err error) {
 	for _, s := range []*gateway.Subscription{v.Ours, v.Second} {
 		if s != nil && !e.owners.Reserve(s) {
 			return nil, scheduling.RetryAfter(errors.New("waiting for another Subscription, which is taking over a subscription of the same application"), owner.LockPause)
@@ -158,7 +158,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 		return o, err
 	}
 
-	records.RemoveCreateToken(e.CR)
+	kubestore.RemoveCreateToken(e.CR)
 	e.forgetSubscription()
 	if secret.ID == v.Ours.ID {
 		if err := e.tokens.Inherit(ctx, secret, v.Ours); err != nil {
@@ -167,7 +167,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	}
 	b := record.Baseline{Fields: in.Desired.Fields(), PlanChoice: in.Desired.Plan.Choice}
 	if was != nil {
-		b.LateInitialized, b.FormerIDs = was.LateInitialized, records.WithFormerID(was.FormerIDs, was.ID, named)
+		b.LateInitialized, b.FormerIDs = was.LateInitialized, kubestore.WithFormerID(was.FormerIDs, was.ID, named)
 		b.SuspendedForLeak = was.SuspendedForLeak
 		e.SetMove(e.CR, was, e.Target.WithID(v.Ours.GatewayID))
 	}
@@ -184,7 +184,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 
 // claimWith claims the connection Secret for a subscription that is taken over. A restored Secret that names
 // another subscription is claimed only if that subscription is gone.
-func (e *external) claimWith(ctx context.Context, in spec.Inputs, owned *gateway.Subscription, secret records.RestoredSecret) (spec.Inputs, error) {
+func (e *external) claimWith(ctx context.Context, in spec.Inputs, owned *gateway.Subscription, secret kubestore.RestoredSecret) (spec.Inputs, error) {
 	if secret.ID != owned.ID {
 		if !secret.Abandoned() {
 			return in, nil
@@ -198,7 +198,7 @@ func (e *external) claimWith(ctx context.Context, in spec.Inputs, owned *gateway
 
 // claimForCreate claims a restored Secret whose subscription the gateway has lost, so that the create can
 // publish its token. It refuses a generated token that a rotation may have withdrawn.
-func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret records.RestoredSecret, unowned []gateway.Subscription) (spec.Inputs, error) {
+func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret kubestore.RestoredSecret, unowned []gateway.Subscription) (spec.Inputs, error) {
 	if !secret.Abandoned() {
 		return in, nil
 	}
@@ -209,7 +209,7 @@ func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret re
 		return in, remote.RetryWithin(e.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q names subscription %q, which the unowned subscription %q seems to have replaced; "+
 			"set the provider config's spec.ownership to Exclusive, restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(e.CR), secret.ID, unowned[i].ID))
 	}
-	if err := records.LeaveToItsWriter(ctx, e.Kube, e.CR, connectionsecret.Name(e.CR)); err != nil {
+	if err := kubestore.LeaveToItsWriter(ctx, e.Kube, e.CR, connectionsecret.Name(e.CR)); err != nil {
 		return in, err
 	}
 	if dropped, err := e.dropIfWithdrawn(ctx, in, secret); dropped || err != nil {
@@ -219,7 +219,7 @@ func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret re
 }
 
 // claim takes over a predecessor's Secret, and reads from it which rotate-token request was handled last.
-func (e *external) claim(ctx context.Context, in spec.Inputs, r records.RestoredSecret) (spec.Inputs, error) {
+func (e *external) claim(ctx context.Context, in spec.Inputs, r kubestore.RestoredSecret) (spec.Inputs, error) {
 	claimed, err := e.records.ClaimSecret(ctx, r)
 	if claimed && err == nil {
 		in.RotationOpen, err = e.tokens.RestoreHandledRotation(ctx)
@@ -254,7 +254,7 @@ func (e *external) stillNothingToTakeOver(d spec.Desired) bool {
 // token and overlapping two tokens both need a create, which the management policies forbid.
 func (e *external) keepsInheritedToken(in spec.Inputs, live *gateway.Subscription) bool {
 	source, _ := spec.TokenSource(e.CR)
-	return spec.OnlyTakesOver(e.CR, e.Policies) && source != "" && !records.Imported(in.Baseline) && e.tokens.LastApplied(in, live) == nil
+	return spec.OnlyTakesOver(e.CR, e.Policies) && source != "" && !kubestore.Imported(in.Baseline) && e.tokens.LastApplied(in, live) == nil
 }
 
 func inheritedTokenKept(id string) *rules.Problem {

@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -100,12 +100,12 @@ func FuzzTokenMemory(f *testing.F) {
 	}
 	f.Fuzz(func(t *testing.T, raw string) {
 		cr := subscription("s", annotated(v1alpha1.AnnotationTokenMemory, raw))
-		v := records.CreateToken(cr)
+		v := kubestore.CreateToken(cr)
 		if v == nil {
 			return
 		}
-		records.SetCreateToken(cr, v)
-		if again := records.CreateToken(cr); again == nil || *again != *v {
+		kubestore.SetCreateToken(cr, v)
+		if again := kubestore.CreateToken(cr); again == nil || *again != *v {
 			t.Fatalf("%q reads as %v, and written again as %v", raw, v, again)
 		}
 	})

@@ -22,9 +22,9 @@ import (
 	"fmt"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -97,7 +97,7 @@ func (e *external) see(ctx context.Context, in spec.Inputs, live *gateway.Subscr
 		var err error
 		if seen.Second, err = e.replacer.ReadSecond(ctx, in.Baseline, in.Desired.Revokes()); err != nil {
 			// Replacer.Observe reports the error. Here, assume that the second subscription is active.
-			seen.Second = &gateway.Subscription{ID: records.SecondID(e.CR), Status: gateway.SubscriptionActive}
+			seen.Second = &gateway.Subscription{ID: kubestore.SecondID(e.CR), Status: gateway.SubscriptionActive}
 		}
 	}
 	return seen
@@ -148,7 +148,7 @@ func (e *external) observeLeakInOverlap(ctx context.Context, in spec.Inputs) (sp
 	if !overlaps || !replacesGenerated || !e.hasOpenLeak() {
 		return in, nil
 	}
-	deleted := records.InStatus(e.CR)
+	deleted := kubestore.InStatus(e.CR)
 	deleted.Status = spec.Suspended(deleted.Status)
 	// After a restart, only the read of the second subscription reveals the gateway's generation.
 	if seen := e.see(ctx, in, deleted); e.Gateway.UpdatesOnlyStatus() {
@@ -174,7 +174,7 @@ func (e *external) observeStrays(ctx context.Context) *observation {
 func (e *external) deleteStrays(ctx context.Context, s strays) error {
 	err := cmp.Or(e.leaks.DeleteRevived(ctx), e.DeleteAll(ctx, s.leftovers))
 	if err == nil {
-		scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
+		scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
 	}
 	return err
 }
@@ -241,7 +241,7 @@ func (e *external) checkTokens(ctx context.Context, o *observation) (_ *observat
 			return o, failed
 		}
 	}
-	scheduling.ReconcileAt(ctx, e.Now().Add(leaks.Pause))
+	scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
 	return nil, nil
 }
 

@@ -31,9 +31,9 @@ func TestOneWriter(t *testing.T) {
 	allowed := map[string][]string{
 		`conditions\.(Set|Drop)\(|SetConditions\(`: {"conditions.go"},
 		`GetCondition\(`: {"conditions.go", "spec/findings.go"},
-		assigns("ID|Status|SubscriptionPlanID|Origin|Deployed|CreateAttempt|RefusedID|FormerIDs"): {"records/"},
+		assigns("ID|Status|SubscriptionPlanID|Origin|Deployed|CreateAttempt|RefusedID|FormerIDs"): {"kubestore/"},
 		assigns("Token|TokenIssuedAt|NextRotationAt|PastRotations"):                               {"secrets/"},
-		assigns("HandledRotation"):         {"secrets/", "records/status.go"},
+		assigns("HandledRotation"):         {"secrets/", "kubestore/status.go"},
 		assigns("UnownedIDs"):              {"owner/"},
 		assigns("UpdatedAt|IgnoredUpdate"): {"update/"},
 		assigns("Replacement|Retiring"):    {"replacement/"},

@@ -33,7 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routes"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -88,8 +88,8 @@ func (a Adapter[M, P, S]) calls() gateway.Artifacts[S] {
 	return gateway.ArtifactsOf[S](a.Gateway.Client)
 }
 
-func (a Adapter[M, P, S]) routes() routes.Guard[S] {
-	return routes.Guard[S]{Env: a.Env, Noun: a.Noun}
+func (a Adapter[M, P, S]) routes() routeguard.Guard[S] {
+	return routeguard.Guard[S]{Env: a.Env, Noun: a.Noun}
 }
 
 // RoutesChanged implements lifecycle.RouteWatcher.

@@ -27,7 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -127,7 +127,7 @@ func (e *external[M, O, D]) showObject(mg M, o observation[M, O], origin v1alpha
 	}
 	// The baseline annotation now proves ownership, so status.createAttempt is no longer needed.
 	*status.CreateAttempt = nil
-	e.memory.lastOwners.Set(mg.GetUID(), ownership.Object{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
+	e.memory.lastOwners.Set(mg.GetUID(), ownerindex.Object{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
 	if !e.Confirming { // Right after a create, the cache may not show the baseline yet.
 		e.memory.reservations.ReleaseAll(mg.GetUID())
 	}

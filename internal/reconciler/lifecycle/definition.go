@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -118,8 +118,8 @@ type memory struct {
 	started time.Time
 	start   sync.Once
 
-	reservations ownership.Reservations
-	lastOwners   ownership.LastOwners
+	reservations ownerindex.Reservations
+	lastOwners   ownerindex.LastOwners
 	contests     flapping.Tracker
 	lag          rules.ReadLag
 	whenGone     sync.Map

@@ -28,7 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -247,7 +247,7 @@ func (s handleScheme[M, O, D]) origin(mg M, a *record.Attempt) v1alpha1.Origin {
 }
 
 func (s handleScheme[M, O, D]) isOriginal(mg M, o observation[M, O]) bool {
-	return ownership.Candidate{ObjectCreatedAt: s.def.Status(mg).CreationStamp}.HasObserved(o.identity.CreatedAt)
+	return ownerindex.Candidate{ObjectCreatedAt: s.def.Status(mg).CreationStamp}.HasObserved(o.identity.CreatedAt)
 }
 
 // loseToOwner saves in the baseline annotation what only status knows, before the caller clears status: the

@@ -23,7 +23,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -60,9 +60,9 @@ func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o o
 	if err != nil {
 		return false, err
 	}
-	object := ownership.Object{ID: o.key, Endpoint: o.gateway.Endpoint}
+	object := ownerindex.Object{ID: o.key, Endpoint: o.gateway.Endpoint}
 	seen := s.hasSeen(mg, o.identity)
-	var rivals []ownership.Candidate
+	var rivals []ownerindex.Candidate
 	for _, candidate := range candidates {
 		claimant, ok := s.claimant(candidate)
 		if !ok || claimant.UID == mg.GetUID() {
@@ -84,20 +84,20 @@ func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o o
 			return true, nil
 		}
 		// A free handle goes to the older resource, unless status confirms a rival's baseline.
-		me = ownership.Candidate{Object: object, UID: mg.GetUID(), Created: mg.GetCreationTimestamp()}
+		me = ownerindex.Candidate{Object: object, UID: mg.GetUID(), Created: mg.GetCreationTimestamp()}
 	}
-	return ownership.Loses(me, rivals, s.memory.lastOwners.Of(object)), nil
+	return ownerindex.Loses(me, rivals, s.memory.lastOwners.Of(object)), nil
 }
 
 // claimant returns the resource's claim to the object in its baseline, with the evidence from its status.
-func (s handleScheme[M, O, D]) claimant(mg M) (ownership.Candidate, bool) {
+func (s handleScheme[M, O, D]) claimant(mg M) (ownerindex.Candidate, bool) {
 	status := s.def.Status(mg)
 	b, err := readBaseline(handleBaseline, mg, status)
 	if err != nil || b == nil {
-		return ownership.Candidate{}, false
+		return ownerindex.Candidate{}, false
 	}
-	return ownership.Candidate{
-		Object:          ownership.Object{ID: b.ID, Endpoint: b.Endpoint},
+	return ownerindex.Candidate{
+		Object:          ownerindex.Object{ID: b.ID, Endpoint: b.Endpoint},
 		UID:             mg.GetUID(),
 		Created:         mg.GetCreationTimestamp(),
 		InStatus:        status.confirms(b),

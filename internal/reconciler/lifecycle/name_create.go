@@ -18,7 +18,7 @@ package lifecycle
 
 import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -78,12 +78,12 @@ func (s nameScheme[M, O, D]) release(mg M, o observation[M, O]) {
 	}
 }
 
-func objectReservation(id Identity, at gatewayidentity.Target) ownership.Object {
-	return ownership.Object{ID: id.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.GatewayID, CreatedAt: id.CreatedAt}
+func objectReservation(id Identity, at gatewayidentity.Target) ownerindex.Object {
+	return ownerindex.Object{ID: id.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.GatewayID, CreatedAt: id.CreatedAt}
 }
 
 // nameReservation returns the reservation for an object that is about to be created, and so has a name but
 // no ID yet.
-func nameReservation(name string, at gatewayidentity.Target) ownership.Object {
+func nameReservation(name string, at gatewayidentity.Target) ownerindex.Object {
 	return objectReservation(Identity{ID: "name/" + name}, at)
 }

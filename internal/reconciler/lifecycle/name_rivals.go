@@ -24,7 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -72,7 +72,7 @@ func (s nameScheme[M, O, D]) ownedByRival(mg M, o observation[M, O], owners []M)
 	// not enough. The rival's status, or this process's memory, has to confirm it.
 	mayBeMine := !(hasBaseline && me.ID == object.ID) && s.mayHaveCreatedHere(mg, o)
 
-	var rivals []ownership.Candidate
+	var rivals []ownerindex.Candidate
 	for _, owner := range owners {
 		c, ok := s.claimant(owner, o.identity)
 		if !ok || c.UID == mg.GetUID() || o.inherits && c.UID == o.predecessor.GetUID() || !c.Same(object) {
@@ -89,7 +89,7 @@ func (s nameScheme[M, O, D]) ownedByRival(mg M, o observation[M, O], owners []M)
 	if !hasBaseline || !me.Same(object) && !me.HasObserved(created) {
 		return true // A baseline from another gateway gives no claim here.
 	}
-	return ownership.LosesAt(o.gateway.Endpoint, created, me, rivals, s.memory.lastOwners.Of)
+	return ownerindex.LosesAt(o.gateway.Endpoint, created, me, rivals, s.memory.lastOwners.Of)
 }
 
 // createdByRival reports whether another resource is about to create an object of this name, or may have created
@@ -128,7 +128,7 @@ func (s nameScheme[M, O, D]) createdByRival(ctx context.Context, mg M, o observa
 // its create could still take effect when mg's create was sent. olderPatience limits the wait, however
 // often the rival retries, because the rival may be unable to read the gateway.
 func (s nameScheme[M, O, D]) goesFirst(rival, mg M) bool {
-	if !ownership.Older(rival, mg) || meta.IsPaused(rival) || s.Target.WriteDeadline(s.sentAt(rival)).Before(s.sentAt(mg)) {
+	if !ownerindex.Older(rival, mg) || meta.IsPaused(rival) || s.Target.WriteDeadline(s.sentAt(rival)).Before(s.sentAt(mg)) {
 		return false
 	}
 	return s.Now().Before(s.Target.WriteDeadline(s.sentAt(mg)).Add(olderPatience)) || s.Now().Before(s.memory.started.Add(olderPatience))
@@ -142,16 +142,16 @@ func (s nameScheme[M, O, D]) sentAt(mg M) time.Time {
 }
 
 // claimant returns the resource's claim to the object in its baseline, with the evidence from its status.
-func (s nameScheme[M, O, D]) claimant(mg M, id Identity) (ownership.Candidate, bool) {
+func (s nameScheme[M, O, D]) claimant(mg M, id Identity) (ownerindex.Candidate, bool) {
 	status := s.def.Status(mg)
 	b, err := readBaseline(nameBaseline, mg, status)
 	if err != nil || b == nil {
-		return ownership.Candidate{}, false
+		return ownerindex.Candidate{}, false
 	}
 	created := *status.CreateAttempt
-	c := ownership.Candidate{
+	c := ownerindex.Candidate{
 		// Names are unique across a gateway, so the gateway's ID is the whole scope.
-		Object:          ownership.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.GatewayID},
+		Object:          ownerindex.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.GatewayID},
 		UID:             mg.GetUID(),
 		Created:         mg.GetCreationTimestamp(),
 		InStatus:        status.confirms(b),

@@ -20,10 +20,10 @@ import (
 	"context"
 	"slices"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -42,9 +42,9 @@ const (
 
 // A contest has the resources whose records name one subscription.
 type contest struct {
-	object ownership.Object
-	self   ownership.Candidate
-	rivals []ownership.Candidate
+	object ownerindex.Object
+	self   ownerindex.Candidate
+	rivals []ownerindex.Candidate
 }
 
 // Loses reports whether another resource has a better claim to a subscription. s is nil if nothing is read yet.
@@ -54,12 +54,12 @@ func (j *Judge) Loses(ctx context.Context, in spec.Inputs, claim Claim, s *gatew
 		return false, err
 	}
 	lastOwner, anyRival := j.registry.lastOwners.Of, len(c.rivals) > 0
-	outranked := ownership.Loses(c.self, c.rivals, lastOwner(c.object))
-	outrankedAtAlias := ownership.LosesAt(c.object.Endpoint, c.object.CreatedAt, c.self, c.rivals, lastOwner)
+	outranked := ownerindex.Loses(c.self, c.rivals, lastOwner(c.object))
+	outrankedAtAlias := ownerindex.LosesAt(c.object.Endpoint, c.object.CreatedAt, c.self, c.rivals, lastOwner)
 	// Any user can write a baseline for a subscription that another resource is about to create or recover.
 	knownOwner := c.self.Endpoint == c.object.Endpoint && (c.self.InStatus || lastOwner(c.self.Object) == j.CR.GetUID())
 	unproven := !knownOwner && !c.self.HasObserved(c.object.CreatedAt)
-	seenByRival := slices.ContainsFunc(c.rivals, func(o ownership.Candidate) bool { return o.HasObserved(c.object.CreatedAt) })
+	seenByRival := slices.ContainsFunc(c.rivals, func(o ownerindex.Candidate) bool { return o.HasObserved(c.object.CreatedAt) })
 	idExists := claim == Requested && !in.Attempt.AbsentBefore
 	observed := c.self.InStatus
 
@@ -104,12 +104,12 @@ func (j *Judge) contestFor(ctx context.Context, in spec.Inputs, claim Claim, s *
 		recorded.CreatedAt = s.CreatedAt
 		c.self = j.asOwner(j.CR, recorded)
 	}
-	if a := records.ConfirmedCreate(j.CR); claim == result && a != nil && a.Endpoint == c.object.Endpoint && record.CreatedNear(j.CR.Status.CreateAttempt, s.CreatedAt) {
+	if a := kubestore.ConfirmedCreate(j.CR); claim == result && a != nil && a.Endpoint == c.object.Endpoint && record.CreatedNear(j.CR.Status.CreateAttempt, s.CreatedAt) {
 		// A subscription created after this create had settled is another resource's.
-		c.self.PendingInStatus = !j.Target.WriteDeadline(records.SentAt(j.CR)).Before(s.CreatedAt)
+		c.self.PendingInStatus = !j.Target.WriteDeadline(kubestore.SentAt(j.CR)).Before(s.CreatedAt)
 		// A rival's annotation alone does not count against a create that status confirms.
 		lastOwner := j.registry.lastOwners.Of(c.object)
-		c.rivals = slices.DeleteFunc(c.rivals, func(o ownership.Candidate) bool { return !o.ConfirmedByStatus() && lastOwner != o.UID })
+		c.rivals = slices.DeleteFunc(c.rivals, func(o ownerindex.Candidate) bool { return !o.ConfirmedByStatus() && lastOwner != o.UID })
 	}
 	return c, nil
 }

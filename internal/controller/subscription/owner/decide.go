@@ -27,7 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -198,7 +198,7 @@ type predecessor struct {
 	// Never is true if the adoption policy accepts nothing.
 	Never bool
 	// Secret is the predecessor's connection Secret. It is empty if there is none.
-	Secret records.RestoredSecret
+	Secret kubestore.RestoredSecret
 	// Chosen is the external-name, if the resource's recorded subscription is gone. Without a baseline Chosen is
 	// empty, because the external-name then asks for an import.
 	Chosen string

@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 )
 
@@ -51,10 +51,10 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	return cmp.Or(
 		addIndex(ctx, indexer, IndexID, func(cr *v1alpha1.Subscription) []string {
 			id := cmp.Or(identifyOwned(cr).ID, string(cr.GetUID()))
-			return slices.Compact([]string{string(cr.GetUID()), id, cmp.Or(records.SecondID(cr), id)})
+			return slices.Compact([]string{string(cr.GetUID()), id, cmp.Or(kubestore.SecondID(cr), id)})
 		}),
 		addIndex(ctx, indexer, IndexPending, func(cr *v1alpha1.Subscription) []string {
-			if a := records.ConfirmedCreate(cr); a != nil {
+			if a := kubestore.ConfirmedCreate(cr); a != nil {
 				return []string{lockOf(a).key()}
 			}
 			return nil
@@ -102,7 +102,7 @@ func (j *Judge) others(ctx context.Context, index, key string) ([]v1alpha1.Subsc
 func Fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
 	var parts []string
 	id := cmp.Or(spec.Value(cr.Spec.ForProvider.ExternalRefID), meta.GetExternalName(cr))
-	if b, _ := records.LoadBaseline(cr); b != nil {
+	if b, _ := kubestore.LoadBaseline(cr); b != nil {
 		id = b.ID
 	}
 	if l := (&v1alpha1.SubscriptionList{}); id != "" && kube.List(ctx, l, client.MatchingFields{IndexID: id}) == nil {

@@ -23,12 +23,12 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -38,7 +38,7 @@ type Judge struct {
 
 	registry   *Registry
 	tokens     *secrets.Keeper
-	records    records.Writer
+	records    kubestore.Writer
 	references references.Resolver
 
 	// started is when this process began to reconcile.
@@ -47,13 +47,13 @@ type Judge struct {
 
 // NewJudge returns the judge for one reconcile.
 func NewJudge(env *remote.Env, r *Registry, tokens *secrets.Keeper, started time.Time) *Judge {
-	return &Judge{Env: env, registry: r, tokens: tokens, records: records.Writer{Env: env}, references: references.Resolver{Env: env}, started: started}
+	return &Judge{Env: env, registry: r, tokens: tokens, records: kubestore.Writer{Env: env}, references: references.Resolver{Env: env}, started: started}
 }
 
 // A Registry holds, in memory, the claims on subscriptions that annotations and status may not show yet.
 type Registry struct {
-	reservations ownership.Reservations
-	lastOwners   ownership.LastOwners
+	reservations ownerindex.Reservations
+	lastOwners   ownerindex.LastOwners
 	locks        createLocks
 }
 
@@ -115,28 +115,28 @@ func (j *Judge) NoteObserver(s *gateway.Subscription) {
 }
 
 // identifyID identifies a subscription that may exist at this endpoint.
-func (j *Judge) identifyID(id string) ownership.Object {
-	return ownership.Object{ID: id, Endpoint: j.Target.Endpoint}
+func (j *Judge) identifyID(id string) ownerindex.Object {
+	return ownerindex.Object{ID: id, Endpoint: j.Target.Endpoint}
 }
 
 // identify identifies a subscription that was read at this endpoint.
-func (j *Judge) identify(s *gateway.Subscription) ownership.Object {
-	return ownership.Object{ID: s.ID, Endpoint: j.Target.Endpoint, GatewayID: j.Gateway.GatewayID(), Scope: s.APIID, CreatedAt: s.CreatedAt}
+func (j *Judge) identify(s *gateway.Subscription) ownerindex.Object {
+	return ownerindex.Object{ID: s.ID, Endpoint: j.Target.Endpoint, GatewayID: j.Gateway.GatewayID(), Scope: s.APIID, CreatedAt: s.CreatedAt}
 }
 
-func identifyBaseline(b *record.Baseline) ownership.Object {
-	return ownership.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.APIInternalID}
+func identifyBaseline(b *record.Baseline) ownerindex.Object {
+	return ownerindex.Object{ID: b.ID, Endpoint: b.Endpoint, GatewayID: b.GatewayID, Scope: b.APIInternalID}
 }
 
 // identifyOwned identifies the subscription of a resource: by its baseline, or for an observe-only
 // resource by its status, which is written only after the checks of an import.
-func identifyOwned(cr *v1alpha1.Subscription) ownership.Object {
-	b, err := records.LoadBaseline(cr)
+func identifyOwned(cr *v1alpha1.Subscription) ownerindex.Object {
+	b, err := kubestore.LoadBaseline(cr)
 	if b != nil {
 		return identifyBaseline(b)
 	}
 	at := cr.Status.AtProvider
-	h := ownership.Object{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.APIInternalID}
+	h := ownerindex.Object{ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Scope: at.APIInternalID}
 	if err != nil {
 		// The baseline is in a newer release's format, but the external-name is the ID in every release.
 		h.ID = meta.GetExternalName(cr)

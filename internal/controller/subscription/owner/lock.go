@@ -28,7 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -56,7 +56,7 @@ func (j *Judge) AwaitLock(ctx context.Context, d spec.Desired) (time.Time, error
 	others, err := j.pendingAfterRestart(ctx, name)
 	// The locks of an earlier process are lost, but its creates may still take effect.
 	inherited := slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
-		return records.SentAt(&o).Before(j.started.Truncate(time.Second)) && now.Before(j.Target.WriteDeadline(records.SentAt(&o)))
+		return kubestore.SentAt(&o).Before(j.started.Truncate(time.Second)) && now.Before(j.Target.WriteDeadline(kubestore.SentAt(&o)))
 	})
 	if err == nil && (inherited || j.registry.locks.heldByOther(j.CR.GetUID(), name, now)) {
 		err = lockHeld(name)
@@ -96,7 +96,7 @@ func (j *Judge) pendingAfterRestart(ctx context.Context, name lockName) ([]v1alp
 	}
 	others, err := j.others(ctx, IndexPending, name.key())
 	return slices.DeleteFunc(others, func(o v1alpha1.Subscription) bool {
-		a := records.ConfirmedCreate(&o)
+		a := kubestore.ConfirmedCreate(&o)
 		return a == nil || a.Endpoint != name.endpoint || meta.IsPaused(&o)
 	}), err
 }

@@ -20,7 +20,7 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -30,7 +30,7 @@ import (
 // FitsBaseline reports whether a subscription has the recorded API and application, even on a
 // gateway that has another internal ID for that API.
 func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gateway.Subscription) (bool, error) {
-	if records.MatchesBaseline(b, live) {
+	if kubestore.MatchesBaseline(b, live) {
 		return true, nil
 	}
 	listed, err := j.ListAPI(ctx, b.Fields[spec.FieldAPIID])
@@ -43,7 +43,7 @@ func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gate
 // original, whatever gateway ID it reports.
 func (j *Judge) IsCopy(b *record.Baseline, s *gateway.Subscription) bool {
 	created := j.CR.Status.AtProvider.CreationStamp
-	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || records.ConfirmedCreate(j.CR) != nil
+	recreated := b.RecreateSent && b.Endpoint == j.Target.Endpoint || kubestore.ConfirmedCreate(j.CR) != nil
 	original := created != nil && spec.SameMillisecond(created.Time, s.CreatedAt)
 	return recreated && !original && j.Target.Unconfirmed(b, s.GatewayID)
 }

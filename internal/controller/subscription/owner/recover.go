@@ -28,11 +28,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -63,7 +63,7 @@ func (j *Judge) FindResult(ctx context.Context, in spec.Inputs) (*gateway.Subscr
 	}
 
 	// Any user can write a record that status does not confirm.
-	confirmed, here := records.ConfirmedCreate(j.CR) != nil, a.Endpoint == j.Target.Endpoint
+	confirmed, here := kubestore.ConfirmedCreate(j.CR) != nil, a.Endpoint == j.Target.Endpoint
 	switch {
 	case ambiguous != nil && !confirmed:
 		// Leave out the candidates' IDs, or a forged annotation would reveal them.
@@ -129,7 +129,7 @@ func (j *Judge) listCandidates(ctx context.Context, in spec.Inputs) ([]gateway.S
 		}
 		var later []*record.Attempt
 		for i := range others {
-			if o := records.ConfirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && records.SentAt(&others[i]).After(j.Target.CreateDeadline(j.CR, j.CR.Status.CreateAttempt, j.Now())) {
+			if o := kubestore.ConfirmedCreate(&others[i]); o != nil && o.Endpoint == a.Endpoint && kubestore.SentAt(&others[i]).After(j.Target.CreateDeadline(j.CR, j.CR.Status.CreateAttempt, j.Now())) {
 				later = append(later, o)
 			}
 		}
@@ -157,8 +157,8 @@ func (j *Judge) awaitOtherCreates(ctx context.Context, a *record.Attempt, found 
 	others, err := j.pendingAfterRestart(ctx, lockOf(a))
 	if slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool {
 		// Only a requested ID says whose result a subscription is.
-		theirs := records.ConfirmedCreate(&o).RequestedID == found.ID || found.ID != a.RequestedID
-		return theirs && ownership.Older(&o, j.CR) && record.CreatedNear(o.Status.CreateAttempt, found.CreatedAt)
+		theirs := kubestore.ConfirmedCreate(&o).RequestedID == found.ID || found.ID != a.RequestedID
+		return theirs && ownerindex.Older(&o, j.CR) && record.CreatedNear(o.Status.CreateAttempt, found.CreatedAt)
 	}) {
 		return wait
 	}
@@ -241,32 +241,32 @@ const recoveryPatience = 10 * time.Minute
 // recoversFirst reports whether resource o, whose create also matches, may recover before this resource: o is older,
 // and its create could still take effect when this resource's create was sent. recoveryPatience limits the wait.
 func (j *Judge) recoversFirst(o *v1alpha1.Subscription) bool {
-	if !ownership.Older(o, j.CR) || meta.IsPaused(o) {
+	if !ownerindex.Older(o, j.CR) || meta.IsPaused(o) {
 		return false
 	}
-	settled := j.Target.WriteDeadline(records.SentAt(o))
+	settled := j.Target.WriteDeadline(kubestore.SentAt(o))
 	waitFrom := settled
 	if !j.createdHere(o) {
-		if a, err := record.ReadAttempt(o); err != nil || a != nil && records.ConfirmedCreate(o) == nil {
+		if a, err := record.ReadAttempt(o); err != nil || a != nil && kubestore.ConfirmedCreate(o) == nil {
 			// The annotation of o does not describe the create that o sent, so o cannot recover that create.
 			return false
 		}
 		// Count from this resource's create: o may keep sending creates to another gateway, and extend the wait for ever.
-		waitFrom = j.Target.WriteDeadline(records.SentAt(j.CR))
+		waitFrom = j.Target.WriteDeadline(kubestore.SentAt(j.CR))
 	}
 	patient := j.Now().Before(waitFrom.Add(recoveryPatience)) || j.Now().Before(j.started.Add(recoveryPatience))
-	return patient && !settled.Before(records.SentAt(j.CR))
+	return patient && !settled.Before(kubestore.SentAt(j.CR))
 }
 
 // mayHaveCreated reports whether the create in the status of resource o can have made subscription s on api.
 // That create is either pending, or acknowledged with a result that no read has shown yet.
 func (j *Judge) mayHaveCreated(ctx context.Context, o *v1alpha1.Subscription, s *gateway.Subscription, api string) (bool, error) {
-	v, a := o.Status.CreateAttempt, records.ConfirmedCreate(o)
+	v, a := o.Status.CreateAttempt, kubestore.ConfirmedCreate(o)
 	if !record.CreatedNear(v, s.CreatedAt) {
 		return false, nil
 	}
 	if a == nil {
-		b, _ := records.LoadBaseline(o)
+		b, _ := kubestore.LoadBaseline(o)
 		return b != nil && b.ID == s.ID && !onAnotherAPI(b.APIInternalID, s.APIID) &&
 			(v.ID == s.ID || v.APIID != "" && spec.ApplicationOf(s) == v.ApplicationID), nil
 	}

@@ -22,28 +22,28 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // rivals returns the other resources whose records name a subscription. A gateway at another endpoint can report any
 // ID, so a record from there counts only if it has the exact creation time, or this resource has no evidence in status.
 // Without that time, an owner's status from there also does not count against a create that is pending here.
-func (j *Judge) rivals(ctx context.Context, h ownership.Object) ([]ownership.Candidate, error) {
+func (j *Judge) rivals(ctx context.Context, h ownerindex.Object) ([]ownerindex.Candidate, error) {
 	others, err := j.others(ctx, IndexID, h.ID)
 	if err != nil {
 		return nil, err
 	}
-	self, a := j.asOwner(j.CR, h), records.ConfirmedCreate(j.CR)
+	self, a := j.asOwner(j.CR, h), kubestore.ConfirmedCreate(j.CR)
 	pending := a != nil && a.Endpoint == h.Endpoint
 	mayBeResult := pending && (h.CreatedAt.IsZero() || record.CreatedNear(j.CR.Status.CreateAttempt, h.CreatedAt) && (a.RequestedID == h.ID && a.AbsentBefore || a.Known != nil))
 	proven := self.ConfirmedByStatus() || mayBeResult || self.HasObserved(h.CreatedAt)
-	var rivals []ownership.Candidate
+	var rivals []ownerindex.Candidate
 	for i := range others {
 		theirs := identifyOwned(&others[i])
-		if records.SecondID(&others[i]) == h.ID {
+		if kubestore.SecondID(&others[i]) == h.ID {
 			theirs.ID = h.ID
 		}
 		theirs.CreatedAt = h.CreatedAt
@@ -66,8 +66,8 @@ func (j *Judge) isOthersUID(ctx context.Context, id string) (bool, error) {
 }
 
 // asOwner returns a resource as a candidate owner of a subscription, with the evidence in its status.
-func (j *Judge) asOwner(cr *v1alpha1.Subscription, h ownership.Object) ownership.Candidate {
-	o := ownership.Candidate{
+func (j *Judge) asOwner(cr *v1alpha1.Subscription, h ownerindex.Object) ownerindex.Candidate {
+	o := ownerindex.Candidate{
 		Object:          h,
 		UID:             cr.GetUID(),
 		Created:         cr.GetCreationTimestamp(),
@@ -85,21 +85,21 @@ func (j *Judge) asOwner(cr *v1alpha1.Subscription, h ownership.Object) ownership
 
 // statusNames reports whether status has the ID and the endpoint. An ID alone may come from another
 // gateway.
-func statusNames(cr *v1alpha1.Subscription, h ownership.Object) bool {
+func statusNames(cr *v1alpha1.Subscription, h ownerindex.Object) bool {
 	at, r := cr.Status.AtProvider, cr.Status.Replacement
 	return at.ID != "" && (at.ID == h.ID || r != nil && r.SecondID == h.ID) && at.Endpoint == h.Endpoint
 }
 
 // createConfirmsBaseline reports whether status.createAttempt confirms a new baseline that status.atProvider does not
 // show yet: it has an acknowledged create, at the same endpoint, that may have made the subscription.
-func createConfirmsBaseline(cr *v1alpha1.Subscription, h ownership.Object, now time.Time) bool {
+func createConfirmsBaseline(cr *v1alpha1.Subscription, h ownerindex.Object, now time.Time) bool {
 	v, created := cr.Status.CreateAttempt, h.CreatedAt
-	b, _ := records.LoadBaseline(cr)
+	b, _ := kubestore.LoadBaseline(cr)
 	if created.IsZero() {
 		// The subscription was not read, and may be about to be created.
 		created = now
 	}
-	if b == nil || b.ID != h.ID || v == nil || v.Endpoint != h.Endpoint || !record.CreatedNear(v, created) || records.ConfirmedCreate(cr) != nil {
+	if b == nil || b.ID != h.ID || v == nil || v.Endpoint != h.Endpoint || !record.CreatedNear(v, created) || kubestore.ConfirmedCreate(cr) != nil {
 		return false
 	}
 	// The gateway may have chosen the ID.

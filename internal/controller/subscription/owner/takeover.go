@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -36,7 +36,7 @@ import (
 
 // FindPredecessor looks for a predecessor's subscription among those of the application. It also returns
 // the subscriptions that no resource owns.
-func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []gateway.Subscription, secret records.RestoredSecret) (_ Verdict, unowned []gateway.Subscription, err error) {
+func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) (_ Verdict, unowned []gateway.Subscription, err error) {
 	p := predecessor{
 		Exclusive: j.Gateway.Exclusive(), Never: j.AdoptionPolicy() == v1alpha1.SubscriptionAdoptNever,
 		Secret: secret, OnlyTakesOver: spec.OnlyTakesOver(j.CR, j.Policies),
@@ -64,7 +64,7 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 
 // MaySucceed reports whether a subscription may have replaced the recorded subscription. It rules out older
 // subscriptions, which a restore of the gateway's database can bring back with a withdrawn token.
-func MaySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret records.RestoredSecret) bool {
+func MaySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret kubestore.RestoredSecret) bool {
 	if s.ID == b.ID || slices.Contains(b.FormerIDs, s.ID) {
 		return false
 	}

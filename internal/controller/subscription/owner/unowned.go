@@ -32,11 +32,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -58,43 +58,43 @@ func (s Survey) Unowned(g *connection.Gateway, active []connection.ActiveSubscri
 	endpoint := g.Endpoint().String()
 	// Also drop reserved subscriptions: the informer cache may not show their owner's create yet.
 	return slices.DeleteFunc(withoutOwned(active, endpoint, s.Resources), func(a connection.ActiveSubscription) bool {
-		return s.Registry.reservations.Reserved(ownership.Object{ID: a.ID, Endpoint: endpoint, CreatedAt: a.CreatedAt}, "", s.Now())
+		return s.Registry.reservations.Reserved(ownerindex.Object{ID: a.ID, Endpoint: endpoint, CreatedAt: a.CreatedAt}, "", s.Now())
 	})
 }
 
 // withoutOwned drops the subscriptions that a resource records: at this endpoint, or with their exact
 // creation time at an alias.
 func withoutOwned(active []connection.ActiveSubscription, endpoint string, resources iter.Seq[*v1alpha1.Subscription]) []connection.ActiveSubscription {
-	owners := make(map[string][]ownership.Candidate, len(active))
+	owners := make(map[string][]ownerindex.Candidate, len(active))
 	creates := map[string][]*v1alpha1.Subscription{}
 	for cr := range resources {
 		at := &cr.Status.AtProvider
-		o := ownership.Candidate{Object: ownership.Object{ID: at.ID, Endpoint: at.Endpoint}, ObjectCreatedAt: at.CreationStamp}
+		o := ownerindex.Candidate{Object: ownerindex.Object{ID: at.ID, Endpoint: at.Endpoint}, ObjectCreatedAt: at.CreationStamp}
 		if !cr.Status.Deployed && cr.Status.RefusedID == "" {
 			// After a restore without status, only the baseline names the subscription.
 			o.Object = identifyOwned(cr)
 		}
 		owners[o.ID] = append(owners[o.ID], o)
-		if r := records.ReplacementOf(cr); r != nil {
+		if r := kubestore.ReplacementOf(cr); r != nil {
 			o.ObjectCreatedAt = r.SecondCreationStamp
 			owners[r.SecondID] = append(owners[r.SecondID], o)
 		}
 		if v := cr.Status.CreateAttempt; v != nil && v.Endpoint == endpoint {
-			owners[v.ID] = append(owners[v.ID], ownership.Candidate{Object: ownership.Object{Endpoint: endpoint}})
+			owners[v.ID] = append(owners[v.ID], ownerindex.Candidate{Object: ownerindex.Object{Endpoint: endpoint}})
 			if v.APIID != "" {
 				creates[v.ApplicationID] = append(creates[v.ApplicationID], cr)
 			}
 		}
 	}
 	return slices.DeleteFunc(active, func(s connection.ActiveSubscription) bool {
-		return slices.ContainsFunc(owners[s.ID], func(o ownership.Candidate) bool { return o.Endpoint == endpoint || o.HasObserved(s.CreatedAt) }) ||
+		return slices.ContainsFunc(owners[s.ID], func(o ownerindex.Candidate) bool { return o.Endpoint == endpoint || o.HasObserved(s.CreatedAt) }) ||
 			slices.ContainsFunc(creates[s.ApplicationID], func(cr *v1alpha1.Subscription) bool { return mayResultIn(cr, s) })
 	})
 }
 
 // mayResultIn reports whether the create in a resource's status may have made a subscription of its application.
 func mayResultIn(cr *v1alpha1.Subscription, s connection.ActiveSubscription) bool {
-	a := records.ConfirmedCreate(cr)
+	a := kubestore.ConfirmedCreate(cr)
 	return record.CreatedNear(cr.Status.CreateAttempt, s.CreatedAt) && (a == nil || !existedBefore(a, s.ID, s.CreatedAt))
 }
 
@@ -130,7 +130,7 @@ func unownedBeside(g *connection.Gateway, cr *v1alpha1.Subscription, of connecti
 		if len(ids) == maxNamedIDs {
 			break
 		}
-		if id != owned && id != records.SecondID(cr) {
+		if id != owned && id != kubestore.SecondID(cr) {
 			ids = append(ids, shownID(g, id))
 		}
 	}
@@ -188,7 +188,7 @@ func (j *Judge) ListUnowned(ctx context.Context, in spec.Inputs) (unowned []gate
 	}
 	listed, err := j.ListApplication(ctx, j.Read, d)
 	for _, s := range listed {
-		if s.ID == owned || s.ID == records.SecondID(j.CR) {
+		if s.ID == owned || s.ID == kubestore.SecondID(j.CR) {
 			continue
 		}
 		if taken, err := j.Loses(ctx, in, Candidate, &s); err != nil {
@@ -203,7 +203,7 @@ func (j *Judge) ListUnowned(ctx context.Context, in spec.Inputs) (unowned []gate
 // ListOthers lists the subscriptions to a resource's API, without its own. It waits only briefly, so that a hanging
 // list cannot delay a revocation.
 func (j *Judge) ListOthers(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
-	api, own := in.Desired.APIID, []string{records.SecondID(j.CR)}
+	api, own := in.Desired.APIID, []string{kubestore.SecondID(j.CR)}
 	if b := in.Baseline; b != nil {
 		api, own = b.Fields[spec.FieldAPIID], append(own, b.ID)
 	}

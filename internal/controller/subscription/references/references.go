@@ -28,7 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -65,7 +65,7 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 
 // DesiredStatus defaults to ACTIVE, except for an import.
 func (r Resolver) DesiredStatus(b *record.Baseline) string {
-	if records.Imported(b) || b == nil && r.Policies.ShouldOnlyObserve() {
+	if kubestore.Imported(b) || b == nil && r.Policies.ShouldOnlyObserve() {
 		return spec.Status(r.CR, r.Now(), r.Veto)
 	}
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)

@@ -26,7 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -117,14 +117,14 @@ func (r *Replacer) prepareSecond(ctx context.Context, step Step) (Step, error) {
 // keeps failing: errors quote it, so a new ID would change the conditions at every retry.
 func (r *Replacer) newSecondID() string {
 	at := r.CR.Status.AtProvider
-	sum := r.key.MAC(gateway.Secret(fmt.Sprint(r.CR.GetUID(), at.ID, at.Token, records.SecondID(r.CR))))
+	sum := r.key.MAC(gateway.Secret(fmt.Sprint(r.CR.GetUID(), at.ID, at.Token, kubestore.SecondID(r.CR))))
 	return fmt.Sprintf("%x-%x-%x-%x-%x", sum[:4], sum[4:6], sum[6:8], sum[8:10], sum[10:16])
 }
 
 // endCreate removes the pending create in memory.
 func (r *Replacer) endCreate() {
 	r.owners.Unlock()
-	records.RemoveAttempt(r.CR)
+	kubestore.RemoveAttempt(r.CR)
 }
 
 // forgetCreate removes a create that made nothing, or whose result is recorded.
@@ -180,7 +180,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 // recorded so that the create is not repeated.
 func (r *Replacer) giveUpOnSecond(ctx context.Context, step Step) error {
 	if r.endCreate(); r.Gateway.UpdatesOnlyStatus() {
-		records.SetReplacementRefused(r.CR, step.Attempt.Replaces)
+		kubestore.SetReplacementRefused(r.CR, step.Attempt.Replaces)
 	}
 	if err := r.records.StoreAnnotations(ctx, step.Baseline); err != nil || r.Gateway.UpdatesOnlyStatus() {
 		return err
@@ -275,7 +275,7 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 	r.endCreate()
 	r.StartReadLag()
 	if replaces.Token != nil {
-		records.SetCreateToken(r.CR, replaces.Token)
+		kubestore.SetCreateToken(r.CR, replaces.Token)
 		secrets.MarkUnchanged(r.CR, replaces.Token)
 	}
 	r.memory.sentToken = ""

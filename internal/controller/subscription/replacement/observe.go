@@ -21,7 +21,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -46,7 +46,7 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		_, _ = r.ReadSecond(ctx, in.Baseline, false)
 		return in, nil, nil
 	}
-	active := r.CR.Status.Replacement != nil || records.PendingReplacement(in) != nil
+	active := r.CR.Status.Replacement != nil || kubestore.PendingReplacement(in) != nil
 	if !active && (!r.Wanted() || live == nil) {
 		return in, nil, nil
 	}
@@ -107,7 +107,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		}
 		if f.LeakSparesOldToken {
 			// replaceLeaked goes on from the subscription that it has deleted.
-			step.Live = *records.InStatus(r.CR)
+			step.Live = *kubestore.InStatus(r.CR)
 			if step.Live.Status = step.status; d.Plan.Problem == nil {
 				// The old plan may take no new subscriptions, so a corrected spec has to count.
 				step.Live.SubscriptionPlanID = d.Plan.ID
@@ -142,7 +142,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		f.SecondPlanDiffers = step.second != nil && step.second.SubscriptionPlanID != d.Plan.ID
 	}
 
-	pending := records.PendingReplacement(in)
+	pending := kubestore.PendingReplacement(in)
 	if pending != nil {
 		f.Create, f.DeletesFirst = createUnanswered, pending.DeletesFirst
 	}
@@ -179,7 +179,7 @@ func (r *Replacer) findCreate(ctx context.Context, in spec.Inputs) (createState,
 		return createNone, nil, err
 	case ambiguous != nil:
 		return createNone, nil, ambiguous
-	case found != nil && records.MatchesBaseline(in.Baseline, found):
+	case found != nil && kubestore.MatchesBaseline(in.Baseline, found):
 		return createFound, found, nil
 	case settled:
 		return createOver, nil, nil
@@ -222,14 +222,14 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 		return token.Token{}, false, nil
 	}
 	s, err := connectionsecret.Read(ctx, r.Kube, r.CR)
-	if s == nil || !records.Commits(s, state) {
+	if s == nil || !kubestore.Commits(s, state) {
 		return token.Token{}, false, err
 	}
-	if leak.Record(r.CR.Status.Leaks).Has(string(s.Data[records.KeyToken])) {
+	if leak.Record(r.CR.Status.Leaks).Has(string(s.Data[kubestore.KeyToken])) {
 		// The published token has leaked, so the replacement is not finished with it.
 		return token.Token{}, false, nil
 	}
-	return token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: state.Token}, true, nil
+	return token.Token{Value: gateway.Secret(s.Data[kubestore.KeyToken]), Version: state.Token}, true, nil
 }
 
 // tokenUnverifiable reports whether a create with this version of the token's Secret was refused.

@@ -19,9 +19,9 @@ package replacement
 import (
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leaks"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -35,18 +35,18 @@ import (
 type Replacer struct {
 	*remote.Env
 
-	records records.Writer
+	records kubestore.Writer
 	owners  *owner.Judge
 	tokens  *secrets.Keeper
 	updater *update.Updater
-	leaks   *leaks.Guard
+	leaks   *leakguard.Guard
 	key     token.Key
 	memory  *Memory
 }
 
 // NewReplacer returns the replacer for one reconcile.
-func NewReplacer(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, updater *update.Updater, guard *leaks.Guard, key token.Key, m *Memory) *Replacer {
-	return &Replacer{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, updater: updater, leaks: guard, key: key, memory: m}
+func NewReplacer(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, updater *update.Updater, guard *leakguard.Guard, key token.Key, m *Memory) *Replacer {
+	return &Replacer{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, updater: updater, leaks: guard, key: key, memory: m}
 }
 
 // A Memory is the part of a replacement that is not stored. Without it, an unpublished replacement starts again.

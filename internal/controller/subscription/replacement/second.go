@@ -22,7 +22,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -67,7 +67,7 @@ func (r *Replacer) SecondChanged(ctx context.Context, b *record.Baseline, live *
 // statusForBoth returns the spec's status. If the spec sets none, or would grant access while the external-name
 // is edited, it returns the owned subscription's status.
 func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) string {
-	if in.Desired.Status == "" || records.CheckExternalName(in.Baseline, cr) != nil && !in.Desired.Revokes() {
+	if in.Desired.Status == "" || kubestore.CheckExternalName(in.Baseline, cr) != nil && !in.Desired.Revokes() {
 		return live.Status
 	}
 	return in.Desired.Status

@@ -28,8 +28,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -43,7 +43,7 @@ func (r *Replacer) save(ctx context.Context, b *record.Baseline, state *v1alpha1
 	if was := r.CR.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
 		// Record the ended subscription's ID: a restore of the gateway's database can bring it back, with a leaked token.
 		ended := *b
-		ended.FormerIDs = records.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))
+		ended.FormerIDs = kubestore.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))
 		b = &ended
 	}
 	r.CR.Status.Replacement = state
@@ -57,7 +57,7 @@ func (r *Replacer) save(ctx context.Context, b *record.Baseline, state *v1alpha1
 // Restore copies the state of a replacement from the baseline to a status that was lost.
 // Any user can write a baseline, so the second subscription is checked like an import.
 func (r *Replacer) Restore(ctx context.Context, in spec.Inputs) error {
-	state := records.ReplacementOf(r.CR)
+	state := kubestore.ReplacementOf(r.CR)
 	if state == nil || r.CR.Status.Replacement != nil {
 		return nil
 	}
@@ -65,7 +65,7 @@ func (r *Replacer) Restore(ctx context.Context, in spec.Inputs) error {
 	if err != nil && !gateway.IsAbsent(err) {
 		return err
 	}
-	if err == nil && s.ID != in.Baseline.ID && records.MatchesBaseline(in.Baseline, s) {
+	if err == nil && s.ID != in.Baseline.ID && kubestore.MatchesBaseline(in.Baseline, s) {
 		taken, err := r.owners.Loses(ctx, in, owner.Candidate, s)
 		if err != nil {
 			return err
@@ -81,7 +81,7 @@ func (r *Replacer) Restore(ctx context.Context, in spec.Inputs) error {
 }
 
 // Inherit continues any overlap that a restored Secret shows.
-func (r *Replacer) Inherit(v owner.Verdict, secret records.RestoredSecret) {
+func (r *Replacer) Inherit(v owner.Verdict, secret kubestore.RestoredSecret) {
 	if v.Second == nil {
 		Drop(r.CR)
 		return
@@ -149,7 +149,7 @@ func (r *Replacer) routerBacklog() *metav1.Duration {
 func (r *Replacer) own(ctx context.Context, in spec.Inputs, s *gateway.Subscription) *record.Baseline {
 	was := in.Baseline
 	in.Baseline = r.records.WithLocation(*was, s)
-	in.Baseline.FormerIDs = records.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(r.CR))
+	in.Baseline.FormerIDs = kubestore.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(r.CR))
 	r.records.ReportOwned(ctx, in, s)
 	r.updater.AcceptUpdatedAt(s)
 	r.updater.ForgetIgnored()

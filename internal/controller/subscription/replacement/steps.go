@@ -28,7 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -135,7 +135,7 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 	if ownedID != b.ID {
 		r.Recorder.Event(r.CR, replacedEvent(b.ID, ownedID))
 		b = r.own(ctx, step.Inputs, second)
-		records.SetCreateToken(r.CR, version)
+		kubestore.SetCreateToken(r.CR, version)
 	}
 	r.tokens.MarkApplied(t.Value, version)
 	r.memory.sentToken = ""
@@ -194,14 +194,14 @@ func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
 	if err := r.deleteAndCreate(ctx, step); err != nil {
 		return err
 	}
-	b, err := records.LoadBaseline(r.CR)
+	b, err := kubestore.LoadBaseline(r.CR)
 	if err != nil {
 		return err
 	}
 	if err := r.tokens.PublishAfterUpdate(ctx, b, step.Token); err != nil {
 		return err
 	}
-	records.SetCreateToken(r.CR, r.CR.Status.AtProvider.Token)
+	kubestore.SetCreateToken(r.CR, r.CR.Status.AtProvider.Token)
 	return r.save(ctx, b, r.CR.Status.Replacement)
 }
 

@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -41,7 +41,7 @@ func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Sub
 	allowed := k.Gateway.Exclusive() && k.MayAsk()
 	known := k.memory.applied != nil || k.LastApplied(in, live) != nil
 	// The new subscription of a replacement would cause the 409 itself.
-	replacing := records.PendingReplacement(in) != nil || state != nil && token.Unpublished(state.Phase)
+	replacing := kubestore.PendingReplacement(in) != nil || state != nil && token.Unpublished(state.Phase)
 	revocationFirst := in.Desired.Revokes() && (live.Status != in.Desired.Status || state != nil)
 	if !allowed || known || replacing || revocationFirst {
 		return nil, nil
@@ -141,10 +141,10 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 		return nil, nil
 	}
 	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
-	if s == nil || !records.IsConnectionSecretOf(s, k.CR) {
+	if s == nil || !kubestore.IsConnectionSecretOf(s, k.CR) {
 		return nil, err
 	}
-	if published := gateway.Secret(s.Data[records.KeyToken]); published == "" || published == t.Value || published == t.Uncleaned {
+	if published := gateway.Secret(s.Data[kubestore.KeyToken]); published == "" || published == t.Value || published == t.Uncleaned {
 		return nil, nil
 	}
 	source, _ := spec.TokenSource(k.CR)
@@ -155,7 +155,7 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 // CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription
 // may have caused the check's 409. A token that this resource's create sent needs no check.
 func (k *Keeper) CheckAgain() {
-	if k.Gateway.Exclusive() && records.CreateToken(k.CR) == nil {
+	if k.Gateway.Exclusive() && kubestore.CreateToken(k.CR) == nil {
 		k.MarkUnknown()
 	}
 }

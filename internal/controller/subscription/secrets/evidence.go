@@ -23,7 +23,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
@@ -67,14 +67,14 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		}
 	}
 	secret := k.readPublished(ctx, v.Spec.Token)
-	v.Published.Value, v.Previous.Value = gateway.Secret(secret.Data[records.KeyToken]), gateway.Secret(secret.Data[records.KeyPreviousToken])
+	v.Published.Value, v.Previous.Value = gateway.Secret(secret.Data[kubestore.KeyToken]), gateway.Secret(secret.Data[kubestore.KeyPreviousToken])
 
 	if state := k.CR.Status.Replacement; state != nil && (seen.Second != nil || token.PublishedInSecond(state.Phase)) {
 		v.Phase = state.Phase
 	}
 
 	// committed is true if a crash kept status from recording that the replacement has published its token.
-	committed := records.Commits(secret, k.CR.Status.Replacement)
+	committed := kubestore.Commits(secret, k.CR.Status.Replacement)
 	specAccepted := !committed && k.IsLastApplied(in, seen.Owned, v.Spec.Token) && !k.isPresumed()
 	extra, secretIsProof := k.extraToken(v, committed, specAccepted), k.isProof(secret, seen.Owned)
 
@@ -145,8 +145,8 @@ func (k *Keeper) extraToken(v Verdicts, committed, specAccepted bool) gateway.Se
 // isProof reports whether the connection Secret shows the token of the owned subscription. That takes a gateway that
 // cannot change the token, and a token that the provider has not merely presumed after a takeover or an import.
 func (k *Keeper) isProof(secret *corev1.Secret, owned *gateway.Subscription) bool {
-	namesOwned := owned != nil && string(secret.Data[records.KeySubscriptionID]) == owned.ID
-	sentByProvider := spec.GeneratesToken(k.CR) || records.CreateToken(k.CR) != nil
+	namesOwned := owned != nil && string(secret.Data[kubestore.KeySubscriptionID]) == owned.ID
+	sentByProvider := spec.GeneratesToken(k.CR) || kubestore.CreateToken(k.CR) != nil
 	return k.Gateway.UpdatesOnlyStatus() && namesOwned && sentByProvider
 }
 
@@ -155,7 +155,7 @@ func (k *Keeper) isProof(secret *corev1.Secret, owned *gateway.Subscription) boo
 func (k *Keeper) readPublished(ctx context.Context, inSpec token.Token) *corev1.Secret {
 	leaks := leak.Record(k.CR.Status.Leaks)
 	if needed := len(leaks.Open()) > 0 || slices.ContainsFunc(leaks, inSpec.Is); needed && connectionsecret.Name(k.CR) != "" {
-		if s, _ := connectionsecret.Read(ctx, k.Kube, k.CR); s != nil && records.IsConnectionSecretOf(s, k.CR) {
+		if s, _ := connectionsecret.Read(ctx, k.Kube, k.CR); s != nil && kubestore.IsConnectionSecretOf(s, k.CR) {
 			return s
 		}
 	}
@@ -178,7 +178,7 @@ func (k *Keeper) recordOfSpec(in spec.Inputs, seen Seen, t token.Token, accepted
 // isPresumed reports whether the record of a user's token may rest on a 409 that was not traced. Check makes such
 // a record after a takeover.
 func (k *Keeper) isPresumed() bool {
-	return k.Gateway.Exclusive() && !spec.GeneratesToken(k.CR) && records.CreateToken(k.CR) == nil
+	return k.Gateway.Exclusive() && !spec.GeneratesToken(k.CR) && kubestore.CreateToken(k.CR) == nil
 }
 
 // needsProof reports whether a wrong verdict could leave a leaked token working.
@@ -217,7 +217,7 @@ func (k *Keeper) OursHave(value gateway.Secret) verdict.Verdict {
 // WeighLostCreate returns the token that an unanswered create has sent, and whether any subscription has that token.
 func (k *Keeper) WeighLostCreate(ctx context.Context) (gateway.Secret, verdict.Verdict) {
 	t, err := ReadAnyToken(ctx, k.Kube, k.CR)
-	if err != nil || !token.SameVersion(records.CreateToken(k.CR), t.Version) {
+	if err != nil || !token.SameVersion(kubestore.CreateToken(k.CR), t.Version) {
 		return "", verdict.Unknown
 	}
 	return t.Value, k.StrangersHave(t.Value)

@@ -19,7 +19,7 @@ limitations under the License.
 // The gateway never returns a token. So status records the version of the Secret whose token was applied, and
 // this process remembers that token's MAC, which tells a new token from another edit of the Secret. evidence.go
 // turns those records, and the answers from ask.go, into verdicts on the owned and the second subscription.
-// Package leaks has a worked example.
+// Package leakguard has a worked example.
 package secrets
 
 import (
@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -43,7 +43,7 @@ import (
 type Keeper struct {
 	*remote.Env
 
-	records records.Writer
+	records kubestore.Writer
 	key     token.Key
 	pacer   *timing.Pacer
 	memory  *Memory
@@ -51,7 +51,7 @@ type Keeper struct {
 
 // NewKeeper returns the keeper for one reconcile. All reconciles share the key and the pacer.
 func NewKeeper(env *remote.Env, key token.Key, pacer *timing.Pacer, m *Memory) *Keeper {
-	return &Keeper{Env: env, records: records.Writer{Env: env}, key: key, pacer: pacer, memory: m}
+	return &Keeper{Env: env, records: kubestore.Writer{Env: env}, key: key, pacer: pacer, memory: m}
 }
 
 // A Memory identifies the tokens that a resource has sent, because the gateway never returns a token.
@@ -86,7 +86,7 @@ func (k *Keeper) LastApplied(in spec.Inputs, live *gateway.Subscription) *v1alph
 		// An update may have replaced the create's token, and a restore may have lost the status that recorded it.
 		return nil
 	}
-	return records.CreateToken(k.CR)
+	return kubestore.CreateToken(k.CR)
 }
 
 // IsLastApplied reports whether a token that was just read is the last applied token.
@@ -106,7 +106,7 @@ func MarkUnchanged(cr *v1alpha1.Subscription, version *v1alpha1.TokenVersion) {
 
 // MarkCreated is MarkApplied for Create, after which the runtime stores the annotations but not status.
 func (k *Keeper) MarkCreated(t token.Token) {
-	records.SetCreateToken(k.CR, t.Version)
+	kubestore.SetCreateToken(k.CR, t.Version)
 	k.memory.applied, k.memory.trusted = k.key.MAC(t.Value), true
 }
 
@@ -145,7 +145,7 @@ func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Su
 
 // Inherit records the spec's token as the last applied token, if the restored Secret has that token. If the
 // restored Secret has another token, the spec's token is a new token.
-func (k *Keeper) Inherit(ctx context.Context, r records.RestoredSecret, live *gateway.Subscription) error {
+func (k *Keeper) Inherit(ctx context.Context, r kubestore.RestoredSecret, live *gateway.Subscription) error {
 	if k.Gateway.UpdatesToken() && k.CR.Status.Replacement == nil && r.IssuedAt().After(verdict.LastChange(live, false)) {
 		// The token came with an update that the gateway may have lost, in a restore of its database.
 		return nil
@@ -155,7 +155,7 @@ func (k *Keeper) Inherit(ctx context.Context, r records.RestoredSecret, live *ga
 		return err
 	}
 	if t.Problem == nil && (t.Value == r.Token() || t.Uncleaned == r.Token()) {
-		records.SetCreateToken(k.CR, t.Version)
+		kubestore.SetCreateToken(k.CR, t.Version)
 	} else {
 		k.memory.applied = k.key.MAC(r.Token())
 	}

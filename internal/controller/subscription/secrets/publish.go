@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -66,7 +66,7 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepTo
 	case t.Foreign:
 		// Do not leave this refusal to the write, which reads the Secret again. A renamed Subscription may have
 		// passed the Secret on by then, and a new token would overwrite the token that consumers have.
-		return token.Token{}, records.ForeignSecret(k.CR, connectionsecret.Name(k.CR))
+		return token.Token{}, kubestore.ForeignSecret(k.CR, connectionsecret.Name(k.CR))
 	case t.State == token.Unmanaged:
 		return token.Token{}, rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
 	case k.CR.GetWriteConnectionSecretToReference() == nil:
@@ -75,7 +75,7 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepTo
 	details := k.details(in.Desired.APIID, "")
 	if t.Rotate {
 		t.Value = k.Gateway.NewCredential()
-		details[records.KeyToken] = []byte(t.Value.Reveal())
+		details[kubestore.KeyToken] = []byte(t.Value.Reveal())
 	}
 	write := k.records.StoreSecret
 	if t.Rotate && t.NoSecret {
@@ -150,14 +150,14 @@ func (k *Keeper) PublishReplacement(ctx context.Context, apiID, id string, t tok
 		return t.Version, nil
 	}
 	details := k.details(apiID, id)
-	details[records.KeyToken] = []byte(t.Value.Reveal())
+	details[kubestore.KeyToken] = []byte(t.Value.Reveal())
 	if t.Rotate {
 		previous, err := ReadToken(ctx, k.Kube, k.CR)
 		if err != nil {
 			return nil, err
 		}
-		if details[records.KeyPreviousToken] = nil; spec.Overlaps(k.CR) {
-			details[records.KeyPreviousToken] = []byte(previous.Value.Reveal())
+		if details[kubestore.KeyPreviousToken] = nil; spec.Overlaps(k.CR) {
+			details[kubestore.KeyPreviousToken] = []byte(previous.Value.Reveal())
 		}
 	}
 	_, after, err := k.publish(ctx, details, issuedAt)
@@ -179,15 +179,15 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	overlapping := k.CR.Status.Replacement != nil
 	invocation := k.records.Invocation(ctx, b.Fields[spec.FieldAPIID])
 	state := func(source, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %v %q %v %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, records.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
+		return fmt.Sprintf("%q %q %v %q %v %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, kubestore.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
 	}
-	cached, err := k.records.CachedVersion(ctx, connectionsecret.Name(k.CR), records.KeyToken)
+	cached, err := k.records.CachedVersion(ctx, connectionsecret.Name(k.CR), kubestore.KeyToken)
 	if err != nil {
 		return nil, err
 	}
 	if cached != nil && k.memory.secretState == state(t.Version, cached) {
 		// Set status.connectionSecretName again, in case the last write of status failed.
-		records.ReportSecretWritten(k.CR)
+		kubestore.ReportSecretWritten(k.CR)
 		return t.Version, nil
 	}
 
@@ -195,15 +195,15 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	if t.State == token.Changed && !t.Rotate && cached != nil {
 		// After a takeover, the Secret's token may be another subscription's. If the Secret named this ID, a
 		// rebuild would take its token as applied.
-		delete(details, records.KeySubscriptionID)
+		delete(details, kubestore.KeySubscriptionID)
 	}
 	if !overlapping {
-		details[records.KeyPreviousToken] = nil
+		details[kubestore.KeyPreviousToken] = nil
 	}
 	if t.State == token.Applied && !generated {
 		read, err := k.Load(ctx, t)
 		if err == nil && token.SameVersion(read.Version, t.Version) {
-			details[records.KeyToken], err = k.tokenToPublish(ctx, read)
+			details[kubestore.KeyToken], err = k.tokenToPublish(ctx, read)
 		}
 		if err != nil {
 			return nil, err
@@ -217,7 +217,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 		// Only the keys beside the token changed.
 		t.Version = after
 	}
-	if _, hasToken := details[records.KeyToken]; hasToken || t.State == token.Unmanaged || generated && t.State == token.Applied {
+	if _, hasToken := details[kubestore.KeyToken]; hasToken || t.State == token.Unmanaged || generated && t.State == token.Applied {
 		// Skip later reads only if no token is left to publish.
 		k.memory.secretState = state(t.Version, after)
 	}
@@ -228,7 +228,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 //
 // A crash makes no difference: the next reconcile finds no token and generates a new token.
 func (k *Keeper) unpublishStale(ctx context.Context) error {
-	_, _, err := k.publish(ctx, map[string][]byte{records.KeyToken: nil, records.KeyPreviousToken: nil}, time.Time{})
+	_, _, err := k.publish(ctx, map[string][]byte{kubestore.KeyToken: nil, kubestore.KeyPreviousToken: nil}, time.Time{})
 	return err
 }
 
@@ -259,7 +259,7 @@ func (k *Keeper) tokenToPublish(ctx context.Context, t token.Token) ([]byte, err
 	if err := k.Kube.Get(ctx, types.NamespacedName{Namespace: k.CR.GetNamespace(), Name: name}, s); client.IgnoreNotFound(err) != nil {
 		return nil, errors.Wrapf(err, "cannot read connection Secret %q", name)
 	}
-	if published := s.Data[records.KeyToken]; gateway.Secret(published) == t.Uncleaned {
+	if published := s.Data[kubestore.KeyToken]; gateway.Secret(published) == t.Uncleaned {
 		return published, nil
 	}
 	return []byte(t.Value.Reveal()), nil
@@ -267,13 +267,13 @@ func (k *Keeper) tokenToPublish(ctx context.Context, t token.Token) ([]byte, err
 
 // details returns the content of a connection Secret, without the token.
 func (k *Keeper) details(apiID, id string) map[string][]byte {
-	d := map[string][]byte{records.KeySubscriptionID: []byte(id), records.KeyAPIID: []byte(apiID), records.KeyURL: []byte(k.Gateway.InvocationURL())}
+	d := map[string][]byte{kubestore.KeySubscriptionID: []byte(id), kubestore.KeyAPIID: []byte(apiID), kubestore.KeyURL: []byte(k.Gateway.InvocationURL())}
 	maps.DeleteFunc(d, func(_ string, v []byte) bool { return len(v) == 0 })
 	return d
 }
 
 func (k *Keeper) detailsWithToken(b *record.Baseline, t token.Token) map[string][]byte {
 	d := k.details(b.Fields[spec.FieldAPIID], b.ID)
-	d[records.KeyToken] = []byte(t.Value.Reveal())
+	d[kubestore.KeyToken] = []byte(t.Value.Reveal())
 	return d
 }

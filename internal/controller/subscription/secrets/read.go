@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
@@ -75,7 +75,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Deployed: live != nil, Generated: spec.GeneratesToken(k.CR), RotationRequested: requested,
 		Missing:    t.Problem != nil,
 		Unreadable: t.Unreadable,
-		Known:      last != nil || k.memory.withdrawn || in.Baseline != nil && !records.Imported(in.Baseline),
+		Known:      last != nil || k.memory.withdrawn || in.Baseline != nil && !kubestore.Imported(in.Baseline),
 		Comparable: k.memory.applied != nil && !unsure,
 		Equal:      t.Problem == nil && hmac.Equal(k.memory.applied, k.key.MAC(t.Value)),
 		Ignored:    ignored,
@@ -164,9 +164,9 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 		return token.Token{State: token.Missing, Unreadable: true, Problem: rules.Problemf(reason, "Secret %q in namespace %q cannot be read: %v", name, cr.GetNamespace(), err)}, nil
 	case !ok:
 		return missing(rules.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add the key, or name another key in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
-	case spec.GeneratesToken(cr) && !records.IsConnectionSecretOf(s, cr):
+	case spec.GeneratesToken(cr) && !kubestore.IsConnectionSecretOf(s, cr):
 		// Another resource's token must not be sent.
-		return token.Token{State: token.Missing, Foreign: true, Problem: records.ForeignSecret(cr, name)}, nil
+		return token.Token{State: token.Missing, Foreign: true, Problem: kubestore.ForeignSecret(cr, name)}, nil
 	}
 	value, err := savedtext.Token(string(raw))
 	switch {
@@ -176,8 +176,8 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
 	}
 	return token.Token{
-		Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), Version: records.VersionOf(s, key),
-		IssuedAt: records.IssuedAtOf(s), SecondID: s.Annotations[v1alpha1.AnnotationSecondSubscription],
+		Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), Version: kubestore.VersionOf(s, key),
+		IssuedAt: kubestore.IssuedAtOf(s), SecondID: s.Annotations[v1alpha1.AnnotationSecondSubscription],
 	}, nil
 }
 

@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -66,7 +66,7 @@ func (k *Keeper) RestoreHandledRotation(ctx context.Context) (open bool, err err
 		return false, nil
 	}
 	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
-	if s == nil || !records.IsConnectionSecretOf(s, k.CR) {
+	if s == nil || !kubestore.IsConnectionSecretOf(s, k.CR) {
 		return false, err
 	}
 	if handled, ok := s.GetAnnotations()[v1alpha1.AnnotationRotateToken]; ok {

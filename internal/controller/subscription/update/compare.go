@@ -28,8 +28,8 @@ import (
 	"k8s.io/apimachinery/pkg/api/equality"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -44,7 +44,7 @@ import (
 type Updater struct {
 	*remote.Env
 
-	records  records.Writer
+	records  kubestore.Writer
 	owners   *owner.Judge
 	tokens   *secrets.Keeper
 	contests *flapping.Tracker
@@ -53,7 +53,7 @@ type Updater struct {
 
 // NewUpdater returns the updater for one reconcile.
 func NewUpdater(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, contests *flapping.Tracker, m *Memory) *Updater {
-	return &Updater{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, contests: contests, memory: m}
+	return &Updater{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, contests: contests, memory: m}
 }
 
 // A Change is an owned subscription together with its desired state.
@@ -68,7 +68,7 @@ type Change struct {
 
 // Blocked reports whether a problem keeps plan and token from being sent.
 func (c Change) Blocked(cr *v1alpha1.Subscription) bool {
-	f := updateFacts{Desired: c.Desired, Renamed: records.CheckExternalName(c.Baseline, cr), Immutable: c.Immutable, Token: c.Token.State, TokenProblem: c.Token.Problem}
+	f := updateFacts{Desired: c.Desired, Renamed: kubestore.CheckExternalName(c.Baseline, cr), Immutable: c.Immutable, Token: c.Token.State, TokenProblem: c.Token.Problem}
 	return f.blocker() != nil || c.Desired.Plan.Pending
 }
 
@@ -102,7 +102,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 	decided := decideUpdate(updateFacts{
 		Desired:           d,
 		Observed:          *live,
-		Renamed:           records.CheckExternalName(in.Baseline, u.CR),
+		Renamed:           kubestore.CheckExternalName(in.Baseline, u.CR),
 		Immutable:         in.Immutable,
 		Token:             t.State,
 		TokenProblem:      t.Problem,

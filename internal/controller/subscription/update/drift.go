@@ -19,7 +19,7 @@ package update
 import (
 	"context"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -50,11 +50,11 @@ func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
 		return nil
 	}
 	s, err := connectionsecret.Read(ctx, u.Kube, u.CR)
-	if s == nil || len(s.Data[records.KeyToken]) == 0 {
+	if s == nil || len(s.Data[kubestore.KeyToken]) == 0 {
 		return err
 	}
 	// If a rotation is merely waiting, the Secret still has the applied token. After a restore, it may not.
-	published := token.Token{Value: gateway.Secret(s.Data[records.KeyToken]), Version: records.VersionOf(s, records.KeyToken)}
+	published := token.Token{Value: gateway.Secret(s.Data[kubestore.KeyToken]), Version: kubestore.VersionOf(s, kubestore.KeyToken)}
 	if unsure || !u.tokens.IsLastApplied(c.Inputs, &c.Live, published) {
 		u.Found.Unready = "the gateway may have another token than the connection Secret; add Create and Update to spec.managementPolicies, so that the provider can check the token"
 	}

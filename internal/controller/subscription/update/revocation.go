@@ -20,7 +20,7 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -137,7 +137,7 @@ func (u *Updater) Assume(in spec.Inputs) *gateway.Subscription {
 	if b == nil || at.CreationStamp == nil || u.Gateway.Generation() == connection.GenerationUnknown {
 		return nil
 	}
-	s := records.InStatus(u.CR)
+	s := kubestore.InStatus(u.CR)
 	s.UpdatedAt = u.AcceptedUpdatedAt()
 	if !decideAssume(assumeFacts{
 		Current: u.CR.Status.Deployed && at.ID == b.ID && u.records.AsRecorded(b, s) && u.Target.Matches(at.Endpoint, at.GatewayID) &&

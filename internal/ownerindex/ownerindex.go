@@ -14,12 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package ownership decides which managed resource owns a gateway object.
+// Package ownerindex decides which managed resource owns a gateway object.
 //
 // Each managed resource records the object that it owns in its annotations, which the cache
 // indexes. From just before a create or an adoption until the cache shows that record, an
 // in-memory reservation stands in for it.
-package ownership
+package ownerindex
 
 import (
 	"cmp"

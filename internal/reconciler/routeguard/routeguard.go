@@ -14,10 +14,10 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package routes keeps an artifact from sharing a route with another. The gateway would accept both,
+// Package routeguard keeps an artifact from sharing a route with another. The gateway would accept both,
 // and then give calls the policies of either: a live API would lose its authentication at random, or
 // send another artifact's credential to its backend.
-package routes
+package routeguard
 
 import (
 	"context"

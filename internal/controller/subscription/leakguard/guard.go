@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package leaks disables a Subscription's leaked tokens, and reports the progress in status.leaks.
+// Package leakguard disables a Subscription's leaked tokens, and reports the progress in status.leaks.
 //
 // A leak is Removed only on proof: the gateway has shown another token for each of the resource's
 // subscriptions, and no subscription without an owner can have the leaked token. decide.go chooses the
@@ -33,7 +33,7 @@ limitations under the License.
 //
 // Had the user reported B, decide would answer ClosesSecond and PublishedLeaked. The second subscription would get
 // a new token, and A would work until the overlap ends.
-package leaks
+package leakguard
 
 import (
 	"cmp"
@@ -41,8 +41,8 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -58,7 +58,7 @@ const Pause = 100 * time.Millisecond
 type Guard struct {
 	*remote.Env
 
-	records records.Writer
+	records kubestore.Writer
 	owners  *owner.Judge
 	tokens  *secrets.Keeper
 	memory  *Memory
@@ -76,7 +76,7 @@ type Memory struct {
 
 // NewGuard returns the guard for one reconcile.
 func NewGuard(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, m *Memory) *Guard {
-	return &Guard{Env: env, records: records.Writer{Env: env}, owners: owners, tokens: tokens, memory: m}
+	return &Guard{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, memory: m}
 }
 
 // A State is the result of Observe. The zero value changes nothing.

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package records makes every write to Kubernetes that the runtime does not make for a Subscription.
+// Package kubestore makes every write to Kubernetes that the runtime does not make for a Subscription.
 //
 // Records are kept in three places. Each needs its own write, so a crash can come between any two:
 //
@@ -38,4 +38,4 @@ limitations under the License.
 //
 // Functions that begin with Store, Confirm, Claim or Give write at once, except StoreImport under LateInitialize.
 // Those that begin with Set or Report change the resource in memory, for a later Store or for the runtime.
-package records
+package kubestore

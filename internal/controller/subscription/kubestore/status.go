@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package records
+package kubestore
 
 import (
 	"cmp"
@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownership"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
@@ -111,7 +111,7 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint, at.Missing = s.GatewayID, w.Target.Endpoint, false
-	if !(ownership.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {
+	if !(ownerindex.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {
 		at.CreatedAt, at.CreationStamp = conditions.Seconds(s.CreatedAt), conditions.Microseconds(s.CreatedAt)
 	}
 	w.ReportMutable(ctx, in.Desired, s)

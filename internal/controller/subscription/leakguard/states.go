@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package leaks
+package leakguard
 
 import (
 	"cmp"
@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/records"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -66,7 +66,7 @@ func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
 	g.found, g.unproven = State{}, ""
 	// A pending create may yet bring a leaked token to the gateway, and a second subscription may still have one.
-	mayHaveToken := g.records.PendingHere(in) || records.SecondID(g.CR) != ""
+	mayHaveToken := g.records.PendingHere(in) || kubestore.SecondID(g.CR) != ""
 	if len(g.CR.Status.Leaks) == 0 || mayHaveToken || in.Desired.APIProblem != nil {
 		return
 	}
@@ -173,7 +173,7 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 	}
 	unowned, _ := g.listUnowned(ctx, in) // The next reconcile lists again.
 	for _, s := range unowned {
-		if !slices.Contains(b.FormerIDs, s.ID) || !records.MatchesBaseline(b, &s) {
+		if !slices.Contains(b.FormerIDs, s.ID) || !kubestore.MatchesBaseline(b, &s) {
 			continue
 		}
 		leak.Record(g.CR.Status.Leaks).Revive()
