@@ -246,6 +246,8 @@ type cacheSet struct {
 	// settlesAt is when every managed resource has had the time to subscribe.
 	settlesAt time.Time
 	routes    *routeReader
+	// obstaclesDue is when checkObstacles reads again.
+	obstaclesDue time.Time
 }
 
 // newCacheSet creates all caches at once, since a cache that was created later would miss a write
@@ -260,7 +262,7 @@ func (p *Pool) newCacheSet(c *gateway.Client, l *gate) *cacheSet {
 		p.parentChanged(parentKey{c.Endpoint(), parent}, change, byChild, listed)
 	}}
 	for _, declared := range collections() {
-		o.caches[declared] = declared.newCache(c, gatewaycache.Options{Interval: p.o.DriftInterval, Clock: passiveClock(p.o.Now)}, o.notify)
+		o.caches[declared] = declared.newCache(c, gatewaycache.Options{Interval: p.o.DriftInterval, Clock: passiveClock(p.o.Now), Random: p.o.Random}, o.notify)
 	}
 	return o
 }

@@ -55,8 +55,6 @@ type family struct {
 // A child is a managed resource whose gateway object goes with a parent.
 type child struct {
 	parents []parentKey
-	// changes counts how often the parent went or came.
-	changes int
 	// orphaned is true if the provider saw the parent itself go, until TakeOrphaned.
 	orphaned bool
 }
@@ -117,7 +115,6 @@ func (f *families) record(key parentKey, change gatewaycache.Existence, byChild 
 	if key.Parent != AnyAPI() {
 		for who := range p.children {
 			c := f.byChild[who]
-			c.changes++
 			c.orphaned = c.orphaned || went && !byChild && change != gatewaycache.Absent
 		}
 	}
@@ -193,16 +190,6 @@ func (g *Gateway) TakeOrphaned(who Subscriber) (orphaned bool) {
 		orphaned, c.orphaned = c.orphaned, false
 	}
 	return orphaned
-}
-
-// ParentChanges counts how often the parent of a managed resource went or came.
-func (p *Pool) ParentChanges(who Subscriber) int {
-	p.families.mu.Lock()
-	defer p.families.mu.Unlock()
-	if c := p.families.byChild[who]; c != nil {
-		return c.changes
-	}
-	return 0
 }
 
 // isParent reports whether objects of a kind have subscriptions or keys.

@@ -89,6 +89,7 @@ type Pool struct {
 
 	subscribers subscribers
 	families    families
+	obstacles   obstacles
 }
 
 // entry is the pool's state for one provider config.
@@ -123,7 +124,7 @@ func NewPool(o Options) *Pool {
 	if o.Called == nil {
 		o.Called = func(gateway.Call, error, time.Duration) {}
 	}
-	return &Pool{o: o, entries: map[Ref]*entry{}, endpoints: map[gateway.Endpoint]*endpointState{}}
+	return &Pool{o: o, entries: map[Ref]*entry{}, endpoints: map[gateway.Endpoint]*endpointState{}, obstacles: obstacles{byWaiter: map[Subscriber][]Obstacle{}}}
 }
 
 // For returns the gateway that a managed resource in a namespace reaches through a provider config.

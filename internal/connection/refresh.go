@@ -28,10 +28,19 @@ func (p *Pool) Observe(ctx context.Context) error {
 	if p.o.DriftInterval <= 0 {
 		return nil
 	}
-	// Each gateway has its own goroutine, so that a slow gateway does not delay the others.
-	var busy sync.Map
+	// Each gateway has its own goroutines, so that a slow gateway does not delay the others, and the
+	// reads of many obstacles delay no list.
+	var refreshing, checking sync.Map
 	var all sync.WaitGroup
 	defer all.Wait()
+	start := func(busy *sync.Map, o *cacheSet, work func(context.Context)) {
+		if _, running := busy.LoadOrStore(o, nil); !running {
+			all.Go(func() {
+				defer busy.Delete(o)
+				work(ctx)
+			})
+		}
+	}
 	tick := time.NewTicker(max(time.Millisecond, min(refreshTick, p.o.DriftInterval/20)))
 	defer tick.Stop()
 	for {
@@ -41,14 +50,17 @@ func (p *Pool) Observe(ctx context.Context) error {
 		case <-tick.C:
 		}
 		for _, o := range p.activeCaches() {
-			if _, running := busy.LoadOrStore(o, nil); running {
-				continue
-			}
-			all.Go(func() {
-				defer busy.Delete(o)
-				o.refresh(ctx)
-			})
+			start(&refreshing, o, o.refresh)
+			start(&checking, o, o.checkObstacles)
 		}
+	}
+}
+
+// Refresh does one tick of Observe and waits for its reads, for a caller that has its own clock.
+func (p *Pool) Refresh(ctx context.Context) {
+	for _, o := range p.activeCaches() {
+		o.refresh(ctx)
+		o.checkObstacles(ctx)
 	}
 }
 

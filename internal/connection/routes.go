@@ -215,6 +215,3 @@ func (x Routes) Overlap(ctx context.Context, handle string) *routing.Conflict {
 	}
 	return r.table.Overlap(x.watcher, routing.ID{Kind: x.watcher.Kind, Handle: handle})
 }
-
-// Changed reports whether the result of the last Check, Reserve or Overlap may be out of date.
-func (x Routes) Changed() bool { return x.watcher.via.table.Changed(x.watcher) }

@@ -112,4 +112,5 @@ func (p *Pool) IsSubscribed(subscriber Subscriber) bool {
 func (p *Pool) Unsubscribe(subscriber Subscriber) {
 	p.subscribers.subscribe(subscriber, nil)
 	p.families.set(subscriber)
+	p.Await(subscriber)
 }

@@ -30,8 +30,6 @@ type watch struct {
 	desired routeSet
 	// against is the kind of the artifact in the last conflict, if any.
 	against gateway.Kind
-	// changed is true if another artifact has gained or lost one of the routes since.
-	changed bool
 }
 
 // A reservation holds the routes of a write that is under way.
@@ -148,14 +146,6 @@ func (t *Table[W]) Overlap(watcher W, id ID) *Conflict {
 	}
 	w.against = found[0].With.Kind
 	return &found[0]
-}
-
-// Changed reports whether a watcher was notified since its last Check, Reserve or Overlap.
-func (t *Table[W]) Changed(watcher W) bool {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	w := t.watches[watcher]
-	return w != nil && w.changed
 }
 
 // StopWaiting records that a watcher's write may no longer be wanted. The next Check says so if it is.

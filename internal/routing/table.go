@@ -164,7 +164,7 @@ func (t *Table[W]) change(do func(changes)) {
 			return slices.ContainsFunc(changed[r], func(id ID) bool { return id != w.id })
 		}
 		if slices.ContainsFunc(w.added, byOther) || slices.ContainsFunc(t.artifacts[w.id].Routes, byOther) {
-			w.changed, affected = true, append(affected, watcher)
+			affected = append(affected, watcher)
 		}
 	}
 	t.mu.Unlock()

@@ -68,7 +68,7 @@ func (w *world) applyAPI(c *consumer, obstacle func(*v1alpha1.RestApi)) {
 	obstacle(api)
 	api.Generation++
 	w.must(w.Kube.Update(w.t.Context(), api))
-	w.Beside[v1alpha1.RestApiKind](client.ObjectKeyFromObject(api))
+	w.Step(v1alpha1.RestApiKind)
 }
 
 // deployAPI removes any obstacle, and outlasts the faults that earlier steps have prepared.
@@ -113,13 +113,13 @@ func (w *world) loseAPIStatus() bool {
 	api.Status = v1alpha1.RestApiStatus{}
 	w.must(w.Kube.Status().Update(w.t.Context(), api))
 	w.restart()
-	w.reconcileOne(c)
+	w.step()
 	for _, key := range []string{"apiUrl", "header"} {
 		if after := w.secret(c.api).Data; len(before[key]) > 0 && string(before[key]) != string(after[key]) {
 			w.fail(c, "the loss of the API's status has changed the Secret's "+key)
 		}
 	}
-	w.Beside[v1alpha1.RestApiKind](client.ObjectKeyFromObject(api))
+	w.Step(v1alpha1.RestApiKind)
 	return true
 }
 

@@ -51,7 +51,7 @@ func (w *world) failWrite() bool {
 
 func (w *world) failNth(n int64, f emulator.Fault) {
 	var writes atomic.Int64
-	w.Gateway.Inject(emulator.While(func() bool { return writes.Add(1) == n }, emulator.Match{Writes: true}, f))
+	w.Gateway.Inject(emulator.While(func() bool { return writes.Add(1) == n && w.faults.Add(1) > 0 }, emulator.Match{Writes: true}, f))
 }
 
 // hurry edits an API, and then changes its keys several times before the router has that edit.
@@ -81,10 +81,7 @@ func (w *world) hurry() bool {
 				c.reported[latest] = true
 			}
 		}
-		for _, c := range slices.Concat(w.consumers, w.consumers) {
-			w.reconcileOne(c)
-		}
-		w.Advance(time.Second)
+		w.Run(time.Second)
 	}
 	return true
 }
@@ -229,7 +226,7 @@ func (w *world) loseCreateInBurst() bool {
 	w.addUnownedTo(c)
 	w.ahead.Store(0)
 	w.failNth(1, faults[rapid.SampledFrom([]string{"request lost", "response lost"}).Draw(w.t, "fault")])
-	w.reconcileOne(c)
+	w.step()
 	w.Advance(round)
 	return true
 }

@@ -40,7 +40,7 @@ func (w *world) judge() {
 		}
 		return
 	}
-	w.catchUp()
+	w.catchUpInTime()
 	w.countUnowned()
 	for _, check := range w.expect {
 		check()

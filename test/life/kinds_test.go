@@ -21,7 +21,6 @@ import (
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
@@ -34,8 +33,8 @@ import (
 type kind interface {
 	Kind
 
-	// start returns an environment with the kind's controller.
-	start(w *world, o scenario.Options) (*scenario.Env, provider)
+	// scheduled returns the kind's name and its controller.
+	scheduled() (string, scenario.ScheduledKind)
 	// byHand gives the gateway a value without the provider, and returns its external-name.
 	byHand(g *emulator.Server, api, value string) string
 
@@ -43,16 +42,6 @@ type kind interface {
 	// view returns what a user sees of a resource.
 	view(o object) view
 	clearStatus(o object)
-}
-
-// A provider runs one kind's controller.
-type provider struct {
-	reconcile func(client.ObjectKey) error
-	restart   func()
-}
-
-func providerOf[T object](h *scenario.Harness[T]) (*scenario.Env, provider) {
-	return h.Env, provider{restart: h.Restart, reconcile: func(key client.ObjectKey) error { return h.Run(key).ExternalErr }}
 }
 
 type view struct {
@@ -65,8 +54,8 @@ type view struct {
 	ids, formerIDs []string
 }
 
-func (subscriptions) start(w *world, o scenario.Options) (*scenario.Env, provider) {
-	return providerOf(scenario.New(w.t, subscription.Kind, o))
+func (subscriptions) scheduled() (string, scenario.ScheduledKind) {
+	return v1alpha1.SubscriptionKind, scenario.Scheduled(subscription.Kind)
 }
 
 func (subscriptions) byHand(g *emulator.Server, api, value string) string {
@@ -104,8 +93,8 @@ func (subscriptions) view(o object) view {
 
 func (subscriptions) clearStatus(o object) { asSubscription(o).Status = v1alpha1.SubscriptionStatus{} }
 
-func (keys) start(w *world, o scenario.Options) (*scenario.Env, provider) {
-	return providerOf(scenario.New(w.t, apikey.Kind, o))
+func (keys) scheduled() (string, scenario.ScheduledKind) {
+	return v1alpha1.ApiKeyKind, scenario.Scheduled(apikey.Kind)
 }
 
 func (keys) byHand(g *emulator.Server, api, value string) string {

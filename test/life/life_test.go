@@ -130,6 +130,7 @@ func TestShortLives(t *testing.T) {
 		"FaultInOverlap":                      {setup{Legacy: true, Overlap: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "fail a write", report}},
 		"AdoptionWithRestoredSecret":          {setup{Legacy: true, Own: true}, []string{"rotate", "back up", "delete at the gateway", "restore"}},
 		"RestoreAfterWipe":                    {setup{Keys: true}, []string{"wipe the gateway", "back up", report, "suspend or resume", "restore"}},
+		"LeakedKeyComesBackDuringAProblem":    {setup{Keys: true, Own: true}, []string{"report the first value", "idle", "restore the gateway"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {

@@ -97,8 +97,10 @@ func (w *world) wantValidToRest(c *consumer) {
 	if !isReady(w.get(c)) {
 		w.fail(c, "a valid resource does not become Ready")
 	}
-	before := w.Gateway.Writes()
-	if w.reconcileOne(c); w.Gateway.Writes() > before {
+	// A new label has the resource reconciled.
+	before := c.writes
+	w.patch(c, func(o object) { o.SetLabels(map[string]string{"label": w.newName("label")}) })
+	if w.step(); c.writes > before {
 		w.fail(c, "a valid resource goes on writing")
 	}
 }

@@ -54,6 +54,7 @@ var steps = map[string]func(*world) bool{
 	"import":                    (*world).importAgain,
 	"rename":                    (*world).rename,
 	"wait":                      (*world).wait,
+	"idle":                      (*world).idle,
 	"restart":                   (*world).restart,
 	"stop or start":             (*world).stopOrStart,
 	"reconcile once":            (*world).reconcileOnce,
@@ -206,14 +207,14 @@ func (w *world) rename() bool {
 	}
 	c.git.SetName(w.newName(c.api))
 	meta.RemoveAnnotations(c.git, meta.AnnotationKeyExternalName)
+	c.good = nil
 	w.Add(clone(c.git))
 	w.must(w.Kube.Delete(w.t.Context(), old))
 	key := client.ObjectKeyFromObject(old)
 	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.Empty()) == nil; i++ {
-		if err := w.provider.reconcile(key); i == 12 {
-			w.t.Fatalf("%s is not deleted: %v", key, err)
+		if w.Run(round); i == 12 {
+			w.t.Fatalf("%s is not deleted", key)
 		}
-		w.Advance(round)
 	}
 	w.collectGarbage(old)
 	w.noteLostReports(c)
@@ -227,8 +228,16 @@ func (w *world) wait() bool {
 	return true
 }
 
+// idle lets a resource with a problem reach its longest back-off.
+func (w *world) idle() bool {
+	if !w.down {
+		w.wantFewReconciles(rapid.IntRange(1, 10).Draw(w.t, "polls"))
+	}
+	return !w.down
+}
+
 func (w *world) restart() bool {
-	w.provider.restart()
+	w.Restart()
 	return true
 }
 
@@ -241,7 +250,8 @@ func (w *world) stopOrStart() bool {
 // reconcileOnce lets the next step meet work that has only begun.
 func (w *world) reconcileOnce() bool {
 	if w.down {
-		w.reconcile()
+		w.step()
+		w.Advance(round)
 	}
 	return w.down
 }

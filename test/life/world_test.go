@@ -106,16 +106,19 @@ type consumer struct {
 	wasPublished bool
 	// predatesWipe has the values that were restored from a backup of before a wipe of the gateway.
 	predatesWipe map[string]bool
+
+	// reconciles counts the reconciles, and writes their writes to the gateway.
+	reconciles, writes int
 }
 
 // A world is a cluster, a gateway, and what their user remembers.
 type world struct {
-	*scenario.Env
+	*scenario.Manager
 	setup
 
 	t         *rapid.T
 	kind      kind
-	provider  provider
+	kindName  string
 	consumers []*consumer
 
 	// values are all that the resources have had, oldest first.
@@ -129,6 +132,9 @@ type world struct {
 	strangers []string
 	// ahead is how far the clock of the gateway's replica that takes the next write is ahead.
 	ahead atomic.Int64
+
+	// faults counts the writes that a step has made fail.
+	faults atomic.Int64
 
 	clusterBackup  *clusterBackup
 	restoreGateway func()
@@ -145,8 +151,9 @@ func newWorld(t *rapid.T, s setup) *world {
 	if o.Gateway.Now = w.gatewayClock(o.Clock); s.Legacy {
 		o.Gateway.Generation = emulator.Legacy
 	}
-	o.Beside = []scenario.Controller{scenario.ControllerOf(restapi.Kind)}
-	w.Env, w.provider = w.kind.start(w, o)
+	name, controller := w.kind.scheduled()
+	w.kindName, w.Manager = name, scenario.NewManager(t, o, scenario.Scheduled(restapi.Kind), controller)
+	w.Around = w.checkReconcile
 	w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) {
 		c.Spec.Gateway = &configv1alpha1.GatewaySettings{InvocationURL: Router}
 	})
@@ -247,9 +254,17 @@ func (w *world) get(c *consumer) object {
 // patch changes a resource in the cluster alone.
 func (w *world) patch(c *consumer, change func(object)) {
 	o := w.get(c)
-	change(o)
-	o.SetGeneration(o.GetGeneration() + 1)
+	before := w.specOf(o)
+	if change(o); w.specOf(o) != before {
+		o.SetGeneration(o.GetGeneration() + 1)
+	}
 	w.must(w.Kube.Update(w.t.Context(), o))
+}
+
+func (w *world) specOf(o object) string {
+	var parts struct{ Spec json.RawMessage }
+	w.must(json.Unmarshal([]byte(w.describe(o)), &parts))
+	return string(parts.Spec)
 }
 
 // commit changes a resource in Git and in the cluster.
@@ -314,13 +329,13 @@ func (w *world) collectGarbage(gone object) {
 }
 
 // round is longer than each of the provider's waits for the router and for an unanswered request.
-const round = 45 * time.Second
+const round = scenario.Poll
 
-// catchUp reconciles until the provider is done. It fails if a resource that is left alone goes on writing.
+// catchUp runs the provider until it is done. It fails if a resource that is left alone goes on writing.
 func (w *world) catchUp() {
 	before, quiet := w.fingerprint(), 0
 	for range 24 {
-		w.reconcile()
+		w.Run(round)
 		after := w.fingerprint()
 		if quiet++; after != before {
 			before, quiet = after, 0
@@ -332,25 +347,31 @@ func (w *world) catchUp() {
 	w.fail(w.consumers[0], "the provider does not stop writing")
 }
 
-// reconcile reconciles each resource once, and lets a round pass.
-func (w *world) reconcile() {
-	for _, c := range w.consumers {
-		w.reconcileOne(c)
-	}
-	w.Advance(round)
-}
+// step reconciles the consumers that are due, once.
+func (w *world) step() { w.Step(w.kindName) }
 
-func (w *world) reconcileOne(c *consumer) {
+// checkReconcile checks the invariants that hold after each reconcile of a consumer.
+func (w *world) checkReconcile(kind string, key client.ObjectKey, reconcile func()) {
+	i := slices.IndexFunc(w.consumers, func(c *consumer) bool { return c.git.GetName() == key.Name })
+	if kind != w.kindName || i < 0 {
+		reconcile()
+		return
+	}
+	c := w.consumers[i]
 	granted := slices.DeleteFunc(slices.Clone(c.good), func(value string) bool { return !w.passes(c, value) })
 	before := w.Gateway.Writes()
-	err := w.provider.reconcile(client.ObjectKeyFromObject(c.git))
+	reconcile()
+	c.reconciles++
+	at, o := w.Now().Format(time.TimeOnly), w.get(c)
 	for _, r := range w.Gateway.Requests(emulator.Match{Writes: true})[before:] {
-		w.t.Logf("  %s: %s %s: %d, committed: %t", c.git.GetName(), r.Method, r.ID, r.Status, r.Committed)
+		c.writes++
+		w.t.Logf("  %s %s: %s %s: %d, committed: %t", at, key.Name, r.Method, r.ID, r.Status, r.Committed)
 	}
-	if err != nil {
-		w.t.Logf("  %s: %v", c.git.GetName(), err)
+	if failure := o.GetCondition(xpv2.TypeSynced).Message; failure != "" {
+		w.t.Logf("  %s %s: %s", at, key.Name, failure)
 	}
 	w.noteValues(c)
+	w.WantNoFalseSuccess(o)
 	w.wantNoSuspension(c, granted)
 }
 

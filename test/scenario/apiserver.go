@@ -36,6 +36,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 func (e *Env) startAPIServer(index func(client.FieldIndexer) error) {
@@ -45,6 +46,8 @@ func (e *Env) startAPIServer(index func(client.FieldIndexer) error) {
 	e.must(corev1.AddToScheme(s))
 	objects := newStore(s)
 	e.must(index(objects))
+	e.must(scheduling.IndexConfigs(e.t.Context(), objects))
+	e.tracker = objects.objects
 	e.Kube = interceptor.NewClient(objects.client(), interceptor.Funcs{Create: e.create})
 
 	p := e.provider

@@ -18,22 +18,31 @@ package scenario
 
 import (
 	"regexp"
+	"sync"
 	"time"
 
 	testclock "k8s.io/utils/clock/testing"
 )
 
 // A Clock stands still until it is advanced.
-type Clock struct{ *testclock.FakePassiveClock }
+type Clock struct {
+	*testclock.FakePassiveClock
+
+	advancing sync.Mutex
+}
 
 // NewClock returns a clock that starts at a fixed time in the past. The runtime compares the time of
 // a create with real time, and would wait for a create that is dated in the future.
 func NewClock() *Clock {
-	return &Clock{testclock.NewFakePassiveClock(time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC))}
+	return &Clock{FakePassiveClock: testclock.NewFakePassiveClock(time.Date(2025, time.January, 1, 0, 0, 0, 0, time.UTC))}
 }
 
 // Advance the clock.
-func (c *Clock) Advance(d time.Duration) { c.SetTime(c.Now().Add(d)) }
+func (c *Clock) Advance(d time.Duration) {
+	c.advancing.Lock()
+	defer c.advancing.Unlock()
+	c.SetTime(c.Now().Add(d))
+}
 
 var createTime = regexp.MustCompile(`("crossplane\.io/external-create-\w+":")([^"]+)`)
 

@@ -16,8 +16,8 @@ limitations under the License.
 
 // Package scenario reconciles managed resources through the provider's own wiring, against an
 // emulated gateway and an in-memory API server. The test decides when each reconcile runs, and
-// time stands still unless the test advances it. Queues, watches and back-off are left out;
-// test/contract covers them.
+// time stands still unless the test advances it. A Manager adds the provider's queues, watches and
+// back-off, on the same clock.
 //
 // # Recordings
 //

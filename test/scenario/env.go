@@ -23,15 +23,16 @@ import (
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 const (
@@ -108,8 +109,13 @@ type Env struct {
 
 	t         TB
 	provider  *providerClient
+	tracker   *watchedTracker
 	recording *recording
 	populate  func(g *emulator.Gateway)
+
+	// enqueuer has work queues only under a Manager. requestTime is how long a request to a gateway takes.
+	enqueuer    *scheduling.Enqueuer
+	requestTime time.Duration
 
 	ids, uids, writes atomic.Int64
 }
@@ -155,11 +161,13 @@ func (e *Env) start(o Options, index func(client.FieldIndexer) error) {
 
 func (e *Env) newPool() {
 	e.Products = products.New(e.provider, e.Clock)
+	e.enqueuer = &scheduling.Enqueuer{Metrics: metrics.New("test")}
 	e.Pool = connection.NewPool(connection.Options{
 		Live: e.provider, Cache: e.provider, Metadata: e.provider,
 		Now: e.Now, Random: func() float64 { return 0.5 }, DriftInterval: e.DriftInterval,
-		Enqueue: func(gateway.Kind, gatewaycache.Cause, []types.NamespacedName) {},
+		Enqueue: gatewaysecrets.Route(e.enqueuer.Enqueue),
 		Called: func(c gateway.Call, err error, _ time.Duration) {
+			e.Advance(e.requestTime)
 			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonSkipped {
 				e.writes.Add(1)
 			}

@@ -33,9 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
@@ -216,18 +214,6 @@ func (h *Harness[T]) FailCreate(mg T, f emulator.Fault) {
 	}
 }
 
-// ShouldRetry calls the kind's ShouldRetry, which says whether a resource in blocked back-off
-// should be retried.
-func (h *Harness[T]) ShouldRetry(mg T) (bool, error) {
-	h.t.Helper()
-	before, events := h.Get(mg), h.Events.len()
-	env, err := h.reconciler().Environment(h.t.Context(), before)
-	h.must(err)
-	retry, err := h.Kind.ShouldRetry(h.t.Context(), h.Get(mg), env)
-	h.recording.step(client.ObjectKeyFromObject(mg).String()+" (guard)", changesBetween(before, h.Get(mg)), h.Events.All()[events:])
-	return retry, err
-}
-
 // Find returns a stored resource, or nil and false.
 func (h *Harness[T]) Find(key client.ObjectKey) (T, bool) {
 	h.t.Helper()
@@ -296,10 +282,7 @@ func (h *Harness[T]) DeleteAndWait(mg T) {
 
 // forget does for a resource that is gone what the controller's next reconcile would.
 func (h *Harness[T]) forget(mg T) {
-	if h.Kind.Forget != nil {
-		h.Kind.Forget(mg.GetUID())
-	}
-	h.Pool.Unsubscribe(connection.Subscriber{Kind: gateway.Kind(h.Kind.GroupVersionKind.Kind), Name: client.ObjectKeyFromObject(mg)})
+	h.Kind.ForgetResource(client.ObjectKeyFromObject(mg), scheduling.Options{Gateways: h.Pool})
 }
 
 // Counter returns the value of one of the provider's counters, or -1 if it does not exist.

@@ -17,6 +17,8 @@ limitations under the License.
 package scenario
 
 import (
+	"errors"
+
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -45,6 +47,17 @@ func (e *Env) WantKStatus(mg resource.Managed, want status.Status) {
 	e.t.Helper()
 	if got := e.KStatus(mg); got.Status != want {
 		e.t.Fatalf("kstatus calls %s %s (%s), want %s; its conditions are %v", mg.GetName(), got.Status, got.Message, want, conditionsOf(mg))
+	}
+}
+
+// WantNoFalseSuccess checks a resource that a Manager has just reconciled.
+func (e *Env) WantNoFalseSuccess(mg resource.Managed) {
+	e.t.Helper()
+	switch synced := mg.GetCondition(xpv2.TypeSynced); {
+	case synced.Reason == xpv2.ReasonReconcileError:
+		e.checkKStatus(mg, errors.New(synced.Message))
+	case synced.Reason != "":
+		e.checkKStatus(mg, nil)
 	}
 }
 

@@ -50,7 +50,7 @@ import (
 type store struct {
 	scheme  *runtime.Scheme
 	builder *fake.ClientBuilder
-	objects clienttesting.ObjectTracker
+	objects *watchedTracker
 	indexes map[indexKey]client.IndexerFunc
 
 	// writing makes a write's check of the resource version and its change one step.
@@ -65,7 +65,7 @@ type indexKey struct {
 // newStore returns an empty store, in which the scheme's managed resources have a status subresource.
 func newStore(scheme *runtime.Scheme) *store {
 	// The default tracker keeps managed fields, which doubles the time of a test.
-	objects := clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())
+	objects := &watchedTracker{ObjectTracker: clienttesting.NewObjectTracker(scheme, serializer.NewCodecFactory(scheme).UniversalDecoder())}
 	b := fake.NewClientBuilder().WithScheme(scheme).WithObjectTracker(jsonTracker{objects})
 	for _, typ := range scheme.AllKnownTypes() {
 		if reflect.PointerTo(typ).Implements(reflect.TypeFor[resource.Managed]()) {

@@ -92,11 +92,12 @@ func (e *external) closeAll(ctx context.Context) error {
 func (e *external) readKeysInStatus(ctx context.Context) (step, error) {
 	l, _ := loadRecords(e.cr) // The records can only add a stale name, and must not block the deletion.
 	l.id, l.action = idInStatus(e.cr), manage
-	listed, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
+	// Read through the cache, which then wakes the resource if a key comes back.
+	listed, err := e.Gateway.ObserveAPIKeys(ctx, e.Read.Live(), l.id.Parent, l.id.Name)
 	if l.parentMissing = gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
 		return step{}, err
 	}
-	l.keys = slices.DeleteFunc(listed, func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
+	l.keys = slices.DeleteFunc(slices.Clone(listed), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
 	l.family = l.keys
 	e.forgetDeleted(names(l.keys)...)
 	v, _ := e.readValue(ctx, l) // An unreadable value must not block the deletion either.

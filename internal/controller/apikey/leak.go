@@ -117,7 +117,7 @@ func (e *external) planWithLeaks(ctx context.Context, l location, located error)
 		s, err = e.planAction(ctx, l)
 	}
 	if note := e.found.leakElsewhere; note != "" && errors.As(err, &p) {
-		p.Message, p.RetryWithin = note+"; "+p.Message, e.Options.PollInterval
+		p.Message = note + "; " + p.Message
 	}
 	if !errors.As(err, &p) || !e.cr.Status.Deployed {
 		return s, err
@@ -130,9 +130,7 @@ func (e *external) planWithLeaks(ctx context.Context, l location, located error)
 		e.found.problem = p
 		return s, nil
 	}
-	if !until.IsZero() {
-		p.RetryWithin = until.Sub(e.Now())
-	}
+	scheduling.ReconcileAt(ctx, until)
 	return s, err
 }
 
@@ -168,7 +166,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 	// The policy Update allows replacing a key, as in a rotation. Deleting the last key for good also needs Delete.
 	closes := len(f.keys) == len(s.keys.all()) && (v.problem != nil || !e.Policies.ShouldCreate())
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {
-		return step{}, e.recheck(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
+		return step{}, rules.Problemf(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
 	}
 	if err := e.storeStale(ctx, s); err != nil {
 		return step{}, err

@@ -399,7 +399,7 @@ func (e *external) parentMissing(p gateway.APIKeyParent) *rules.Problem {
 
 func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {
 	e.clearStatus()
-	return e.recheck(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
+	return rules.Problemf(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
 		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id, e.nameHolder(id, keys))
 }
 

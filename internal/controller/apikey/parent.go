@@ -45,11 +45,6 @@ func referencesToParents() map[string]rules.Reference[apiKey] {
 				}
 				return nil, nil
 			},
-			Fingerprint: func(o client.Object) string {
-				at := statusOfParent(o)
-				message, _ := unsupported(o)
-				return fmt.Sprint(o.GetLabels(), o.GetGeneration(), at.ID, at.Endpoint, at.GatewayID, at.CreationStamp, message)
-			},
 		}
 	}
 	return all

@@ -33,13 +33,9 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -97,7 +93,6 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 			}
 			return nil
 		},
-		ShouldRetry: shouldRetry,
 		Withdrawal: func(ctx context.Context, mg certificate, now time.Time) string {
 			return unreportedRemoval(ctx, kube, mg, now)
 		},
@@ -115,11 +110,6 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 // followConfigMaps reconciles a Certificate when the ConfigMap that it reads changes. Kind.Secrets does the
 // same for Secrets.
 func followConfigMaps(k *scheduling.Kind[certificate], kube client.Client) {
-	metadata := func() client.Object {
-		m := &metav1.PartialObjectMetadata{}
-		m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(connection.KindConfigMap))
-		return m
-	}
 	k.Index = func(ctx context.Context, indexer client.FieldIndexer) error {
 		return indexer.IndexField(ctx, k.New(), indexConfigMap, func(o client.Object) []string {
 			if mg, ok := o.(certificate); ok && mg.Spec.ForProvider.CertificateConfigMapRef != nil {
@@ -128,16 +118,7 @@ func followConfigMaps(k *scheduling.Kind[certificate], kube client.Client) {
 			return nil
 		})
 	}
-	k.Watch = func(w scheduling.Watches) {
-		w.Add(metadata(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-			return k.Find(ctx, kube, indexConfigMap, o.GetNamespace()+"/"+o.GetName())
-		}), predicate.ResourceVersionChangedPredicate{})
-	}
-	k.InputFingerprint = func(ctx context.Context, mg certificate) string {
-		ref, m := mg.Spec.ForProvider.CertificateConfigMapRef, metadata()
-		if ref == nil || kube.Get(ctx, client.ObjectKey{Namespace: mg.GetNamespace(), Name: ref.Name}, m) != nil {
-			return ""
-		}
-		return m.GetResourceVersion()
-	}
+	k.Watches = append(k.Watches, scheduling.WatchData(connection.KindConfigMap, func(ctx context.Context, o client.Object) []reconcile.Request {
+		return k.Find(ctx, kube, indexConfigMap, o.GetNamespace()+"/"+o.GetName())
+	}))
 }

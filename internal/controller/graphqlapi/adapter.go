@@ -33,8 +33,6 @@ var (
 	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
-	_ lifecycle.RouteWatcher                     = adapter{}
-	_ lifecycle.NameChecker[managed]             = adapter{}
 )
 
 func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {

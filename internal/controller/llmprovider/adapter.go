@@ -43,8 +43,6 @@ var (
 	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
-	_ lifecycle.RouteWatcher                     = adapter{}
-	_ lifecycle.NameChecker[managed]             = adapter{}
 	_ lifecycle.DeleteChecker[object]            = adapter{}
 	_ lifecycle.UseChecker[object]               = adapter{}
 	_ lifecycle.NamesakeFinder[managed, object]  = adapter{}

@@ -129,7 +129,6 @@ func TestDroppedPolicy(t *testing.T) {
 		s.WantSuccess(mg)
 		s.Advance(time.Minute)
 		s.WantRefused(mg, v1alpha1.ReasonRefused, "spec.forProvider.globalPolicies")
-		s.WantShouldRetry(mg, false)
 		if wantUnreachable(t, s); built(s).CredentialWasLive {
 			t.Error("the key was live")
 		}

@@ -102,12 +102,12 @@ func (a adapter) Create(ctx context.Context, desired body) (*object, error) {
 	return a.Gateway.CreateLLMProviderTemplate(ctx, desired)
 }
 
-func (a adapter) Update(ctx context.Context, mg managed, desired body, observed *object) (*object, error) {
+func (a adapter) Update(ctx context.Context, _ managed, desired body, observed *object) (*object, error) {
 	updated, err := a.Gateway.UpdateLLMProviderTemplate(ctx, desired.Name, convert.KeepGroupAndVersion(desired, observed))
 	if err != nil {
 		return nil, err
 	}
-	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec, a.Identify(updated), &mg.Status.AtProvider.UpdatedAt)
+	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec)
 }
 
 func (a adapter) Delete(ctx context.Context, observed *object) error {

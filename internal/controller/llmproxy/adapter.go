@@ -41,8 +41,6 @@ var (
 	_ lifecycle.Replacer[managed, object]        = adapter{}
 	_ lifecycle.Assessor[managed, object, body]  = adapter{}
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
-	_ lifecycle.RouteWatcher                     = adapter{}
-	_ lifecycle.NameChecker[managed]             = adapter{}
 )
 
 func providers() artifact.Links[managed] {

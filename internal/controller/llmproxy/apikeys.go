@@ -19,22 +19,17 @@ package llmproxy
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -54,14 +49,6 @@ func apiKeys() rules.Reference[managed] {
 		GroupVersionKind: v1alpha1.ApiKeyGroupVersionKind,
 		New:              func() client.Object { return &v1alpha1.ApiKey{} },
 		Names:            keyNames,
-		Fingerprint: func(o client.Object) string {
-			key, ok := o.(*v1alpha1.ApiKey)
-			if !ok {
-				return ""
-			}
-			at := key.Status.AtProvider
-			return fmt.Sprint(at.ID, at.ParentID, at.Endpoint, at.IssuedAt, secretOf(key), isAbsent(key), key.GetCondition(v1alpha1.TypeApplied).Reason)
-		},
 	}
 }
 
@@ -113,19 +100,12 @@ func (a adapter) authValue(ctx context.Context, mg managed, set *gatewaysecrets.
 // ApiKey is not enough: its status has times in seconds, and so hides a second rotation in the same second.
 func watchKeySecrets(k *scheduling.Kind[managed], kube client.Reader) {
 	users := func(ctx context.Context, secret client.Object) []reconcile.Request {
-		return artifact.Requests(ctx, kube, k, func(mg managed) bool {
+		return k.Select(ctx, kube, func(mg managed) bool {
 			return slices.ContainsFunc(keyNames(mg), func(name string) bool {
 				key := &v1alpha1.ApiKey{}
 				return kube.Get(ctx, client.ObjectKey{Namespace: mg.GetNamespace(), Name: name}, key) == nil && secretOf(key).Name == secret.GetName()
 			})
 		}, client.InNamespace(secret.GetNamespace()))
 	}
-	others := k.Watch
-	k.Watch = func(w scheduling.Watches) {
-		others(w)
-		secret := &metav1.PartialObjectMetadata{}
-		secret.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind("Secret"))
-		w.Add(secret, handler.EnqueueRequestsFromMapFunc(users), predicate.ResourceVersionChangedPredicate{},
-			predicate.Funcs{CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList }})
-	}
+	k.Watches = append(k.Watches, scheduling.WatchData(connection.KindSecret, users))
 }

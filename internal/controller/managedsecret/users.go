@@ -18,9 +18,7 @@ package managedsecret
 
 import (
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -29,13 +27,11 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -117,25 +113,11 @@ func desiredBackends(user v1alpha1.SecretUser) []string {
 func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
 	for _, kind := range userKinds {
 		k.Needs = append(k.Needs, kind.GroupVersionKind)
-		rules.AddWatch(k, kind.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, user client.Object) []reconcile.Request {
-			return artifact.Requests(ctx, kube, k, func(mg managed) bool {
+		k.AddWatch(kind.New(), func(ctx context.Context, user client.Object) []reconcile.Request {
+			return k.Select(ctx, kube, func(mg managed) bool {
 				return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRefused
 			}, client.InNamespace(user.GetNamespace()))
-		}))
-	}
-	k.InputFingerprint = func(ctx context.Context, mg managed) string {
-		var pending []string
-		for _, kind := range userKinds {
-			l := kind.NewList()
-			_ = kube.List(ctx, l, client.InNamespace(mg.GetNamespace()), client.UnsafeDisableDeepCopy) // A failed read only costs a retry.
-			for _, user := range l.GetItems() {
-				if !isApplied(user) {
-					pending = append(pending, fmt.Sprint(user.GetUID(), user.GetGeneration()))
-				}
-			}
-		}
-		slices.Sort(pending)
-		return strings.Join(pending, ",")
+		}, scheduling.ReferenceChanged())
 	}
 }
 

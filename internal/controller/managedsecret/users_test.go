@@ -19,6 +19,7 @@ package managedsecret_test
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -26,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // contract: K8
@@ -56,16 +58,15 @@ func TestValueWaitsForNewBackend(t *testing.T) {
 	s.WantRefused(mg, v1alpha1.ReasonRefused, `the new upstream of Mcp "tools"`)
 	wantValue(t, s, firstValue)
 
-	blocked := s.Kind.InputFingerprint(t.Context(), mg)
+	m := s.Schedule(scenario.Scheduled(Kind))
+	m.Run(30 * time.Second)
 	send(http.MethodPut, "/mcp-proxies/tools", "https://b.example.org")
 	conditions.Set(user, conditions.Applied(""))
 	if err := s.Kube.Status().Update(t.Context(), user); err != nil {
 		t.Fatal(err)
 	}
-	if s.Kind.InputFingerprint(t.Context(), mg) == blocked {
-		t.Error("the applied edit does not end the back-off")
-	}
-	s.SettleReady(mg)
+	m.Run(time.Second)
+	s.WantReady(s.Get(mg))
 	wantValue(t, s, "key-of-b")
 }
 

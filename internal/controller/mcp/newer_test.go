@@ -39,7 +39,6 @@ func TestSpecVersions(t *testing.T) {
 	s.WantSuccess(mg)
 	s.Advance(time.Minute)
 	s.WantRefused(mg, v1alpha1.ReasonRefused, "spec.forProvider.specVersions")
-	s.WantShouldRetry(mg, false)
 
 	s.Gateway.SetVersion(emulator.Version20260924)
 	s.SettleReady(mg)

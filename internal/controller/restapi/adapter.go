@@ -40,9 +40,7 @@ var (
 	_ lifecycle.Validator[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite] = adapter{}
 	_ lifecycle.Assessor[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite]  = adapter{}
 	_ lifecycle.Diagnoser[*v1alpha1.RestApi, connection.ObservedRestAPI]                       = adapter{}
-	_ lifecycle.NameChecker[*v1alpha1.RestApi]                                                 = adapter{}
 	_ lifecycle.Replacer[*v1alpha1.RestApi, connection.ObservedRestAPI]                        = adapter{}
-	_ lifecycle.RouteWatcher                                                                   = adapter{}
 	_ lifecycle.DeleteChecker[connection.ObservedRestAPI]                                      = adapter{}
 )
 
@@ -152,14 +150,14 @@ func (a adapter) Create(ctx context.Context, desired gateway.RestAPIWrite) (*con
 	}))
 }
 
-func (a adapter) Update(ctx context.Context, mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
+func (a adapter) Update(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
 	updated, err := asObserved(a.routes().Write(desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
 		return a.Gateway.UpdateRestAPI(ctx, w.Name, convert.KeepArtifactID(w, &observed.RestAPI))
 	}))
 	if err != nil {
 		return nil, err
 	}
-	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec, a.Identify(updated), &mg.Status.AtProvider.UpdatedAt)
+	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec)
 }
 
 func (a adapter) Delete(ctx context.Context, observed *connection.ObservedRestAPI) error {

@@ -19,12 +19,12 @@ package restapi_test
 import (
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 func newPlan(planName string) *v1alpha1.SubscriptionPlan {
@@ -92,21 +92,13 @@ func TestMissingPlanDoesNotBlockDeletion(t *testing.T) {
 	s.WantObjects()
 }
 
-// The input fingerprint changes with a referenced plan, so that a waiting API is retried at once.
-//
 // contract: A3
-func TestFingerprintFollowsPlans(t *testing.T) {
+func TestRefusedAPIFollowsItsPlans(t *testing.T) {
 	mg, gold := fixture.Resource(withPlanRefs(v1alpha1.Reference{Name: "gold"})), newPlan("Gold")
-	s := fixture.StartWith(t, scenario.Options{Unrecorded: true}, mg)
-	check := func(event string, want bool, happen func()) {
-		t.Helper()
-		before := s.Kind.InputFingerprint(t.Context(), mg)
-		happen()
-		if got := s.Kind.InputFingerprint(t.Context(), mg) != before; got != want {
-			t.Errorf("%s: the fingerprint changed: %t, want %t", event, got, want)
-		}
-	}
-	check("another plan is added", false, func() { s.Add(newPlan("Silver")) })
-	check("the plan is added", true, func() { s.Add(gold) })
-	check("the plan is deployed", true, func() { deployPlan(t, s, gold) })
+	s, m := fixture.StartScheduled(t, mg)
+	m.WantLongBackoff(mg)
+	s.Add(gold)
+	deployPlan(t, s, gold)
+	m.Run(time.Second)
+	s.WantReady(s.Get(mg))
 }

@@ -19,7 +19,6 @@ package restapi
 import (
 	"cmp"
 	"context"
-	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -46,8 +45,6 @@ func (a adapter) Validate(ctx context.Context, mg *v1alpha1.RestApi, desired gat
 func (a adapter) routes() routeguard.Guard[gateway.RestAPISpec] {
 	return routeguard.Guard[gateway.RestAPISpec]{Env: a.Env, Noun: "API"}
 }
-
-func (a adapter) RoutesChanged() bool { return a.routes().Changed() }
 
 func (a adapter) checkExpressions(mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
 	if !a.Target.ExpressionsDenied {
@@ -83,19 +80,6 @@ func (a adapter) Diagnose(ctx context.Context, mg *v1alpha1.RestApi, _ *connecti
 		return nil
 	}
 	return a.routes().NameTaken(ctx, mg.Spec.ForProvider.DisplayName, mg.Spec.ForProvider.Version)
-}
-
-// NameIsFree reports whether no API at the gateway has the spec's display name and version. It returns false if
-// either contains a template expression: the gateway compares the evaluated values, which its list does not show.
-func (a adapter) NameIsFree(ctx context.Context, mg *v1alpha1.RestApi) (bool, error) {
-	p := mg.Spec.ForProvider
-	if strings.Contains(p.DisplayName+p.Version, convert.ExpressionStart) {
-		return false, nil
-	}
-	listed, err := a.Gateway.ListRestAPIs(ctx)
-	return err == nil && !slices.ContainsFunc(listed, func(api gateway.RestAPI) bool {
-		return api.Spec.DisplayName == p.DisplayName && api.Spec.Version == p.Version
-	}), err
 }
 
 // notServed says why the gateway would store an API and then fail to route it, or returns nil.

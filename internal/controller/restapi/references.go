@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -41,14 +40,6 @@ func planReferences() rules.Reference[*v1alpha1.RestApi] {
 				names = append(names, ref.Name)
 			}
 			return names
-		},
-		Fingerprint: func(o client.Object) string {
-			plan, ok := o.(*v1alpha1.SubscriptionPlan)
-			if !ok {
-				return ""
-			}
-			at := plan.Status.AtProvider
-			return strings.Join([]string{at.ID, at.PlanName, at.Endpoint}, " ")
 		},
 	}
 }

@@ -102,7 +102,6 @@ func TestSharedRouteIsNotSent(t *testing.T) {
 	s.Gateway.ResetJournal()
 	s.WantRefused(second, v1alpha1.ReasonRouteConflict, `RestApi "first" has the route GET /pay/a`)
 	s.WantWrites(0)
-	s.WantShouldRetry(second, false)
 
 	// A parameter's name does not make another route.
 	s.Edit(second, func(mg restAPI) {
@@ -148,7 +147,6 @@ func TestBlueGreen(t *testing.T) {
 	s.WantRefused(green, v1alpha1.ReasonRouteConflict)
 	wantRoute(t, s, "/pay/a", "blue")
 	s.SettleReady(blue)
-	s.WantShouldRetry(green, true)
 	s.SettleReady(green)
 	wantRoute(t, s, "/pay/a", "green")
 }
@@ -169,7 +167,6 @@ func TestSwapContexts(t *testing.T) {
 			s.WantCondition(s.Get(apis[n-1]), v1alpha1.TypeApplied, corev1.ConditionFalse, "serves no calls")
 			for i := range n {
 				mg := apis[(2*n-2-i)%n]
-				s.WantShouldRetry(mg, true)
 				s.SettleReady(mg)
 			}
 			for i, mg := range apis {
@@ -211,4 +208,27 @@ func TestExistingOverlap(t *testing.T) {
 
 	s.Gateway.Do(http.MethodDelete, "/mcp-proxies/tools", nil)
 	s.SettleReady(mg)
+}
+
+// contract: A13
+func TestWokenByWhatAnotherClientFrees(t *testing.T) {
+	for name, clash := range map[string]func(restAPI){
+		"Route": withContext("/pay"),
+		"DisplayName": func(mg restAPI) {
+			mg.Spec.ForProvider.DisplayName = routed("first", "/pay").Spec.ForProvider.DisplayName
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			first, second := routed("first", "/pay"), routed("second", "/other", clash)
+			s, m := fixture.StartScheduled(t, first)
+			m.RunOnePoll()
+			s.Edit(first, fixture.Policies(xpv2.ManagementActionObserve))
+			s.Delete(first)
+			s.Add(second)
+			m.WantLongBackoff(second)
+			s.Gateway.DeleteAPI("first")
+			m.RunOnePoll()
+			s.WantReady(s.Get(second))
+		})
+	}
 }

@@ -20,11 +20,14 @@ limitations under the License.
 package restapi
 
 import (
+	"context"
 	"iter"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -66,7 +69,13 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.RestApi] {
 	}, func(env lifecycle.Env) lifecycle.Adapter[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite] {
 		return adapter{env}
 	})
-	return retryOnNewCount(k)
+	// While an edit is not applied, the gateway's API may accept a CA that the spec no longer names.
+	k.AddWatch(&v1alpha1.Certificate{}, func(ctx context.Context, c client.Object) []reconcile.Request {
+		return k.Select(ctx, kube, func(mg *v1alpha1.RestApi) bool {
+			return mg.Status.Deployed && mg.GetCondition(xpv2.TypeSynced).Reason == xpv2.ReasonReconcileError
+		}, client.InNamespace(c.GetNamespace()))
+	}, scheduling.ReferenceChanged())
+	return k
 }
 
 func status(mg *v1alpha1.RestApi) lifecycle.Status {

@@ -92,9 +92,6 @@ func TestInvalidSpec(t *testing.T) {
 	if !s.WantRefused(mg, v1alpha1.ReasonRefused).Status.Deployed {
 		t.Error("the API no longer counts as deployed")
 	}
-	s.WantShouldRetry(mg, false)
-	s.Gateway.DeleteAPI("books")
-	s.WantShouldRetry(mg, true)
 }
 
 // contract: R6

@@ -71,9 +71,7 @@ func TestExpressionsDenied(t *testing.T) {
 	s.Advance(time.Minute)
 	_, doc := s.Gateway.Do(http.MethodGet, "/rest-apis/books", nil)
 	s.Gateway.Do(http.MethodPut, "/rest-apis/books", doc)
-	s.WantShouldRetry(mg, true)
 	wantExpressionDenied(s, mg)
-	s.WantShouldRetry(mg, false)
 
 	s.Delete(mg)
 	s.WantSuccess(mg)

@@ -17,7 +17,6 @@ limitations under the License.
 package restapi
 
 import (
-	"context"
 	"iter"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -38,17 +37,4 @@ func Reports(all iter.Seq[*v1alpha1.RestApi]) connection.APIReports {
 		}
 		return reports
 	}
-}
-
-// retryOnNewCount ends the back-off of a blocked RestApi when its number of unowned subscriptions changes.
-// Otherwise status would keep the old number while the API's update is refused.
-func retryOnNewCount(k *scheduling.Kind[*v1alpha1.RestApi]) *scheduling.Kind[*v1alpha1.RestApi] {
-	otherwise := k.ShouldRetry
-	k.ShouldRetry = func(ctx context.Context, mg *v1alpha1.RestApi, env scheduling.Environment) (bool, error) {
-		if at := &mg.Status.AtProvider; env.Gateway.UnownedOnAPI(at.ID, at.UnownedSubscriptions) != at.UnownedSubscriptions {
-			return true, nil
-		}
-		return otherwise(ctx, mg, env)
-	}
-	return k
 }

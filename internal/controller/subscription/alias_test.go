@@ -746,11 +746,9 @@ func TestUnconfirmedRecordRevealsNoIDs(t *testing.T) {
 					t.Errorf("it says: %s", said)
 				}
 			}
-			w.wantRetry("s", false)
 			if !asked {
 				// As the message advises.
 				w.edit("s", func(cr *v1alpha1.Subscription) { delete(cr.Annotations, v1alpha1.AnnotationCreateAttempt) })
-				w.wantRetry("s", true)
 				wantApplied(t, w.settle("s"))
 			}
 		})
@@ -1114,7 +1112,6 @@ func TestFirstGatewayIsBack(t *testing.T) {
 			w.AddSubscription(held, secretToken)
 			w.ResetJournal()
 			w.wait(after)
-			w.wantRetry("s", after > w.h.DriftInterval)
 			if _, err := w.reconcile("s"); err != nil || w.count(http.MethodPost) != 0 {
 				t.Errorf("%d POSTs: %v", w.count(http.MethodPost), err)
 			}
@@ -1245,16 +1242,13 @@ func TestCopyIsRevoked(t *testing.T) {
 			reason: "Nobody gives it back.", asked: v1alpha1.SubscriptionRevoked, want: "REVOKED",
 			before: func(w *world) {
 				_, _ = w.reconcile("s")
-				w.wantRetry("s", false)
 				w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
-				w.wantRetry("s", true)
 			},
 		},
 		"NotGiven": {
 			reason: "None is given at a gateway that nobody confirmed.", asked: v1alpha1.SubscriptionActive, want: "INACTIVE",
 			before: func(w *world) {
 				w.changeByHand("uid-s", map[string]any{"status": "INACTIVE"})
-				w.wantRetry("s", false)
 			},
 		},
 		"ByAnotherName": {

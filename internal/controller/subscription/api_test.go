@@ -53,7 +53,6 @@ func TestMissingAPIIsCheckedOncePerPoll(t *testing.T) {
 					if is, was := cr.GetCondition(v1alpha1.TypeApplied).Message, first.GetCondition(v1alpha1.TypeApplied).Message; is != was {
 						t.Errorf("%s says %q, was %q", name, is, was)
 					}
-					w.wantRetry(name, false)
 				}
 			}
 			if n := w.Count(asked); n != 0 {
@@ -63,8 +62,6 @@ func TestMissingAPIIsCheckedOncePerPoll(t *testing.T) {
 				// Polls have jitter.
 				w.wait(w.h.PollInterval * 9 / 10)
 				for range 2 {
-					w.wantRetry("a", false)
-					w.wantRetry("b", false)
 					cr, err := w.reconcile("b")
 					wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 				}
@@ -84,10 +81,7 @@ func TestMissingAPIIsCheckedOncePerPoll(t *testing.T) {
 			}
 
 			w.addAPI("nowhere")
-			w.wantRetry("a", false)
 			w.wait(w.h.PollInterval)
-			w.wantRetry("b", true)
-			w.wantRetry("a", true)
 			if name == "Create" {
 				wantApplied(t, w.settle("a"))
 				wantApplied(t, w.settle("b"))
@@ -148,7 +142,6 @@ func TestDeletedAPIIsCheckedOncePerPoll(t *testing.T) {
 	for n := range 3 {
 		w.wait(w.h.PollInterval)
 		for _, name := range []string{"a", "b"} {
-			w.wantRetry(name, false)
 			// The end of the back-off costs no extra request.
 			cr, err := w.reconcile(name)
 			wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
@@ -159,8 +152,6 @@ func TestDeletedAPIIsCheckedOncePerPoll(t *testing.T) {
 	}
 	w.addAPI("books")
 	w.wait(w.h.PollInterval)
-	w.wantRetry("a", true)
-	w.wantRetry("b", true)
 	for _, name := range []string{"a", "b"} {
 		if id := baselineOf(t, w.settle(name)).ID; !ids[id] {
 			t.Errorf("%s came back as %s", name, id)

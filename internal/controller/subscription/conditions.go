@@ -228,6 +228,10 @@ func (e *external) setError(ctx context.Context, err error, creating bool) error
 		}
 		return err
 	}
+	if p.Reason == v1alpha1.ReasonAPIMissing {
+		// Nothing announces an API that another client deploys. The resources that wait for it share one request.
+		scheduling.KeepPolling(ctx)
+	}
 	reported := *p
 	reported.Creating, reported.Message = creating, e.owners.WithUnowned(p.Message)
 	if p.Reason == v1alpha1.ReasonConflict || p.Reason == v1alpha1.ReasonAdoptionRefused {
@@ -244,7 +248,7 @@ func (e *external) setError(ctx context.Context, err error, creating bool) error
 		conditions.Set(e.CR, conditions.NotApplied(p.Reason, p.Message))
 		return scheduling.Blocked(p)
 	case scheduling.IsRetryAfter(err):
-		// A revocation that waits for its plan has its own retry, in place of the blocked back-off.
+		// A revocation that waits for its plan has its own retry, in place of the back-off of a refused write.
 		reported.SetConditions(e.CR)
 		return err
 	}

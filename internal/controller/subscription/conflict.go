@@ -97,7 +97,7 @@ func (e *external) checkKnownConflict(ctx context.Context, c creation, t token.T
 	if err != nil {
 		return "", err
 	}
-	e.memory.refusals.obstacles = there.Key()
+	e.awaitObstacles(ctx, c.Desired.APIID, c.Attempt.RequestedID, there)
 	if fingerprint := e.conflictFingerprint(t, there); fingerprint != e.memory.refusals.fingerprint {
 		return fingerprint, nil
 	}

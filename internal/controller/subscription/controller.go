@@ -121,11 +121,17 @@ type memory struct {
 	deleted bool
 
 	refusals refusalMemory
-	// resolvedPlan is the plan ID that the spec last resolved to.
-	resolvedPlan string
 	// hadSubscription is true once this process has seen the resource's subscription at the gateway. Until
 	// then, the records may be from a backup.
 	hadSubscription bool
+}
+
+// A refusalMemory records why a create was not sent or not accepted, so that it is tried again only after the cause changes.
+type refusalMemory struct {
+	// fingerprint identifies a create that got a 409.
+	fingerprint string
+	// nothingToTakeOver is the last search that found no subscription to take over.
+	nothingToTakeOver search
 }
 
 // memoryOf returns the memory of a resource, which only one reconcile at a time uses.

@@ -77,7 +77,10 @@ func (e *external) closeOne(ctx context.Context, id string, created *metav1.Micr
 	} else if lost {
 		return "", scheduling.Unproven()
 	}
-	live, err := e.Gateway.GetSubscription(ctx, id)
+	// Read through the cache, which then wakes the resource if another client activates the subscription.
+	read := e.Read.Live()
+	read.Second = id != at.ID
+	live, err := e.Gateway.ObserveSubscription(ctx, read, id)
 	switch {
 	case gateway.IsAbsent(err) && created != nil:
 		return closed, nil

@@ -380,20 +380,6 @@ func TestAnnotationsRemovedBeforeFirstRead(t *testing.T) {
 	}
 }
 
-// shouldRetry watches the owned subscription, even if the baseline was edited to name another.
-//
-// contract: A3, S23
-func TestShouldRetryPrefersStatus(t *testing.T) {
-	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s", application("app")))
-	b := baselineOf(t, w.settle("s"))
-	b.ID = w.byHand(byHandLike(otherToken, "app", "theirs"))
-	w.edit("s", status(v1alpha1.SubscriptionRevoked), externalName(b.ID), func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, *b) })
-	w.reconcileThrice("s")
-	w.wantRetry("s", false)
-	w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
-	w.wantRetry("s", true)
-}
-
 // Another application in the baseline blocks neither the revocation nor the deletion of the owned
 // subscription.
 //

@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -161,6 +162,8 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 		}
 	}
 	kubestore.ClearOwned(e.CR)
+	// The gateway's cache follows only the subscriptions that resources own.
+	scheduling.KeepPolling(ctx)
 	return nil, owner.ImportRefused(in.Desired.APIID, id)
 }
 
@@ -178,9 +181,6 @@ func (e *external) listForImport(ctx context.Context, api, id string) ([]gateway
 	}
 	return e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api})
 }
-
-// causeMistyped marks the problem of refuseMistyped, because other problems have the reason AdoptionRefused too.
-const causeMistyped rules.Cause = "mistyped"
 
 // refuseMistyped refuses to create a subscription under an external-name that was probably
 // meant for an import: no externalRefId asks for the ID, and the application has a subscription
@@ -217,12 +217,14 @@ func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string
 	if !unowned {
 		return nil
 	}
+	// The gateway's cache follows only the subscriptions that resources own.
+	scheduling.KeepPolling(ctx)
 	application := "without an application"
 	if d.ApplicationID != "" {
 		application = fmt.Sprintf("of application %q", d.ApplicationID)
 	}
 	return rules.Problemf(v1alpha1.ReasonAdoptionRefused, "the gateway has no subscription with the ID %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no resource owns%s; "+
-		"correct the annotation to import that subscription, or set spec.forProvider.externalRefId to the same ID to create a second subscription", id, d.APIID, application, hint).Because(causeMistyped)
+		"correct the annotation to import that subscription, or set spec.forProvider.externalRefId to the same ID to create a second subscription", id, d.APIID, application, hint)
 }
 
 // lateInitializeAgain restores the late-initialised plan and status of an import, and reports whether it did.

@@ -218,7 +218,6 @@ func TestImportedTokenLeaks(t *testing.T) {
 			wantClosedByLeak(t, w.endLeak(secretToken))
 
 			w.changeByHand(id, map[string]any{"status": "ACTIVE"})
-			w.wantRetry("s", true)
 			_, _ = w.reconcile("s")
 			w.edit("s", generated)
 			w.wantRecovered(secretToken)

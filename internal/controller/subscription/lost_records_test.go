@@ -243,23 +243,6 @@ func TestTwoEndpointsOneOwner(t *testing.T) {
 	}
 }
 
-// A resource without Create notices when the subscription in its externalRefId appears.
-//
-// contract: S18, A3
-func TestObservedAppearsLater(t *testing.T) {
-	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
-	w.add(subscription("s", application("app"), externalRef("theirs"), policies(xpv2.ManagementActionObserve)))
-	cr, err := w.reconcile("s")
-	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
-	if now, err := w.shouldRetry("s"); err != nil || now {
-		t.Errorf("it is looked at although nothing changed: %v", err)
-	}
-	w.byHand(byHandLike(secretToken, "app", "theirs"))
-	if now, err := w.shouldRetry("s"); err != nil || !now {
-		t.Errorf("it is not noticed that it is there: %v", err)
-	}
-}
-
 // The operator's annotations are removed from every owner, whatever its origin.
 //
 // contract: S20

@@ -55,7 +55,6 @@ func (e *external) resolveInputs(ctx context.Context, in spec.Inputs) (_ spec.In
 	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil {
 		return in, err
 	}
-	e.memory.resolvedPlan = in.Desired.Plan.ID
 	e.FollowAPI(in)
 	if in.RotationOpen, err = e.tokens.RestoreHandledRotation(ctx); err != nil && !in.Desired.Revokes() {
 		return in, err

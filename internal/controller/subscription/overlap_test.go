@@ -137,7 +137,6 @@ func TestStatusReachesBoth(t *testing.T) {
 		w.reconcileThrice("s")
 		w.SetSubscriptionStatus(second, "ACTIVE")
 		w.wait(2 * time.Minute)
-		w.wantRetry("s", true)
 		_, _ = w.reconcile("s")
 		w.wantWorking(false, old, current)
 

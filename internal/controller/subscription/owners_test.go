@@ -352,14 +352,8 @@ func TestImportMatchesLater(t *testing.T) {
 	w.add(subscription("s", application("app"), externalName("theirs")))
 	cr, err := w.reconcile("s")
 	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
-	if now, err := w.shouldRetry("s"); err != nil || now {
-		t.Errorf("it is reconciled although nothing changed: %v", err)
-	}
 	w.deleteByHand("theirs")
 	w.byHand(byHandLike(secretToken, "app", "theirs"))
-	if now, err := w.shouldRetry("s"); err != nil || !now {
-		t.Errorf("it is not noticed that it fits: %v", err)
-	}
 	wantApplied(t, w.settle("s"))
 }
 
@@ -381,13 +375,7 @@ func TestConflictIsRetriedOnceGone(t *testing.T) {
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, reason)
 				posts := w.count(http.MethodPost)
-				if now, err := w.shouldRetry("s"); err != nil || now {
-					t.Errorf("it is tried again although nothing changed: %v", err)
-				}
 				w.deleteByHand(stranger)
-				if now, err := w.shouldRetry("s"); err != nil || !now {
-					t.Errorf("it is not noticed that nothing is in the way: %v", err)
-				}
 				if n := w.count(http.MethodPost); n != posts {
 					t.Errorf("%d POSTs to find out", n-posts)
 				}
@@ -872,9 +860,6 @@ func TestImportOfLostResult(t *testing.T) {
 				w.add(taker)
 				cr, err := w.reconcile("taker")
 				wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
-				if wake, err := w.shouldRetry("taker"); wake || err != nil {
-					t.Errorf("it would be given it: %v", err)
-				}
 				wantApplied(t, w.settle("s"))
 				if !w.LetThrough("books", secretToken) || w.LetThrough("books", otherToken) {
 					t.Error("its token was changed")

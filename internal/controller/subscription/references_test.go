@@ -186,82 +186,6 @@ func TestReferencesElsewhere(t *testing.T) {
 	})
 }
 
-// The input fingerprint changes with the referenced resources and the ID's owners, and at no other
-// time.
-//
-// contract: A3
-func TestFingerprint(t *testing.T) {
-	w := newWorld(t, emulator.InPlace)
-	w.addRestAPI("books", "books")
-	w.addManagedPlan("gold", "")
-	label(w, &v1alpha1.RestApi{}, "books", "tier", "gold")
-	label(w, &v1alpha1.SubscriptionPlan{}, "gold", "tier", "gold")
-	selector := &v1alpha1.Selector{MatchLabels: map[string]string{"tier": "gold"}}
-	objects := map[string]*v1alpha1.Subscription{
-		"Refs": subscription("refs", planRef("gold"), externalRef("wanted"), func(cr *v1alpha1.Subscription) {
-			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: "books"}
-		}),
-		"Selectors": subscription("selectors", externalRef("wanted"), func(cr *v1alpha1.Subscription) {
-			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDSelector, cr.Spec.ForProvider.SubscriptionPlanIDSelector = nil, selector, selector
-		}),
-	}
-	now := func() map[string]string {
-		out := map[string]string{}
-		for name, cr := range objects {
-			out[name] = w.h.Kind.InputFingerprint(t.Context(), cr)
-			if again := w.h.Kind.InputFingerprint(t.Context(), cr.DeepCopy()); again != out[name] {
-				t.Errorf("%s: the same state gives %q, and then %q", name, out[name], again)
-			}
-		}
-		return out
-	}
-	before := now()
-	changes := func(what string, want bool, change func()) {
-		t.Helper()
-		change()
-		after := now()
-		for name := range objects {
-			if got := before[name] != after[name]; got != want {
-				t.Errorf("%s: %s changes: %t, want %t", name, what, got, want)
-			}
-		}
-		before = after
-	}
-	changes("nothing", false, func() {})
-	changes("a plan that has an ID", true, func() { w.deployPlan("gold", w.addPlan("Gold").ID) })
-	changes("a plan that is not referred to", false, func() { w.addManagedPlan("silver", w.addPlan("Silver").ID) })
-	changes("the spec of a plan", false, func() {
-		o := &v1alpha1.SubscriptionPlan{}
-		if err := w.kube.Get(t.Context(), clientKey("gold"), o); err != nil {
-			t.Fatal(err)
-		}
-		o.Spec.ForProvider.PlanName = "x"
-		if err := w.kube.Update(t.Context(), o); err != nil {
-			t.Fatal(err)
-		}
-	})
-	changes("an API on another gateway", true, func() {
-		o := &v1alpha1.RestApi{}
-		if err := w.kube.Get(t.Context(), clientKey("books"), o); err != nil {
-			t.Fatal(err)
-		}
-		o.Status.AtProvider.Endpoint = "https://elsewhere.example.org"
-		if err := w.kube.Status().Update(t.Context(), o); err != nil {
-			t.Fatal(err)
-		}
-	})
-	holder := subscription("holder", func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, record.Baseline{ID: "wanted"}) })
-	changes("an owner of the ID", true, func() { w.add(holder) })
-	changes("one that holds another", false, func() {
-		w.add(subscription("other", func(cr *v1alpha1.Subscription) { record.WriteBaseline(cr, record.Baseline{ID: "other"}) }))
-	})
-	changes("an owner that goes", true, func() {
-		if err := w.kube.Delete(t.Context(), holder); err != nil {
-			t.Fatal(err)
-		}
-	})
-}
-
 // A Subscription is indexed by its references, its Secrets and its ID.
 //
 // contract: S25, S26, A6
@@ -344,10 +268,8 @@ func TestNamedPlansCostNothing(t *testing.T) {
 		}
 	}
 	lists()
-	w.wantRetry("a", false)
 	w.addPlan("Gold")
 	w.wait(w.h.PollInterval + time.Second)
-	w.wantRetry("a", true)
 	for _, name := range names {
 		w.settle(name)
 	}
@@ -365,12 +287,10 @@ func TestRefusedPlanIsReplaced(t *testing.T) {
 	if _, err := w.reconcile("s"); !scheduling.IsBlocked(err) {
 		t.Fatalf("want a refusal, got %v", err)
 	}
-	w.wantRetry("s", false)
 
 	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})
 	w.addPlan("Gold")
 	w.wait(time.Minute)
-	w.wantRetry("s", true)
 }
 
 // Status does not give the applied plan a name that is another plan's by now.

@@ -150,7 +150,6 @@ func TestRevocationIsUndoneLate(t *testing.T) {
 			wantApplied(t, w.settle("s"))
 			w.changeByHand(id, map[string]any{"status": "ACTIVE"}) // It is carried out now.
 			w.wait(time.Minute)
-			w.wantRetry("s", true)
 			if _, err := w.reconcile("s"); !w.revoked() {
 				t.Fatalf("it is not revoked again: %v", err)
 			}

@@ -63,14 +63,10 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		MayOwn:   kubestore.MayOwn,
-		Occupies: occupies,
-		Awaits:   awaits,
-		Secrets:  secretNames,
-		InputFingerprint: func(ctx context.Context, cr *v1alpha1.Subscription) string {
-			return owner.Fingerprint(ctx, kube, cr) + references.WhyPlanIsClosed(ctx, kube, cr)
-		},
-		ShouldRetry:   c.shouldRetry,
+		MayOwn:        kubestore.MayOwn,
+		Occupies:      occupies,
+		Awaits:        awaits,
+		Secrets:       secretNames,
 		Due:           dueTimes,
 		Leaks:         func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable:    composable(),

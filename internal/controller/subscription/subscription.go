@@ -52,7 +52,6 @@ import (
 func (e *external) Observe(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalObservation, error) {
 	e.leaks.Store(ctx)
 	o, err := e.observe(ctx)
-	e.memory.refusals.cause = rules.CauseOf(err)
 	if err := e.finish(ctx, err, false); err != nil {
 		return managed.ExternalObservation{}, err
 	}
@@ -147,8 +146,8 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 	if gateway.IsNotFound(err) {
 		return scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", b.ID), 0)
 	}
-	if p := problemOf(err); p != nil {
-		e.noteTokenRivals(ctx, b, p.Reason)
+	if p := problemOf(err); p != nil && p.Reason == v1alpha1.ReasonConflict && b != nil && e.CR.Status.Deployed {
+		e.awaitToken(ctx, b.Fields[spec.FieldAPIID])
 	}
 	return err
 }
@@ -309,7 +308,7 @@ func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 	if err := e.checkMissedRead(c, there); err != nil {
 		return err
 	}
-	e.memory.refusals.obstacles = there.Key()
+	e.awaitObstacles(ctx, c.Desired.APIID, c.Attempt.RequestedID, there)
 
 	switch v := e.owners.DecideConflict(c.Inputs, there); {
 	case v.Ours != nil && e.owners.Reserve(v.Ours):

@@ -799,13 +799,10 @@ func TestExternalWriteWhileRefused(t *testing.T) {
 			w.edit("s", wrong)
 			cr, _ := w.reconcile("s")
 			wantTokenCondition(t, cr, corev1.ConditionTrue)
-			w.wantRetry("s", false)
 
 			w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
-			w.wantRetry("s", true)
 			cr, _ = w.reconcile("s")
 			wantTokenCondition(t, cr, corev1.ConditionUnknown)
-			w.wantRetry("s", false)
 
 			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec = spec })
 			wantTokenCondition(t, w.settle("s"), corev1.ConditionTrue)
@@ -827,7 +824,6 @@ func TestExternalWriteBeforeApplied(t *testing.T) {
 	w.reconcileThrice("s")
 	w.wait(time.Hour)
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
-	w.wantRetry("s", true)
 	w.edit("s", application("app"))
 	if w.settle("s"); !w.HoldsToken("uid-s", secretToken) {
 		t.Error("the token is not set back")
@@ -846,7 +842,6 @@ func TestTokenAfterStatusOnlyUpdate(t *testing.T) {
 			for range 2 {
 				cr, _ := w.reconcile("s")
 				wantTokenCondition(t, cr, want)
-				w.wantRetry("s", false)
 			}
 		})
 	}
@@ -862,7 +857,6 @@ func TestExternalWriteRetriesNoObserver(t *testing.T) {
 	w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken})
 	cr, _ := w.reconcile("s")
 	wantTokenCondition(t, cr, corev1.ConditionUnknown)
-	w.wantRetry("s", false)
 }
 
 // An external write while the resource lacked Update is corrected once Update is allowed.

@@ -109,7 +109,6 @@ func TestAnUnownedSubscriptionOfTheApplicationIsReported(t *testing.T) {
 			w.deleteByHand(twin)
 			w.poll("s")
 			w.wantUnowned(nil, 1)
-			w.wantRetry("s", true)
 			if cr := w.poll("s"); cr.Status.UnownedIDs != nil {
 				t.Errorf("unownedIds is still %v", cr.Status.UnownedIDs)
 			}

@@ -22,7 +22,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
@@ -154,16 +153,10 @@ func TestStatusFirst(t *testing.T) {
 				w.wantCount("apiplatform_status_only_updates_total", 1)
 				// Also if the status is changed back externally while the rest cannot be applied.
 				w.changeByHand("uid-s", map[string]any{"status": "ACTIVE"})
-				if wake, err := w.shouldRetry("s"); !wake || err != nil {
-					t.Errorf("%s A revocation that was undone does not wake it: %v", tc.reason, err)
-				}
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, tc.want)
 				if got, _ = w.Subscription("uid-s"); got.Status != string(s) {
 					t.Errorf("%s The status was set back and is %s", tc.reason, got.Status)
-				}
-				if wake, err := w.shouldRetry("s"); wake || err != nil {
-					t.Errorf("%s It is woken for nothing: %v", tc.reason, err)
 				}
 
 				tc.cure(w)
@@ -637,65 +630,6 @@ func TestLegacyPlan(t *testing.T) {
 	}
 	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanID = nil })
 	wantApplied(t, w.settle("s"))
-}
-
-// shouldRetry ends the back-off if the subscription's status changed or it was deleted, and
-// otherwise writes nothing.
-//
-// contract: A3, S23, S30
-func TestShouldRetry(t *testing.T) {
-	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), subscription("s"), subscription("never", api("nowhere")))
-	_, _ = w.reconcile("never")
-	w.settle("s")
-	expect := func(name string, want bool) {
-		t.Helper()
-		writes := w.Writes()
-		if wake, err := w.shouldRetry(name); wake != want || err != nil {
-			t.Errorf("%s is woken: %t, want %t: %v", name, wake, want, err)
-		}
-		if w.Writes() != writes {
-			t.Error("the guard writes")
-		}
-	}
-	expect("s", false)
-	expect("never", false)
-	// With an applied token, any write would end the back-off.
-	w.deleteSecret("tok")
-	_, _ = w.reconcile("s")
-	w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
-	expect("s", true)
-	w.edit("s", status(v1alpha1.SubscriptionRevoked))
-	expect("s", false)
-	// Where access would not be granted, a retry gains nothing.
-	w.edit("s", status(v1alpha1.SubscriptionActive), externalName("moved"))
-	expect("s", false)
-	w.edit("s", status(v1alpha1.SubscriptionInactive))
-	expect("s", true)
-	w.edit("s", status(v1alpha1.SubscriptionActive), externalName("uid-s"))
-	w.add(tokenSecret("tok", secretToken))
-	for range 4 {
-		w.changeByHand("uid-s", map[string]any{"status": "REVOKED"})
-		_, _ = w.reconcile("s")
-	}
-	expect("s", false)
-	w.wait(11 * time.Minute)
-	expect("s", true)
-	w.deleteByHand("uid-s")
-	expect("s", true)
-	w.edit("s", externalName("moved"))
-	expect("s", false)
-	w.edit("s", externalName("uid-s"))
-	remove := w.Inject(emulator.Always(emulator.Match{}, emulator.Status(http.StatusInternalServerError, "no")))
-	if wake, err := w.shouldRetry("s"); wake || err == nil {
-		t.Errorf("an outage wakes it: %t, %v", wake, err)
-	}
-	remove()
-	w.edit("s", func(cr *v1alpha1.Subscription) {
-		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationBaseline: `{"v":2}`})
-	})
-	if wake, _ := w.shouldRetry("s"); wake {
-		t.Error("what a newer version recorded is woken")
-	}
 }
 
 // The provider's write is not taken for external if status could not be stored afterwards, as when

@@ -444,20 +444,6 @@ func (w *world) wantCount(name string, want float64, labels ...string) {
 	}
 }
 
-// shouldRetry reports whether a Subscription's blocked back-off would end.
-func (w *world) shouldRetry(name string) (bool, error) {
-	w.t.Helper()
-	return w.h.ShouldRetry(subscription(name))
-}
-
-// wantRetry checks the result of shouldRetry.
-func (w *world) wantRetry(name string, want bool) {
-	w.t.Helper()
-	if is, err := w.shouldRetry(name); is != want || err != nil {
-		w.t.Errorf("is %s let go? %t, %v; want %t", name, is, err, want)
-	}
-}
-
 // count requests at the gateway.
 func (s testGateway) count(method string) int {
 	return s.Count(emulator.Match{Method: method, Kind: emulator.Subscriptions})

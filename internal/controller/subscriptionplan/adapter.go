@@ -43,7 +43,6 @@ var (
 	_ lifecycle.Assessor[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan, desired] = adapter{}
 	_ lifecycle.Diagnoser[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]         = adapter{}
 	_ lifecycle.LateInitializer[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan]   = adapter{}
-	_ lifecycle.NameChecker[*v1alpha1.SubscriptionPlan]                                 = adapter{}
 )
 
 // desired is a plan's spec, with the rules for the fields that the spec leaves out.

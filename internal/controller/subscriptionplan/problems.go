@@ -30,7 +30,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -92,6 +91,9 @@ func overflows(limit *int64) bool { return limit != nil && *limit > math.MaxInt3
 // nameTaken is the problem of a rename to the name of another plan.
 func (a adapter) nameTaken(ctx context.Context, mg *v1alpha1.SubscriptionPlan) *rules.Problem {
 	name, holder := mg.Spec.ForProvider.PlanName, ""
+	scheduling.Await(ctx, a.Gateway.Taken("plan "+name, func(ctx context.Context) (bool, error) {
+		return a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return p.PlanName == name })
+	}))
 	// A holder in another namespace may be another tenant. The name only improves the message, so a failed list does not matter.
 	neighbours := &v1alpha1.SubscriptionPlanList{}
 	_ = a.Kube.List(ctx, neighbours, client.InNamespace(mg.GetNamespace()))
@@ -100,12 +102,7 @@ func (a adapter) nameTaken(ctx context.Context, mg *v1alpha1.SubscriptionPlan) *
 			holder = fmt.Sprintf(", owned by SubscriptionPlan %q in the same namespace", p.GetName())
 		}
 	}
-	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another plan with the name %q%s; choose another spec.forProvider.planName", name, holder).Because(lifecycle.CauseNameTaken)
-}
-
-func (a adapter) NameIsFree(ctx context.Context, mg *v1alpha1.SubscriptionPlan) (bool, error) {
-	taken, err := a.anyPlan(ctx, func(p gateway.SubscriptionPlan) bool { return p.PlanName == mg.Spec.ForProvider.PlanName })
-	return err == nil && !taken, err
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another plan with the name %q%s; choose another spec.forProvider.planName", name, holder)
 }
 
 func (a adapter) anyPlan(ctx context.Context, matches func(gateway.SubscriptionPlan) bool) (bool, error) {

@@ -70,7 +70,7 @@ func Define[M resource.ModernManaged, P any](d lifecycle.Definition[M], fields f
 }
 
 // An Adapter implements lifecycle.Adapter except for Desired, and also lifecycle.Validator,
-// Diagnoser, Replacer, NameChecker and RouteWatcher. S is the gateway's spec.
+// Diagnoser and Replacer. S is the gateway's spec.
 type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
 
@@ -91,9 +91,6 @@ func (a Adapter[M, P, S]) calls() gateway.Artifacts[S] {
 func (a Adapter[M, P, S]) routes() routeguard.Guard[S] {
 	return routeguard.Guard[S]{Env: a.Env, Noun: a.Noun}
 }
-
-// RoutesChanged implements lifecycle.RouteWatcher.
-func (a Adapter[M, P, S]) RoutesChanged() bool { return a.routes().Changed() }
 
 // CallsFail returns a problem, for Assess, if the object shares a route with another or has the policy
 // mtls-auth. The gateway stores that policy on any kind, but asks only a REST API's callers for a certificate.
@@ -218,12 +215,6 @@ func (a Adapter[M, P, S]) Diagnose(ctx context.Context, mg M, observed *gateway.
 		return a.routes().NameTaken(ctx, p.DisplayName, p.Version)
 	}
 	return nil
-}
-
-// NameIsFree implements lifecycle.NameChecker.
-func (a Adapter[M, P, S]) NameIsFree(ctx context.Context, mg M) (bool, error) {
-	taken, err := a.nameIsTaken(ctx, mg, "")
-	return err == nil && !taken, err
 }
 
 func (a Adapter[M, P, S]) nameIsTaken(ctx context.Context, mg M, ownHandle string) (bool, error) {

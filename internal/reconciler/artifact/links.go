@@ -19,16 +19,13 @@ package artifact
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -177,54 +174,19 @@ func (l Links[M]) all(ctx context.Context, kube client.Reader) ([]resource.Manag
 	}), nil
 }
 
-// mayLeadTo counts every selector in the namespace, as the resource may have matched before it changed.
 func (l Links[M]) mayLeadTo(mg M, linked client.Object) bool {
 	return slices.ContainsFunc(l.Of(mg), func(link Link) bool {
 		if link.Handle != "" {
 			return string(link.Handle) == l.Status(linked).Handle
 		}
-		return linked.GetNamespace() == mg.GetNamespace() && (link.Ref == nil || link.Ref.Name == linked.GetName())
+		return linked.GetNamespace() == mg.GetNamespace() && (link.Ref != nil && link.Ref.Name == linked.GetName() || rules.HasLabels(linked, link.Selector))
 	})
 }
 
-// AddTo has a change of a linked resource enqueue the resources that link to it, and end their
-// blocked back-off.
+// AddTo has a change of a linked resource enqueue the resources that link to it.
 func (l Links[M]) AddTo(k *scheduling.Kind[M], kube client.Reader) {
 	k.Needs = append(k.Needs, l.GroupVersionKind)
-	watch, fingerprint := k.Watch, k.InputFingerprint
-	k.Watch = func(w scheduling.Watches) {
-		if watch != nil {
-			watch(w)
-		}
-		w.Add(l.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, linked client.Object) []reconcile.Request {
-			return Requests(ctx, kube, k, func(mg M) bool { return l.mayLeadTo(mg, linked) })
-		}), scheduling.ReferenceChanged())
-	}
-	k.InputFingerprint = func(ctx context.Context, mg M) string {
-		var text strings.Builder
-		if fingerprint != nil {
-			text.WriteString(fingerprint(ctx, mg))
-		}
-		all, _ := l.all(ctx, kube) // After a failed read the fingerprint changes, which only costs a retry.
-		for _, linked := range all {
-			if l.mayLeadTo(mg, linked) {
-				fmt.Fprintln(&text, linked.GetName(), linked.GetLabels(), l.Status(linked))
-			}
-		}
-		return text.String()
-	}
-}
-
-// Requests returns requests for the resources of a kind that match. Match must not change them.
-func Requests[M resource.ModernManaged](ctx context.Context, kube client.Reader, k *scheduling.Kind[M], match func(M) bool, opts ...client.ListOption) (requests []reconcile.Request) {
-	list := k.NewList()
-	if err := kube.List(ctx, list, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
-		return nil // The cache fails only while the provider stops.
-	}
-	for _, item := range list.GetItems() {
-		if mg, ok := item.(M); ok && match(mg) {
-			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
-		}
-	}
-	return requests
+	k.AddWatch(l.New(), func(ctx context.Context, linked client.Object) []reconcile.Request {
+		return k.Select(ctx, kube, func(mg M) bool { return l.mayLeadTo(mg, linked) })
+	}, scheduling.ReferenceChanged())
 }

@@ -25,7 +25,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -57,12 +56,12 @@ func (a Adapter[M, P, S]) Create(ctx context.Context, desired gateway.ArtifactWr
 }
 
 // Update implements lifecycle.Adapter.
-func (a Adapter[M, P, S]) Update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
-	updated, err := a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, mg, w, observed) })
+func (a Adapter[M, P, S]) Update(ctx context.Context, _ M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
+	updated, err := a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, w, observed) })
 	if err != nil {
 		return updated, explainAuthPolicy(err, desired.Spec, observed)
 	}
-	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec, a.Identify(updated), &a.Fields(mg).AtProvider.UpdatedAt)
+	return updated, lifecycle.CheckOptIns(desired.Spec, updated.Spec)
 }
 
 // explainAuthPolicy adds a likely cause to the refusal of an object's first auth with a policy. An
@@ -94,32 +93,30 @@ func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWr
 }
 
 // update replaces the object, by way of a trial if it needs one.
-func (a Adapter[M, P, S]) update(ctx context.Context, mg M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
+func (a Adapter[M, P, S]) update(ctx context.Context, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
 	if !convert.NeedsTrial(desired.Spec, observed.Spec) {
 		updated, err := a.put(ctx, desired, observed)
 		if err != nil {
 			return nil, err
 		}
-		return updated, a.checkKept(mg, desired, updated, "")
+		return updated, a.checkKept(desired, updated, "")
 	}
 	trial, err := a.put(ctx, trialOf(desired), observed)
 	if err != nil {
 		return nil, err
 	}
-	if err := a.checkKept(mg, desired, trial, ", so callers cannot reach the "+a.Noun); err != nil {
+	if err := a.checkKept(desired, trial, ", so callers cannot reach the "+a.Noun); err != nil {
 		return nil, err
 	}
 	return a.replaceTrial(connection.ForRestore(ctx), desired, trial)
 }
 
 // checkKept returns a problem if the gateway has dropped a field from a write.
-func (a Adapter[M, P, S]) checkKept(mg M, desired gateway.ArtifactWrite[S], written *gateway.Artifact[S], consequence string) error {
+func (a Adapter[M, P, S]) checkKept(desired gateway.ArtifactWrite[S], written *gateway.Artifact[S], consequence string) error {
 	dropped := convert.MissingFields(desired.Spec, written.Spec)
 	if len(dropped) == 0 {
 		return nil
 	}
-	// Otherwise this write would pass for another client's, and end the back-off at every poll.
-	a.Fields(mg).AtProvider.UpdatedAt = conditions.Seconds(a.Identify(written).UpdatedAt)
 	return rules.Problemf(v1alpha1.ReasonRefused, "the gateway does not know spec.forProvider.%s and drops it%s; upgrade the gateway, or do without the field",
 		strings.Join(dropped, " and spec.forProvider."), consequence)
 }

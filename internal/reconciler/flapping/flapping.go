@@ -73,14 +73,6 @@ func (c *Tracker) FieldsPaused(uid types.UID, generation int64, fields []string,
 	return ok && was.fields == strings.Join(fields, ",") && was.paused(generation, now)
 }
 
-// UpdatesPaused reports whether writes are paused for this generation, whichever fields were undone.
-func (c *Tracker) UpdatesPaused(uid types.UID, generation int64, now time.Time) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	was, ok := c.m[uid]
-	return ok && was.paused(generation, now)
-}
-
 func (c contest) paused(generation int64, now time.Time) bool {
 	return c.generation == generation && c.writes >= maxWrites && now.Before(c.last.Add(Pause))
 }

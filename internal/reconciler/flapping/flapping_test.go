@@ -31,11 +31,8 @@ func TestUpdatesPaused(t *testing.T) {
 		}
 		c.Wrote("u", 1, fields, now)
 	}
-	if !c.FieldsPaused("u", 1, fields, now) || !c.UpdatesPaused("u", 1, now) {
+	if !c.FieldsPaused("u", 1, fields, now) {
 		t.Error("not lost")
-	}
-	if c.UpdatesPaused("u", 2, now) || c.UpdatesPaused("v", 1, now) || c.UpdatesPaused("u", 1, now.Add(Pause)) {
-		t.Error("another generation, object or time rests")
 	}
 	if c.FieldsPaused("u", 2, fields, now) || c.FieldsPaused("u", 1, []string{"spec.b"}, now) || c.FieldsPaused("v", 1, fields, now) {
 		t.Error("another generation, field or object is not lost")

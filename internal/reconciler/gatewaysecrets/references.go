@@ -69,13 +69,6 @@ func ManagedSecrets[M resource.ModernManaged](auths func(mg M) []*v1alpha1.Auth)
 			}
 			return names
 		},
-		Fingerprint: func(o client.Object) string {
-			s, ok := o.(*v1alpha1.ManagedSecret)
-			if !ok {
-				return ""
-			}
-			return strings.Join([]string{s.Status.AtProvider.ID, s.Status.AtProvider.Endpoint, versionOf(s)}, " ")
-		},
 	}
 }
 

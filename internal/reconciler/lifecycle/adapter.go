@@ -174,20 +174,6 @@ type Diagnoser[M resource.ModernManaged, O any] interface {
 	Diagnose(ctx context.Context, mg M, observed *O, err error) *rules.Problem
 }
 
-// CauseNameTaken marks a problem that arises because another object has the unique name in the spec.
-const CauseNameTaken rules.Cause = "nameTaken"
-
-// A NameChecker ends the back-off of a resource whose unique name was taken, as soon as the name is free.
-type NameChecker[M resource.ModernManaged] interface {
-	// NameIsFree is asked while the resource is blocked by a problem with CauseNameTaken.
-	NameIsFree(ctx context.Context, mg M) (bool, error)
-}
-
-// A RouteWatcher ends the back-off of a resource whose route was taken, as soon as the route may be free.
-type RouteWatcher interface {
-	RoutesChanged() bool
-}
-
 // A Replacer is the adapter of a kind whose update replaces the whole object. Such an update erases the
 // fields that this provider does not know, such as those of a newer gateway.
 type Replacer[M resource.ModernManaged, O any] interface {

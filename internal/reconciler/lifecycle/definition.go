@@ -123,8 +123,6 @@ type memory struct {
 	contests     flapping.Tracker
 	lag          rules.ReadLag
 	whenGone     sync.Map
-	// causes has, by UID, the rules.Cause of the problem that blocks a resource.
-	causes sync.Map
 	// postponed has, by UID, the time since which a withdrawal has waited for a missing object.
 	postponed sync.Map
 }
@@ -205,13 +203,6 @@ func newKind[M resource.ModernManaged, O, D any](
 		Client: func(ctx context.Context, _ M, env scheduling.Environment) (managed.TypedExternalClient[M], error) {
 			return connect(ctx, env)
 		},
-		ShouldRetry: func(ctx context.Context, mg M, env scheduling.Environment) (bool, error) {
-			e, err := connect(ctx, env)
-			if err != nil {
-				return false, err
-			}
-			return e.shouldRetry(ctx, mg)
-		},
 		// If a later version of the provider wrote the baseline, assume that the resource owns an object.
 		MayOwn: func(mg M) bool {
 			b, err := readBaseline(orStatus, mg, def.Status(mg))
@@ -222,7 +213,6 @@ func newKind[M resource.ModernManaged, O, D any](
 			m.lastOwners.Forget(uid)
 			m.contests.Forget(uid)
 			m.lag.End(uid)
-			m.causes.Delete(uid)
 			m.postponed.Delete(uid)
 			stored, _ := m.whenGone.LoadAndDelete(uid)
 			if call, ok := stored.(func()); ok {

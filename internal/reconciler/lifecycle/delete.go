@@ -25,12 +25,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Delete deletes the object, which Observe has just found to be the resource's own.
 func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalDelete, error) {
-	return managed.ExternalDelete{}, e.report(mg, e.delete(ctx, mg, e.next))
+	return managed.ExternalDelete{}, rules.Report(mg, e.delete(ctx, mg, e.next))
 }
 
 func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) error {

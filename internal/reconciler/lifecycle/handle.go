@@ -64,7 +64,7 @@ func ByHandle[M resource.ModernManaged, O, D any](kube client.Client, def Defini
 		}
 		return []string{"handle/" + handle, "name/" + def.Name(mg)}
 	}
-	rules.AddWatch(k, def.New(), enqueuePredecessors(kube, &def))
+	watchSuccessors(k, kube, &def)
 	return k
 }
 

@@ -22,22 +22,15 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // A gateway that starts with an image that lacks a policy's major version serves the routes without that
 // policy, and refuses every update that names it. See collectAPIPolicies in
 // https://github.com/wso2/api-platform/blob/main/gateway/gateway-controller/pkg/transform/restapi.go.
-
-const causePolicySkipped rules.Cause = "PolicySkipped"
 
 // A policyHolder is an observed artifact.
 type policyHolder interface {
@@ -69,9 +62,11 @@ func (e *external[M, O, D]) handleLostPolicy(ctx context.Context, mg M, s step[M
 		// The edit has added the policy, so the stored policies still run.
 		return refusal
 	}
-	p := e.rejection(refusal).Because(causePolicySkipped)
+	p := e.rejection(refusal)
 	p.Message = fmt.Sprintf("the gateway serves the %s without %s, which its image lacks, so callers may pass unchecked; "+
 		"name a policy version that the image has, or run an image that has this version; %s", e.def.Noun, strings.Join(skipped, " and "), p.Message)
+	// The reason Unavailable would suggest that no call passes.
+	p.ReadyReason = v1alpha1.ReasonPolicySkipped
 	// The image can change without the provider noticing.
 	p.RetryWithin = e.Options.PollInterval
 	return p
@@ -96,11 +91,4 @@ func (e *external[M, O, D]) undeployWithoutPolicies(ctx context.Context, mg M, s
 	e.Recorder.Event(mg, event.Normal(events.ReasonUpdated, fmt.Sprintf("Undeployed the %s without its policies, because the gateway refuses one of them", e.def.Noun)))
 	e.adapter.SetAtProvider(mg, updated, e.provenance(s.observation, s.origin))
 	return true, nil
-}
-
-// markSkippedPolicy replaces the reason Unavailable, which would suggest that no call passes.
-func markSkippedPolicy(mg resource.Managed, err error) {
-	if rules.CauseOf(err) == causePolicySkipped {
-		conditions.Set(mg, conditions.New(xpv2.TypeReady, corev1.ConditionFalse, v1alpha1.ReasonPolicySkipped, err.Error()))
-	}
 }

@@ -67,7 +67,7 @@ func ByName[M resource.ModernManaged, O, D any](kube client.Client, def Definiti
 		}
 		return nil
 	})
-	rules.AddWatch(k, def.New(), enqueuePredecessors(kube, &def))
+	watchSuccessors(k, kube, &def)
 	return k
 }
 

@@ -22,12 +22,12 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -66,20 +66,22 @@ func (s nameScheme[M, O, D]) inherit(mg M, o observation[M, O]) {
 	s.adapter.Inherit(mg, o.predecessor, lateInitialized)
 }
 
-// enqueuePredecessors enqueues a deleted resource as soon as a successor's status names its object, so that
+// watchSuccessors enqueues a deleted resource as soon as a successor's status names its object, so that
 // the deleted resource drops its finalizer without waiting for its back-off.
-func enqueuePredecessors[M resource.ModernManaged](kube client.Reader, def *Definition[M]) handler.EventHandler {
+func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube client.Reader, def *Definition[M]) {
 	idOf := func(o client.Object) string {
 		if mg, ok := o.(M); ok {
 			return def.Status(mg).ID
 		}
 		return ""
 	}
-	return handler.Funcs{UpdateFunc: func(ctx context.Context, e ctrlevent.UpdateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-		if id := idOf(e.ObjectNew); id != "" && id != idOf(e.ObjectOld) {
-			for _, request := range beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: id}) {
-				q.Add(request)
-			}
-		}
-	}}
+	k.AddWatch(def.New(), func(ctx context.Context, o client.Object) []reconcile.Request {
+		return beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: idOf(o)})
+	}, predicate.Funcs{
+		CreateFunc: func(ctrlevent.CreateEvent) bool { return false },
+		UpdateFunc: func(e ctrlevent.UpdateEvent) bool {
+			return idOf(e.ObjectNew) != "" && idOf(e.ObjectNew) != idOf(e.ObjectOld)
+		},
+		DeleteFunc: func(ctrlevent.DeleteEvent) bool { return false },
+	})
 }

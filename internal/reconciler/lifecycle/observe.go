@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // An external is the client for one reconcile of one managed resource.
@@ -77,14 +78,14 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 	o, err := e.observe(ctx, mg, e.Target, e.Read)
 	e.seen = o
 	if err != nil {
-		return managed.ExternalObservation{}, e.report(mg, e.warnOfWithdrawal(ctx, mg, err))
+		return managed.ExternalObservation{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	s, err := e.act(ctx, mg, o)
 	if err != nil {
-		return managed.ExternalObservation{}, e.report(mg, e.warnOfWithdrawal(ctx, mg, err))
+		return managed.ExternalObservation{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	e.next = e.planned(mg, s)
-	return e.next.result(e.Policies.ShouldCreate()), e.report(mg, nil)
+	return e.next.result(e.Policies.ShouldCreate()), nil
 }
 
 // Disconnect does nothing: connections are shared.
@@ -109,6 +110,8 @@ func (e *external[M, O, D]) observe(ctx context.Context, mg M, at gatewayidentit
 func (e *external[M, O, D]) act(ctx context.Context, mg M, o observation[M, O]) (step[M, O, D], error) {
 	switch o.action {
 	case refuse:
+		// The verdict rests on more than the cached object: on other resources, and on the gateway's ID.
+		scheduling.KeepPolling(ctx)
 		return step[M, O, D]{}, e.refuse(ctx, mg, o)
 	case ignore:
 		if meta.WasDeleted(mg) {

@@ -22,11 +22,9 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -56,11 +54,8 @@ func (e *external[M, O, D]) checkErasure(mg M, o observation[M, O], origin v1alp
 	if !ok || len(paths) == 0 || !e.Policies.ShouldUpdate() || r.UnknownFieldsPolicy(mg) == v1alpha1.UnknownFieldsErase {
 		return nil
 	}
-	p := rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that the spec does not set, and that an update would erase: %s; "+
+	return rules.Problemf(v1alpha1.ReasonRefused, "the %s %q at the gateway has fields that the spec does not set, and that an update would erase: %s; "+
 		"add them to spec.forProvider if this provider supports them, or set spec.unknownFields to Erase if the %[1]s can do without them", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))
-	// Poll, because no watch event reports that somebody has removed the fields at the gateway.
-	p.RetryWithin = e.Options.PollInterval
-	return p
 }
 
 // sendUpdate updates the object, and warns first if the update erases unknown fields. A warning after the request
@@ -77,16 +72,12 @@ func (e *external[M, O, D]) warnOfErasure(mg M, o observation[M, O], paths []str
 		"add them to spec.forProvider if this provider supports them, or else set them at the gateway again", e.def.Noun, o.identity.ID, strings.Join(paths, ", "))))
 }
 
-// CheckOptIns returns a problem if the gateway accepted an update but dropped an opt-in field. It then also
-// stores the update's time in status. Otherwise shouldRetry would mistake the update for another client's
-// write, and end the back-off at every poll.
-func CheckOptIns[S any](desired, written S, id Identity, updatedAt **metav1.Time) error {
-	why := convert.DroppedOptIns(desired, written)
-	if why == "" {
-		return nil
+// CheckOptIns returns a problem if the gateway accepted an update but dropped an opt-in field.
+func CheckOptIns[S any](desired, written S) error {
+	if why := convert.DroppedOptIns(desired, written); why != "" {
+		return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 	}
-	*updatedAt = conditions.Seconds(id.UpdatedAt)
-	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
+	return nil
 }
 
 // asDifferences marks unknown fields for the Drifted condition, since they cause no update.

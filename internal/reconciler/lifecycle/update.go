@@ -33,7 +33,7 @@ import (
 
 // Update applies the spec to the object.
 func (e *external[M, O, D]) Update(ctx context.Context, mg M) (managed.ExternalUpdate, error) {
-	return managed.ExternalUpdate{}, e.report(mg, e.warnOfWithdrawal(ctx, mg, e.update(ctx, mg, e.next)))
+	return managed.ExternalUpdate{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, e.update(ctx, mg, e.next)))
 }
 
 func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) error {
@@ -42,6 +42,11 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 		return err
 	}
 	updated, err := e.sendUpdate(request, mg, s)
+	if _, isProblem := errors.AsType[*rules.Problem](err); isProblem {
+		// The gateway may have accepted the update and dropped a field. Read the result now. Otherwise the next
+		// list would report it as a change, which would have the update repeated at every poll.
+		_, _ = e.observeOwn(ctx, mg, s.observation, e.Read)
+	}
 	if gateway.MayLackPolicy(err) {
 		err = e.handleLostPolicy(request, mg, s, err)
 	}

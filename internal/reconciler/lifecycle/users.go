@@ -24,11 +24,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -45,9 +43,9 @@ type User struct {
 func addUsers[M resource.ModernManaged](k *scheduling.Kind[M], kube client.Reader, users ...User) {
 	for _, u := range users {
 		k.Needs = append(k.Needs, u.GroupVersionKind)
-		rules.AddWatch(k, u.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, _ client.Object) []reconcile.Request {
+		k.AddWatch(u.New(), func(ctx context.Context, _ client.Object) []reconcile.Request {
 			return beingDeleted(ctx, kube, k.NewList())
-		}), predicate.Funcs{
+		}, predicate.Funcs{
 			CreateFunc: func(ctrlevent.CreateEvent) bool { return false },
 			UpdateFunc: func(e ctrlevent.UpdateEvent) bool {
 				was := u.Uses(e.ObjectOld)

@@ -63,7 +63,6 @@ func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
 		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
 	}
 	e.Recorder.Event(mg, event.Normal(events.ReasonUpdated, fmt.Sprintf("Sent an update that only ends %s; the rest of the %s is unchanged", w.Ends, e.def.Noun)))
-	// Otherwise shouldRetry would take this write for another client's.
 	e.adapter.SetAtProvider(mg, updated, e.provenance(o, origin))
 	return nil
 }

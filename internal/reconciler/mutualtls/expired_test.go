@@ -22,7 +22,6 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 )
@@ -110,9 +109,11 @@ func TestExpiredCertificateNoticesTheLossOfItsBundle(t *testing.T) {
 	w.apply(expired)
 	w.Advance(time.Hour)
 	w.settle()
-	wantShouldRetry(w, certificate.Kind, expired, false)
+	m := w.schedule()
+	m.WantLongBackoff(expired)
 	w.Gateway.Clear()
-	wantShouldRetry(w, certificate.Kind, expired, true)
-	w.settle()
-	wantShouldRetry(w, certificate.Kind, expired, false)
+	m.RunOnePoll()
+	if w.must(w.Kube.Get(t.Context(), keyOf(expired), expired)); expired.Status.AtProvider.ID != "" {
+		t.Error("status still names the bundle")
+	}
 }

@@ -64,14 +64,6 @@ func Certificates[M resource.ModernManaged](specOf func(M) Spec) rules.Reference
 			}
 			return names
 		},
-		Fingerprint: func(o client.Object) string {
-			c, ok := o.(*v1alpha1.Certificate)
-			if !ok {
-				return ""
-			}
-			at := c.Status.AtProvider
-			return fmt.Sprintln(at.AllEntries(), at.Usage, at.Endpoint, at.Fingerprint, at.NotAfter, at.ValidUntil)
-		},
 	}
 }
 

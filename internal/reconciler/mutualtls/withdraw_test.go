@@ -31,7 +31,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
@@ -339,13 +338,12 @@ func TestWithdrawalEndsTheBackOff(t *testing.T) {
 		refuseEdit(&api.Spec.ForProvider)
 		api.Spec.ForProvider.Policies = nil
 	})
-	wantRetry := func(want bool) { t.Helper(); wantShouldRetry(w, restapi.Kind, api, want) }
-	wantRetry(false)
-	w.resources = w.resources[:1]
+	m := w.schedule()
+	m.WantLongBackoff(api)
 	w.setSource(partners, certtest.CA("good"))
-	wantRetry(true)
-	w.Reconcile["RestApi"](keyOf(api))
-	wantRetry(false)
+	m.Run(10 * time.Second)
+	w.wantCall("stolen", http.StatusUnauthorized)
+	w.wantCall("good", http.StatusOK)
 }
 
 // contract: M7

@@ -22,7 +22,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -36,7 +35,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -183,17 +181,10 @@ func (w *world) wantCall(issuer string, status int) emulator.Answer {
 	return got
 }
 
-// wantShouldRetry checks whether a blocked resource leaves its back-off, which settle knows nothing of.
-func wantShouldRetry[T resource.ModernManaged](w *world, kind func(client.Client) *scheduling.Kind[T], mg T, want bool) {
-	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), keyOf(mg), mg))
-	got, err := kind(w.Kube).ShouldRetry(w.t.Context(), mg, scheduling.Environment{
-		Gateway: w.Connection(), Kube: w.Kube, Policies: managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies()),
-		Options: scheduling.Options{Clock: w.Clock, ClusterID: scenario.ClusterID},
-	})
-	if got != want || err != nil {
-		w.t.Fatalf("ShouldRetry returns %t and %v for %s, want %t", got, err, mg.GetName(), want)
-	}
+// schedule restarts the provider with its scheduler, which settle knows nothing of.
+func (w *world) schedule() *scenario.Manager {
+	w.resources = nil
+	return w.Schedule(scenario.Scheduled(certificate.Kind), scenario.Scheduled(restapi.Kind))
 }
 
 func keyOf(o client.Object) client.ObjectKey { return client.ObjectKeyFromObject(o) }

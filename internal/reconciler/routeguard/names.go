@@ -19,23 +19,38 @@ package routeguard
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// NameTaken returns the problem of a write that the gateway has refused for its display name and version.
+// NameTaken returns the problem of a write that the gateway has refused for its display name and version. It has
+// the write repeated once the name is free.
 func (g Guard[S]) NameTaken(ctx context.Context, displayName, version string) *rules.Problem {
-	// The holder only improves the message, so a failed list does not matter.
-	listed, _ := gateway.ArtifactsOf[S](g.Gateway.Client).List(ctx)
-	for _, other := range listed {
-		if s := other.Spec.Summary(); s.DisplayName == displayName && s.Version == version {
-			return g.nameTakenBy(other.Metadata)
+	artifacts := gateway.ArtifactsOf[S](g.Gateway.Client)
+	findHolder := func(ctx context.Context) (gateway.Metadata, error) {
+		listed, err := artifacts.List(ctx)
+		for _, other := range listed {
+			if s := other.Spec.Summary(); s.DisplayName == displayName && s.Version == version {
+				return other.Metadata, nil
+			}
 		}
+		return gateway.Metadata{}, err
 	}
-	return g.nameTakenBy(gateway.Metadata{})
+	// The gateway compares the values of template expressions, which its list does not show.
+	if !strings.Contains(displayName+version, convert.ExpressionStart) {
+		scheduling.Await(ctx, g.Gateway.Taken(fmt.Sprintf("%s %q %q", artifacts.Kind(), displayName, version), func(ctx context.Context) (bool, error) {
+			holder, err := findHolder(ctx)
+			return holder.Name != "", err
+		}))
+	}
+	// The holder only improves the message, so a failed list does not matter.
+	holder, _ := findHolder(ctx)
+	return g.nameTakenBy(holder)
 }
 
 func (g Guard[S]) nameTakenBy(other gateway.Metadata) *rules.Problem {
@@ -49,5 +64,5 @@ func (g Guard[S]) nameTakenBy(other gateway.Metadata) *rules.Problem {
 		holder = fmt.Sprintf(" (the handle %q, which no resource owns)", other.Name)
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version%s; change the displayName or the version, "+
-		"or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", g.Noun, holder).Because(lifecycle.CauseNameTaken)
+		"or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", g.Noun, holder)
 }

@@ -96,9 +96,6 @@ func (g Guard[S]) Assess(ctx context.Context, observed *gateway.Artifact[S]) *ru
 	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls can get the backend and the policies of either; %s", other, c.Route, remedy)
 }
 
-// Changed reports whether another artifact has gained or lost one of the routes since the last check.
-func (g Guard[S]) Changed() bool { return g.routes().Changed() }
-
 func change[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (desired gateway.Routed, added []gateway.Route) {
 	if desired = w.Routed(); observed == nil {
 		return desired, routing.Added(desired, nil)

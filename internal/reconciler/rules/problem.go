@@ -17,6 +17,7 @@ limitations under the License.
 package rules
 
 import (
+	"cmp"
 	"fmt"
 	"time"
 
@@ -27,7 +28,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
@@ -39,8 +39,8 @@ type Problem struct {
 	Reason  xpv2.ConditionReason
 	Message string
 
-	// Cause tells problems with the same Reason apart, so that no decision reads Message. Optional.
-	Cause Cause
+	// ReadyReason replaces the reason Unavailable of the Ready condition. Optional.
+	ReadyReason xpv2.ConditionReason
 
 	// Creating leaves Ready at Creating, where other problems set it to Unavailable.
 	Creating bool
@@ -55,9 +55,6 @@ type Problem struct {
 	outlook progress.Outlook
 }
 
-// A Cause is a kind of problem that ShouldRetry checks in a way of its own. Users do not see it.
-type Cause string
-
 // Problemf returns a Problem with a formatted message.
 func Problemf(reason xpv2.ConditionReason, format string, args ...any) *Problem {
 	return &Problem{Reason: reason, Message: fmt.Sprintf(format, args...)}
@@ -68,19 +65,13 @@ func (p *Problem) Error() string { return p.Message }
 // SetConditions shows the problem on a managed resource.
 func (p *Problem) SetConditions(mg resource.Managed) {
 	ready := xpv2.Unavailable().WithMessage(p.Message)
+	ready.Reason = cmp.Or(p.ReadyReason, ready.Reason)
 	if p.Creating {
 		// Crossplane sets Creating without a message, so adding one would make the condition flap.
 		ready = xpv2.Creating()
 	}
 	conditions.Set(mg, p.Conditions...)
 	conditions.Set(mg, conditions.NotApplied(p.Reason, p.Message), ready)
-}
-
-// Because returns a copy of the problem with a cause.
-func (p *Problem) Because(cause Cause) *Problem {
-	c := *p
-	c.Cause = cause
-	return &c
 }
 
 // Final returns a copy of the problem that, as a reconcile's error, fails a deployment at once. Use it only if
@@ -111,14 +102,6 @@ func (p *Problem) Harmful() *Problem {
 // Outlook says whether the problem can end without an edit.
 func (p *Problem) Outlook() progress.Outlook { return p.outlook }
 
-// CauseOf returns the Cause of a Problem, or "" for any other error.
-func CauseOf(err error) Cause {
-	if p := (*Problem)(nil); errors.As(err, &p) {
-		return p.Cause
-	}
-	return ""
-}
-
 // WhileCreating returns a copy of the problem with Creating set as given.
 func (p *Problem) WhileCreating(creating bool) *Problem {
 	c := *p
@@ -128,7 +111,7 @@ func (p *Problem) WhileCreating(creating bool) *Problem {
 
 // Contested is the problem of a resource whose writes another client keeps undoing.
 func Contested(c xpv2.Condition) *Problem {
-	return &Problem{Reason: v1alpha1.ReasonRefused, Message: c.Message, RetryWithin: flapping.Pause, Conditions: []xpv2.Condition{c}}
+	return &Problem{Reason: v1alpha1.ReasonRefused, Message: c.Message, Conditions: []xpv2.Condition{c}}
 }
 
 // Denied returns the problem of a Secret or ConfigMap that the provider may not use, or nil for any other error. Its
@@ -153,7 +136,7 @@ func Unavailable(err error) error {
 }
 
 // Report sets the conditions that follow from an error, and returns the error to give to
-// Crossplane's reconciler. A Problem puts the resource into blocked back-off.
+// Crossplane's reconciler. A Problem becomes a scheduling.Blocked error.
 func Report(mg resource.Managed, err error) error {
 	if p := Denied(err); p != nil || errors.As(err, &p) {
 		p.SetConditions(mg)

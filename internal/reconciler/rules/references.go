@@ -20,17 +20,15 @@ import (
 	"cmp"
 	"context"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"k8s.io/apimachinery/pkg/labels"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -53,28 +51,16 @@ type Reference[M resource.ModernManaged] struct {
 	// name takes precedence. A selector needs NewList.
 	NameOrSelector func(mg M) (*v1alpha1.Reference, *v1alpha1.Selector)
 	NewList        func() resource.ManagedList
-
-	// Fingerprint returns the values of a referenced object that the desired state depends on.
-	// A change ends the blocked back-off of the resources that name or select the object.
-	Fingerprint func(referenced client.Object) string
 }
 
-// AddReferences gives a kind the indexes, watches and fingerprints that follow from its references.
+// AddReferences gives a kind the indexes and watches that follow from its references.
 func AddReferences[M resource.ModernManaged](k *scheduling.Kind[M], kube client.Reader, references ...Reference[M]) {
 	for _, r := range references {
 		k.Needs = append(k.Needs, r.GroupVersionKind)
 		AddIndex(k, r.index(), r.indexKeys)
-		AddWatch(k, r.New(), handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+		k.AddWatch(r.New(), func(ctx context.Context, o client.Object) []reconcile.Request {
 			return r.referrers(ctx, kube, k, o)
-		}), scheduling.ReferenceChanged())
-
-		others := k.InputFingerprint
-		k.InputFingerprint = func(ctx context.Context, mg M) string {
-			if others == nil {
-				return r.fingerprints(ctx, kube, mg)
-			}
-			return others(ctx, mg) + r.fingerprints(ctx, kube, mg)
-		}
+		}, scheduling.ReferenceChanged())
 	}
 }
 
@@ -142,16 +128,6 @@ func (r Reference[M]) selected(ctx context.Context, kube client.Reader, mg M, s 
 	return found, nil
 }
 
-func (r Reference[M]) fingerprints(ctx context.Context, kube client.Reader, mg M) string {
-	// After a failed read the fingerprint changes, which only costs a retry.
-	found, _ := r.read(ctx, kube, mg)
-	var all strings.Builder
-	for _, o := range found {
-		all.WriteString(r.GroupVersionKind.Kind + "/" + o.GetName() + " " + r.Fingerprint(o) + "\n")
-	}
-	return all.String()
-}
-
 func (r Reference[M]) index() string { return "references." + r.GroupVersionKind.Kind }
 
 func (r Reference[M]) indexKeys(mg M) (keys []string) {
@@ -165,12 +141,20 @@ func (r Reference[M]) indexKeys(mg M) (keys []string) {
 	return keys
 }
 
-// referrers returns requests for the resources that name an object, and for all resources in its
-// namespace that select its kind, as the object may have matched before it changed.
+// referrers returns requests for the resources that name an object, or select its labels.
 func (r Reference[M]) referrers(ctx context.Context, kube client.Reader, k *scheduling.Kind[M], o client.Object) []reconcile.Request {
+	selects := func(mg M) bool {
+		_, selector := r.targets(mg)
+		return HasLabels(o, selector)
+	}
 	return append(
 		k.Find(ctx, kube, r.index(), o.GetNamespace()+"/"+o.GetName()),
-		k.Find(ctx, kube, r.index(), o.GetNamespace()+"/"+anyName)...)
+		k.Select(ctx, kube, selects, client.MatchingFields{r.index(): o.GetNamespace() + "/" + anyName})...)
+}
+
+// HasLabels reports whether an object has the labels of a selector, which may be nil.
+func HasLabels(o client.Object, s *v1alpha1.Selector) bool {
+	return s != nil && labels.SelectorFromValidatedSet(s.MatchLabels).Matches(labels.Set(o.GetLabels()))
 }
 
 // AddIndex adds a field index to those that a kind has.
@@ -188,16 +172,5 @@ func AddIndex[M resource.ModernManaged](k *scheduling.Kind[M], name string, valu
 			}
 			return nil
 		}), "cannot add the index %s", name)
-	}
-}
-
-// AddWatch adds a watch to those that a kind has.
-func AddWatch[M resource.ModernManaged](k *scheduling.Kind[M], o client.Object, h handler.EventHandler, p ...predicate.Predicate) {
-	others := k.Watch
-	k.Watch = func(w scheduling.Watches) {
-		if others != nil {
-			others(w)
-		}
-		w.Add(o, h, p...)
 	}
 }

@@ -44,7 +44,6 @@ func planReference() Reference[*v1alpha1.Subscription] {
 		NameOrSelector: func(mg *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
 			return mg.Spec.ForProvider.SubscriptionPlanIDRef, mg.Spec.ForProvider.SubscriptionPlanIDSelector
 		},
-		Fingerprint: func(o client.Object) string { return o.GetAnnotations()["id"] },
 	}
 }
 
@@ -217,7 +216,7 @@ func TestResolveWhileReadsFail(t *testing.T) {
 	}
 }
 
-// A changed resource enqueues the resources of its namespace that name it or select its kind.
+// A changed resource enqueues the resources of its namespace that name it or select its labels.
 //
 // contract: S25
 func TestReferrers(t *testing.T) {
@@ -226,58 +225,16 @@ func TestReferrers(t *testing.T) {
 		referrer(metadata("names", ""), a, nil),
 		referrer(metadata("selects", ""), nil, selector),
 		referrer(metadata("names-another", ""), &v1alpha1.Reference{Name: "b"}, selector),
+		referrer(metadata("selects-another", ""), nil, &v1alpha1.Selector{MatchLabels: map[string]string{"other": "label"}}),
 		referrer(metadata("has-no-plan", ""), nil, nil),
 		inOtherNamespace(referrer(metadata("names-elsewhere", ""), a, nil)),
 		inOtherNamespace(referrer(metadata("selects-elsewhere", ""), nil, selector)),
 	)
 	var got []string
-	for _, request := range planReference().referrers(t.Context(), kube, referringKind(), unlabelled(goldPlan("a", ""))) {
+	for _, request := range planReference().referrers(t.Context(), kube, referringKind(), goldPlan("a", "")) {
 		got = append(got, request.Name)
 	}
 	if diff := cmp.Diff([]string{"names", "selects"}, got); diff != "" {
 		t.Errorf("referrers(...): -want, +got:\n%s", diff)
-	}
-}
-
-// The input fingerprint changes with the named or selected resources, and with no others.
-//
-// contract: A3
-func TestReferenceFingerprint(t *testing.T) {
-	deployed := func(o client.Object) client.Object {
-		o.SetAnnotations(map[string]string{"id": "1"})
-		return o
-	}
-	fingerprint := func(t *testing.T, mg *v1alpha1.Subscription, plans ...client.Object) string {
-		t.Helper()
-		k := referringKind()
-		AddReferences(k, cacheOf(t, plans...), planReference())
-		return k.InputFingerprint(t.Context(), mg)
-	}
-	type changes struct{ Name, Selector bool }
-	cases := map[string]struct {
-		reason string
-		// plans replace the single plan "a".
-		plans []client.Object
-		want  changes
-	}{
-		"Unchanged":  {reason: "The same plan gives the same fingerprint.", plans: []client.Object{goldPlan("a", "")}},
-		"Unrelated":  {reason: "A plan that is neither named nor selected is ignored.", plans: []client.Object{goldPlan("a", ""), unlabelled(goldPlan("b", ""))}},
-		"Deployed":   {reason: "The declared values count.", plans: []client.Object{deployed(goldPlan("a", ""))}, want: changes{Name: true, Selector: true}},
-		"Deleted":    {reason: "A missing plan differs from a plan without values.", want: changes{Name: true, Selector: true}},
-		"Unlabelled": {reason: "Labels matter to a selector only.", plans: []client.Object{unlabelled(goldPlan("a", ""))}, want: changes{Selector: true}},
-		"Replaced":   {reason: "Another plan with the same values is a change.", plans: []client.Object{goldPlan("b", "")}, want: changes{Name: true, Selector: true}},
-	}
-	names := referrer(metadata("s", ""), &v1alpha1.Reference{Name: "a"}, nil)
-	selects := referrer(metadata("s", ""), nil, &v1alpha1.Selector{MatchLabels: gold()})
-	for name, tc := range cases {
-		t.Run(name, func(t *testing.T) {
-			got := changes{
-				Name:     fingerprint(t, names, goldPlan("a", "")) != fingerprint(t, names, tc.plans...),
-				Selector: fingerprint(t, selects, goldPlan("a", "")) != fingerprint(t, selects, tc.plans...),
-			}
-			if diff := cmp.Diff(tc.want, got); diff != "" {
-				t.Errorf("%s\nInputFingerprint(...) changes: -want, +got:\n%s", tc.reason, diff)
-			}
-		})
 	}
 }

@@ -24,14 +24,8 @@ import (
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/client-go/util/workqueue"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
-	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/apiutil"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 	"sigs.k8s.io/controller-runtime/pkg/source"
 )
 
@@ -171,26 +165,16 @@ func (i absentIndexer) IndexField(ctx context.Context, o client.Object, field st
 	})
 }
 
-// Watches lets a kind add its own watches to the common ones.
-type Watches struct {
-	builder *builder.Builder
-	absent  *InactiveKinds
-	scheme  *runtime.Scheme
-	cache   cache.Cache
-}
-
-// Add watches a kind, starting when that kind is served.
-func (w Watches) Add(o client.Object, h handler.EventHandler, p ...predicate.Predicate) {
-	if _, absent := w.absent.includes(w.scheme, o); !absent {
-		w.builder.Watches(o, h, builder.WithPredicates(p...))
-		return
+// startWhenServed postpones the watch of an absent kind until its CRD appears.
+func (a *InactiveKinds) startWhenServed(scheme *runtime.Scheme, o client.Object, watch source.Source) source.Source {
+	if _, absent := a.includes(scheme, o); !absent {
+		return watch
 	}
-	src := source.Kind(w.cache, o, h, p...)
-	w.builder.WatchesRawSource(source.Func(func(ctx context.Context, queue workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		return w.absent.whenServed(w.scheme, o, func(a *deferredSetup) *[]func() error { return &a.watches }, func() error {
-			return src.Start(ctx, queue)
+	return source.Func(func(ctx context.Context, queue Queue) error {
+		return a.whenServed(scheme, o, func(a *deferredSetup) *[]func() error { return &a.watches }, func() error {
+			return watch.Start(ctx, queue)
 		})
-	}))
+	})
 }
 
 // Get reads an object. It returns NotFound for an absent kind.

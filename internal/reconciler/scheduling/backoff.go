@@ -19,42 +19,61 @@ package scheduling
 import (
 	"math/rand/v2"
 	"time"
-
-	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/util/workqueue"
 )
 
-// A backoff is an exponential delay per managed resource. The work queue's own back-off does not
+// maxBlocked is the longest wait before a refused write is repeated.
+const maxBlocked = 600 * time.Second
+
+// A backoff has the last delays of one managed resource. The work queue's own back-off does not
 // serve, because every RequeueAfter resets it, including those that rate limiting causes under
 // load.
 type backoff struct {
-	delays workqueue.TypedRateLimiter[types.UID]
-	// doublings is how often the delay doubles from one try to the next.
-	doublings int
+	failure, requeue time.Duration
+	problem          lastProblem
 }
 
-// newFailureBackoff returns the back-off for transient errors.
-func newFailureBackoff() *backoff {
-	return &backoff{delays: workqueue.NewTypedItemExponentialFailureRateLimiter[types.UID](time.Second, time.Minute), doublings: 1}
+// afterFailure returns the delay after a transient error.
+func (b *backoff) afterFailure() time.Duration {
+	b.failure = min(max(2*b.failure, time.Second), time.Minute)
+	return b.failure
 }
 
-// newRequeueBackoff returns the back-off for requeues that the runtime requests without an error.
-func newRequeueBackoff() *backoff {
-	return &backoff{delays: workqueue.NewTypedItemExponentialFailureRateLimiter[types.UID](10*time.Millisecond, time.Minute), doublings: 2}
+// afterRequeue returns the delay of a requeue that the runtime requests without an error.
+func (b *backoff) afterRequeue() time.Duration {
+	b.requeue = min(max(4*b.requeue, 10*time.Millisecond), time.Minute)
+	return b.requeue
 }
 
-// next returns the next delay.
-func (b *backoff) next(uid types.UID) time.Duration {
-	d := b.delays.When(uid)
-	for range b.doublings - 1 {
-		b.delays.When(uid)
+// A lastProblem is the last reconcile that has ended in a Blocked error.
+type lastProblem struct {
+	message string
+	// finding is what Observe had found. It is empty once a later reconcile has ended otherwise.
+	finding finding
+	// step is the delay of the back-off, and retryAt its end, or an earlier time that the reconcile asked for.
+	step    time.Duration
+	retryAt time.Time
+}
+
+// nextStep returns the back-off after a Blocked error: 1, 4, 16, 64, 256 and then 600 seconds.
+func (p lastProblem) nextStep(state *reconcileState) time.Duration {
+	switch {
+	// A new message alone does not start again, because a gateway's message may differ at every try.
+	case p.step == 0, state.userWaits, state.inputChanged && state.err.Error() != p.message:
+		return time.Second
+	case state.began.Before(p.retryAt):
+		// The objects of one commit cause several early tries, which must not use up the short steps.
+		return p.step
 	}
-	return jitter(d, 0.2)
+	return min(4*p.step, maxBlocked)
 }
 
-func (b *backoff) forget(uid types.UID) { b.delays.Forget(uid) }
+// A Jitter returns random numbers from 0 to 1. Nil uses math/rand.
+type Jitter func() float64
 
-// jitter varies d randomly by up to the given fraction in either direction.
-func jitter(d time.Duration, share float64) time.Duration {
-	return time.Duration(float64(d) * (1 + share*(2*rand.Float64()-1))) //nolint:gosec // Jitter needs no secure randomness.
+// vary changes d by up to the given fraction in either direction.
+func (j Jitter) vary(d time.Duration, share float64) time.Duration {
+	if j == nil {
+		j = rand.Float64
+	}
+	return time.Duration(float64(d) * (1 + share*(2*j()-1)))
 }

@@ -95,6 +95,9 @@ func (is lastWrite) newerThan(o client.Object) bool {
 
 // Forget an object that is gone.
 func (w *Writes) Forget(uid types.UID) {
+	if w == nil {
+		return
+	}
 	w.mu.Lock()
 	defer w.mu.Unlock()
 	delete(w.m, uid)

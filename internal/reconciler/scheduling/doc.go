@@ -23,13 +23,14 @@ limitations under the License.
 //   - waits until the cache shows the provider's last write (client.go);
 //   - rate-limits background reconciles (ratelimiter.go);
 //   - shares the workers fairly between gateways and namespaces (fairqueue.go);
-//   - retries a transient error with an exponential back-off (backoff.go);
-//   - retries an error that only a change can fix when an input changes, and otherwise
-//     rarely (blocked.go).
+//   - ends each reconcile with one time for the next (next.go, backoff.go);
+//   - holds back the repetition of a refused write, but never Observe (repeat.go);
+//   - keeps what is remembered of each resource (memory.go).
 //
-// A resource is enqueued when its Secrets, provider config or references change (watch.go),
+// With or without a problem, a resource is enqueued when it is edited (edits.go),
+// when its Secrets, provider config or references change (watch.go),
 // when its gateway object changes (enqueue.go), when its APIProduct answers differently (veto.go),
-// and at the times that it names (due.go).
+// and at the times that it names (next.go).
 //
 // An external client selects the retry by the error that it returns: Blocked if only a change can
 // fix the error, RetryAfter to retry at a given time, and any other error if it is transient.

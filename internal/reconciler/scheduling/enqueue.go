@@ -17,16 +17,13 @@ limitations under the License.
 package scheduling
 
 import (
-	"context"
 	"sync"
 	"time"
 
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/controller/priorityqueue"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
@@ -42,10 +39,11 @@ type Enqueuer struct {
 	queues map[gateway.Kind]limitedQueue
 }
 
-// A limitedQueue is a kind's work queue and its rate limiter.
+// A limitedQueue is a kind's work queue, with its rate limiter and the memories of its resources.
 type limitedQueue struct {
-	queue   workqueue.TypedRateLimitingInterface[reconcile.Request]
-	limiter *rateLimiter
+	queue    Queue
+	limiter  *rateLimiter
+	memories *memories
 }
 
 // Enqueue enqueues managed resources of a kind at low priority, behind user edits. It is a
@@ -63,6 +61,7 @@ func (w *Enqueuer) Enqueue(kind gateway.Kind, cause gatewaycache.Cause, names []
 		// Skip the rate limit, so that drift is corrected within a poll interval however many
 		// resyncs are due.
 		q.limiter.grant(toRepair, requests...)
+		q.memories.noteChange(requests...)
 	}
 	spacing := time.Duration(0)
 	if cause == gatewaycache.Unreadable {
@@ -100,15 +99,12 @@ func (q limitedQueue) add(priority int, spacing time.Duration, requests []reconc
 	}
 }
 
-// source returns a watch source that registers a kind's work queue when its controller starts.
-func (w *Enqueuer) source(kind gateway.Kind, limiter *rateLimiter) source.Source {
-	return source.Func(func(_ context.Context, q workqueue.TypedRateLimitingInterface[reconcile.Request]) error {
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		if w.queues == nil {
-			w.queues = map[gateway.Kind]limitedQueue{}
-		}
-		w.queues[kind] = limitedQueue{queue: q, limiter: limiter}
-		return nil
-	})
+// register is called when a kind's controller starts.
+func (w *Enqueuer) register(kind gateway.Kind, q limitedQueue) {
+	w.mu.Lock()
+	defer w.mu.Unlock()
+	if w.queues == nil {
+		w.queues = map[gateway.Kind]limitedQueue{}
+	}
+	w.queues[kind] = q
 }

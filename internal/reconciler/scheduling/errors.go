@@ -33,8 +33,8 @@ type blockedError struct {
 func (r *blockedError) Unwrap() error { return r.error }
 
 // Blocked marks an error that only a change of spec, Secret, plan, provider config or gateway can
-// fix. The managed resource enters the blocked back-off: it is retried when an input changes, and
-// otherwise at growing intervals of up to ten minutes.
+// fix. The managed resource is woken like any other. A refused write is repeated when an input
+// changes, and otherwise at growing intervals of up to ten minutes.
 func Blocked(err error) error {
 	if err == nil {
 		return nil

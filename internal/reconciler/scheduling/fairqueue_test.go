@@ -364,9 +364,7 @@ func TestRateLimiterAfterGatewayChange(t *testing.T) {
 	p.begin(request("resync"), false)
 	w, q := &Enqueuer{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
 	defer q.ShutDown()
-	if err := w.source(gateway.KindSubscription, p).Start(t.Context(), q); err != nil {
-		t.Fatal(err)
-	}
+	w.register(gateway.KindSubscription, limitedQueue{queue: q, limiter: p, memories: &memories{}})
 	for cause, waits := range map[gatewaycache.Cause]bool{gatewaycache.Changed: false, gatewaycache.ExistenceChanged: false, gatewaycache.Readable: true, gatewaycache.Unreadable: true} {
 		req := request(string(cause))
 		w.Enqueue(gateway.KindSubscription, cause, []types.NamespacedName{req.NamespacedName})
@@ -383,9 +381,7 @@ func TestOutageReportsAreSpaced(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		w, q := &Enqueuer{Metrics: metrics.New("test")}, priorityqueue.New[reconcile.Request]("")
 		defer q.ShutDown()
-		if err := w.source(gateway.KindSubscription, newRateLimiter(nil)).Start(t.Context(), q); err != nil {
-			t.Fatal(err)
-		}
+		w.register(gateway.KindSubscription, limitedQueue{queue: q, limiter: newRateLimiter(nil), memories: &memories{}})
 		all := make([]types.NamespacedName, 100)
 		for i := range all {
 			all[i].Name = strconv.Itoa(i)

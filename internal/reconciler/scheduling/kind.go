@@ -33,13 +33,11 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
@@ -98,6 +96,9 @@ type Options struct {
 
 	// Clock is the source of the current time.
 	Clock clock.PassiveClock
+
+	// Jitter spreads the requeues. Optional.
+	Jitter Jitter
 
 	// IndexConfigs indexes the provider configs. Only the first call has an effect.
 	IndexConfigs func() error
@@ -187,15 +188,6 @@ type Kind[T resource.ModernManaged] struct {
 	// resource uses. Optional.
 	Secrets func(mg T) []string
 
-	// InputFingerprint returns a fingerprint of the managed resource's other inputs, computed without a
-	// request to the gateway. A change of the fingerprint ends the blocked back-off. Optional.
-	InputFingerprint func(ctx context.Context, mg T) string
-
-	// ShouldRetry reports whether a managed resource in the blocked back-off has urgent work and must
-	// be reconciled now. It is called once per poll interval, and whenever the resource is
-	// enqueued. Optional.
-	ShouldRetry func(ctx context.Context, mg T, env Environment) (bool, error)
-
 	// Due returns the times at which a managed resource has work that only the clock triggers, and
 	// that is not done yet. The resource is reconciled then, whatever its back-off. Optional.
 	Due func(mg T) []time.Time
@@ -246,8 +238,10 @@ type Kind[T resource.ModernManaged] struct {
 	// Index adds field indexes. Optional.
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
 
-	// Watch adds watches to the common ones. Optional.
-	Watch func(w Watches)
+	// Watches are the kind's inputs besides its Secrets and its provider config. Optional.
+	Watches []Watch
+
+	memories memories
 }
 
 // Setup watches the kind once its CRD is served, and adds its controller once the kind has a resource.
@@ -299,39 +293,10 @@ func (k *Kind[T]) setup(mgr ctrl.Manager, o Options) error {
 		return errors.Wrap(err, "cannot export metrics")
 	}
 
-	inner := k.NewManagedReconciler(mgr, mgr.GetCache(), recorder, log, o)
-	r := &reconciler[T]{
-		environmentBuilder: inner.environmentBuilder,
-
-		kind:      k,
-		client:    mgr.GetClient(),
-		runtime:   inner.runtime,
-		writes:    o.Writes,
-		clock:     o.Clock,
-		poll:      o.PollInterval,
-		fairQueue: newFairQueue(o.MaxConcurrentReconciles),
-		limiter:   newRateLimiter(o.GlobalRateLimiter),
-		failures:  newFailureBackoff(),
-		requeues:  newRequeueBackoff(),
-	}
+	c := k.NewController(mgr, mgr.GetCache(), recorder, log, o)
 
 	o.Users.set(k.GroupVersionKind.GroupKind(), all.users)
-	return k.whenUsed(ctx, mgr, o.Startup, func(mgr ctrl.Manager) error { return k.addController(mgr, o, name, r) })
-}
-
-func (k *Kind[T]) addController(mgr ctrl.Manager, o Options, name string, r *reconciler[T]) error {
-	b := ctrl.NewControllerManagedBy(mgr).
-		Named(name).
-		WithOptions(o.ForControllerRuntime()).
-		For(k.New(), builder.WithPredicates(desiredStateChanged()))
-	b.Watches(k.New(), r.enqueueWaiters())
-	k.watch(b, mgr.GetClient(), o, r.limiter.markUrgent)
-	k.watchProducts(b, mgr.GetClient(), o)
-	b.WatchesRawSource(o.Enqueuer.source(gateway.Kind(k.GroupVersionKind.Kind), r.limiter))
-	if k.Watch != nil {
-		k.Watch(Watches{builder: b, absent: o.InactiveKinds, scheme: mgr.GetScheme(), cache: mgr.GetCache()})
-	}
-	return b.Complete(r)
+	return k.whenUsed(ctx, mgr, o.Startup, func(mgr ctrl.Manager) error { return c.addTo(mgr, o, name) })
 }
 
 // NewMetrics returns the runtime's metrics of managed resources, registered with a

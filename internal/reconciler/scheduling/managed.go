@@ -54,7 +54,7 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 		managed.WithTypedExternalConnector(connect),
 		managed.WithPollInterval(o.PollInterval),
 		managed.WithMinPollInterval(o.MinPollInterval),
-		managed.WithPollIntervalHook(pollIntervalUpTo(o.ResyncInterval)),
+		managed.WithPollIntervalHook(pollIntervalUpTo(o.ResyncInterval, o.Jitter)),
 		managed.WithTimeout(reconcileTimeout),
 		managed.WithLogger(log),
 		managed.WithRecorder(runtimeRecorder{recorder}),

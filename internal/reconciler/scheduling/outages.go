@@ -67,7 +67,7 @@ func (o *outageSpacer) wait(ref connection.Ref, now time.Time) time.Duration {
 	}
 	wait := max(at.last.Sub(now), 0) + outageSpacing
 	if wait > maxQueueWait {
-		return jitter(maxQueueWait, 0.2)
+		return Jitter(nil).vary(maxQueueWait, 0.2)
 	}
 	o.m[ref] = outage{quiet: at.quiet, last: now.Add(wait)}
 	return wait

@@ -31,15 +31,15 @@ const unreadyPoll = 5 * time.Second
 // pollIntervalUpTo returns a hook that adds 10% jitter to the poll interval, and shortens it
 // while a managed resource is being created. An interval above limit becomes limit, with 20%
 // jitter.
-func pollIntervalUpTo(limit time.Duration) managed.PollIntervalHook {
+func pollIntervalUpTo(limit time.Duration, jitter Jitter) managed.PollIntervalHook {
 	return func(mg resource.Managed, d time.Duration) time.Duration {
 		ready := mg.GetCondition(xpv2.TypeReady)
 		if ready.Status == corev1.ConditionUnknown || ready.Reason == xpv2.ReasonCreating {
 			d = min(d, unreadyPoll)
 		}
 		if limit > 0 && d > limit {
-			return jitter(limit, 0.2)
+			return jitter.vary(limit, 0.2)
 		}
-		return jitter(d, 0.1)
+		return jitter.vary(d, 0.1)
 	}
 }

@@ -60,7 +60,12 @@ func reconcileRequested(mg resource.Managed) bool {
 // settled reports whether a managed resource needs no reconcile until it or its gateway object
 // changes.
 func settled(mg resource.ModernManaged) bool {
-	_, polled := meta.GetPollInterval(mg)
 	isTrue := func(t xpv2.ConditionType) bool { return mg.GetCondition(t).Status == corev1.ConditionTrue }
-	return !polled && !meta.WasDeleted(mg) && isTrue(xpv2.TypeReady) && isTrue(gatewayv1alpha1.TypeApplied) && !isTrue(gatewayv1alpha1.TypeContested)
+	return !needsPolling(mg) && !meta.WasDeleted(mg) && isTrue(xpv2.TypeReady) && isTrue(gatewayv1alpha1.TypeApplied)
+}
+
+// needsPolling reports whether a resource has its own poll interval, or a pause of its writes that ends unannounced.
+func needsPolling(mg resource.ModernManaged) bool {
+	_, polled := meta.GetPollInterval(mg)
+	return polled || mg.GetCondition(gatewayv1alpha1.TypeContested).Status == corev1.ConditionTrue
 }

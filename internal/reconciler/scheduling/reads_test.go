@@ -179,9 +179,7 @@ func TestEnqueuer(t *testing.T) {
 
 	q := priorityqueue.New[reconcile.Request]("test")
 	defer q.ShutDown()
-	if err := w.source(gateway.KindSubscription, newRateLimiter(nil)).Start(t.Context(), q); err != nil {
-		t.Fatal(err)
-	}
+	w.register(gateway.KindSubscription, limitedQueue{queue: q, limiter: newRateLimiter(nil), memories: &memories{}})
 	w.Enqueue(gateway.KindSubscription, gatewaycache.Changed, who)
 	if n := metricstest.Counter(t, m, "apiplatform_wakeups_total", "changed", "Subscription"); n != 2 {
 		t.Errorf("%v are counted, want those two that there is a queue for", n)

@@ -63,9 +63,7 @@ type fixture struct {
 	err    error
 	noted  error
 
-	passes, guards, forgotten int
-	// guarded is what the guard says.
-	guarded bool
+	passes int
 }
 
 func newFixture(t *testing.T, objects ...client.Object) *fixture {
@@ -84,26 +82,19 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 		New:     func() *gatewayv1alpha1.Subscription { return &gatewayv1alpha1.Subscription{} },
 		MayOwn:  func(o *gatewayv1alpha1.Subscription) bool { return o.Status.Deployed },
 		Secrets: func(*gatewayv1alpha1.Subscription) []string { return []string{"tok"} },
-		ShouldRetry: func(context.Context, *gatewayv1alpha1.Subscription, Environment) (bool, error) {
-			b.guards++
-			return b.guarded, nil
-		},
-		Forget: func(types.UID) { b.forgotten++ },
 	}
 	b.reconciler = &reconciler[*gatewayv1alpha1.Subscription]{
 		environmentBuilder: environmentBuilder{log: logging.NewNopLogger(), recorder: xpevent.NewNopRecorder(), kube: b.kube, cache: b.kube, options: Options{
 			Gateways: connection.NewPool(connection.Options{Live: b.kube, Cache: b.kube, Metadata: b.kube, Now: b.clock.Now}),
 			Enqueuer: &Enqueuer{},
+			Writes:   &Writes{},
 			Metrics:  metrics.New("test"),
 		}},
-		kind: k, client: b.kube, runtime: reconcile.Func(b.run), writes: &Writes{}, clock: b.clock,
-		poll:      time.Minute,
+		kind: k, client: b.kube, runtime: reconcile.Func(b.run), clock: b.clock,
 		fairQueue: newFairQueue(24),
 		limiter:   newRateLimiter(ratelimiter.NewGlobal(1000)),
-		failures:  newFailureBackoff(),
-		requeues:  newRequeueBackoff(),
 	}
-	b.options.Features = &feature.Flags{}
+	b.options.Features, b.options.PollInterval = &feature.Flags{}, time.Minute
 	return b
 }
 
@@ -124,6 +115,14 @@ func (b *fixture) reconcile() time.Duration {
 		b.t.Error("it keeps the priority that it came with")
 	}
 	return res.RequeueAfter
+}
+
+// end ends a reconcile that has begun now, and waits for the next.
+func (b *fixture) end(o *gatewayv1alpha1.Subscription, res reconcile.Result, state *reconcileState) reconcile.Result {
+	state.began = b.clock.Now()
+	res = b.next(o, &b.kind.memoryOf(o, b.options).backoff, res, state)
+	b.wait(res.RequeueAfter)
+	return res
 }
 
 func (b *fixture) wait(d time.Duration) { b.clock.SetTime(b.clock.Now().Add(d)) }
@@ -163,7 +162,8 @@ func TestNext(t *testing.T) {
 		"Done":           {reason: "What is done for good is not looked at again.", want: []time.Duration{0}, leisure: true},
 		"Requeue":        {reason: "The runtime may ask for another pass at once, and again.", result: requeue, want: []time.Duration{10 * time.Millisecond, 40 * time.Millisecond, 160 * time.Millisecond}, share: 0.2},
 		"Failure":        {reason: "What fails for the moment is repeated.", noted: errors.New("down"), result: requeue, want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second}, share: 0.2},
-		"Refusal":        {reason: "What is refused for good is left alone.", noted: Blocked(errors.New("no")), result: requeue, want: []time.Duration{time.Second, 4 * time.Second, 16 * time.Second, 60 * time.Second, 60 * time.Second}, share: 0.1, leisure: true},
+		"Refusal":        {reason: "What is refused for good is left alone.", noted: Blocked(errors.New("no")), result: requeue, want: []time.Duration{time.Second, 4 * time.Second, 16 * time.Second, 64 * time.Second, 256 * time.Second, maxBlocked, maxBlocked}, leisure: true},
+		"RefusalAtMost":  {reason: "A cause may end unannounced.", noted: BlockedAtMost(errors.New("no"), 3*time.Second), want: []time.Duration{time.Second, 3 * time.Second, 3 * time.Second}, leisure: true},
 		"DeletedRefusal": {reason: "Nothing that is being deleted is.", deleted: true, noted: Blocked(errors.New("no")), want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second, 8 * time.Second}, share: 0.2},
 		"After":          {reason: "Some failures say when.", noted: RetryAfter(errors.New("soon"), 5*time.Second), want: []time.Duration{5 * time.Second, 5 * time.Second}, share: 0.1},
 		"Now":            {reason: "And if that is now, it is soon, and not never.", noted: RetryAfter(errors.New("now"), 0), want: []time.Duration{time.Millisecond}, share: 10},
@@ -180,7 +180,7 @@ func TestNext(t *testing.T) {
 				o.DeletionTimestamp = ptr(metav1.NewTime(start))
 			}
 			for i, want := range tc.want {
-				res := b.next(o, "causes", tc.result, &reconcileState{err: tc.noted})
+				res := b.end(o, tc.result, &reconcileState{err: tc.noted})
 				if leisure := res.Priority != nil && *res.Priority == handler.LowPriority; leisure != tc.leisure {
 					t.Errorf("%s Pass %d: priority %v", tc.reason, i, res.Priority)
 				}
@@ -196,105 +196,44 @@ func TestNext(t *testing.T) {
 	t.Run("Counted", func(t *testing.T) {
 		b, o := newFixture(t), fakeapi.Subscription()
 		for _, err := range []error{nil, errors.New("down"), Blocked(errors.New("no")), BlockedAtMost(errors.New("no"), time.Minute), RetryAfter(errors.New("soon"), time.Second)} {
-			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: err})
+			b.end(o, reconcile.Result{}, &reconcileState{err: err})
 		}
 		if n := metricstest.Counter(t, b.options.Metrics, "apiplatform_holdoffs_total", "Subscription"); n != 2 {
 			t.Errorf("%v are counted, want the refusals alone", n)
 		}
 	})
-	t.Run("GracePeriodEndsTheBackOff", func(t *testing.T) {
-		b, o := newFixture(t), fakeapi.Subscription()
-		end := start.Add(45 * time.Second)
-		for range 4 {
-			b.wait(b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no")), graceEnd: end}).RequeueAfter)
-		}
-		if _, blocked := b.blocked.remaining(o.GetUID(), "causes", end); blocked || !b.clock.Now().Equal(end) {
-			t.Errorf("the retry is at %s, want %s; blocked: %t", b.clock.Now(), end, blocked)
-		}
-	})
-	t.Run("SuccessForgets", func(t *testing.T) {
-		b, o := newFixture(t), fakeapi.Subscription()
-		for range 4 {
-			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no"))})
-			b.next(o, "causes", reconcile.Result{}, &reconcileState{err: errors.New("down")})
-		}
-		b.next(o, "causes", reconcile.Result{RequeueAfter: time.Minute}, &reconcileState{})
-		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: errors.New("down")}).RequeueAfter; !about(got, time.Second, 0.2) {
-			t.Errorf("a failure after success: %s, want about 1s", got)
-		}
-		if got := b.next(o, "causes", reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no"))}).RequeueAfter; !about(got, time.Second, 0.1) {
-			t.Errorf("a refusal after success: %s, want about 1s", got)
-		}
-	})
-}
-
-// A refused managed resource is left alone, at no cost, until something changes
-// that could cure it.
-//
-// contract: A3
-func TestBlocked(t *testing.T) {
-	changes := map[string]struct {
-		reason string
-		change func(b *fixture)
-		wakes  bool
+	for name, tc := range map[string]struct {
+		state         *reconcileState
+		wake, retryIn time.Duration
 	}{
-		"Nothing": {reason: "Nothing changed.", change: func(*fixture) {}},
-		"Label": {reason: "A label cures nothing.", change: func(b *fixture) {
-			b.edit(func(o *gatewayv1alpha1.Subscription) { o.Labels = map[string]string{"a": "b"} })
-		}},
-		"OwnRecord":   {reason: "Nor does our own record.", change: func(b *fixture) { b.annotate(gatewayv1alpha1.AnnotationCreateAttempt, "x") }},
-		"OtherSecret": {reason: "Nor a Secret it does not use.", change: func(b *fixture) { b.secret("other", "x") }},
-		"Time":        {reason: "Time does.", change: func(b *fixture) { b.wait(2 * time.Second) }, wakes: true},
-		"Spec":        {reason: "So does the spec.", change: func(b *fixture) { b.edit(func(o *gatewayv1alpha1.Subscription) { o.Generation++ }) }, wakes: true},
-		"Name":        {reason: "And the external-name.", change: func(b *fixture) { b.annotate(meta.AnnotationKeyExternalName, "x") }, wakes: true},
-		"Request":     {reason: "And a request to reconcile.", change: func(b *fixture) { b.annotate(meta.AnnotationKeyReconcileRequestedAt, "x") }, wakes: true},
-		"Rotate":      {reason: "And one to rotate.", change: func(b *fixture) { b.annotate(gatewayv1alpha1.AnnotationRotateToken, "x") }, wakes: true},
-		"Secret":      {reason: "And its Secret.", change: func(b *fixture) { b.secret("tok", "new") }, wakes: true},
-		"NewSecret": {reason: "Also if it comes anew.", change: func(b *fixture) {
-			if err := b.kube.Delete(b.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "tok"}}); err != nil {
-				b.t.Fatal(err)
-			}
-		}, wakes: true},
-		"Config": {reason: "And the configuration.", change: func(b *fixture) { b.config(func(c *v1alpha1.ClusterProviderConfig) { c.Generation++ }) }, wakes: true},
-		"Learnt": {reason: "And what is learnt of its gateway.", change: func(b *fixture) {
-			gw, err := gatewayFor(b.t.Context(), b.options.Gateways, fakeapi.Subscription())
-			if err != nil {
-				b.t.Fatal(err)
-			}
-			gw.SetGeneration(connection.GenerationInPlace)
-		}, wakes: true},
-		"NoConfig": {reason: "Also if it goes.", change: func(b *fixture) {
-			if err := b.kube.Delete(b.t.Context(), &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}); err != nil {
-				b.t.Fatal(err)
-			}
-		}, wakes: true},
-		"Elsewhere": {reason: "And what its kind knows.", change: func(b *fixture) {
-			b.kind.InputFingerprint = func(context.Context, *gatewayv1alpha1.Subscription) string { return "new" }
-		}, wakes: true},
-		"Guard":    {reason: "And what cannot wait.", change: func(b *fixture) { b.guarded = true }, wakes: true},
-		"Deletion": {reason: "And deletion.", change: func(b *fixture) { b.delete() }, wakes: true},
-	}
-	for name, tc := range changes {
-		t.Run(name, func(t *testing.T) {
-			b := newFixture(t, fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.Finalizers = []string{managed.FinalizerName} }),
-				&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "tok", UID: "tok"}})
-			b.noted, b.result = Blocked(errors.New("no")), requeue
-			b.reconcile()
-			for range 3 {
-				if wait := b.reconcile(); wait <= 0 || wait > time.Second {
-					t.Errorf("it is looked at again after %s, want at most 1s", wait)
-				}
-			}
-			if b.passes != 1 || b.guards != 3 {
-				t.Fatalf("%d passes and %d guards, want 1 and 3", b.passes, b.guards)
-			}
-			tc.change(b)
-			b.reconcile()
-			if got := b.passes == 2; got != tc.wakes {
-				t.Errorf("%s It is reconciled: %t, want %t", tc.reason, got, tc.wakes)
+		"ReconcileAt":       {&reconcileState{due: []time.Time{start.Add(45 * time.Second)}}, 45 * time.Second, 45 * time.Second},
+		"OverdueWork":       {&reconcileState{due: []time.Time{start.Add(-time.Second)}}, maxBlocked, maxBlocked},
+		"KeepPolling":       {&reconcileState{keepPolling: true}, time.Minute, maxBlocked},
+		"PendingWithdrawal": {&reconcileState{withdrawing: true}, time.Minute, time.Minute},
+	} {
+		t.Run(name+"DuringTheLongestBackOff", func(t *testing.T) {
+			tc.state.err, tc.state.began = Blocked(errors.New("no")), start
+			delays := &backoff{problem: lastProblem{step: maxBlocked}}
+			wake := newFixture(t).next(fakeapi.Subscription(), delays, requeue, tc.state).RequeueAfter
+			if retryIn := delays.problem.retryAt.Sub(start); !about(wake, tc.wake, 0.1) || !about(retryIn, tc.retryIn, 0.1) {
+				t.Errorf("woken after %s and retried after %s, want about %s and %s", wake, retryIn, tc.wake, tc.retryIn)
 			}
 		})
 	}
+	t.Run("SuccessForgets", func(t *testing.T) {
+		b, o := newFixture(t), fakeapi.Subscription()
+		for range 4 {
+			b.end(o, reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no"))})
+			b.end(o, reconcile.Result{}, &reconcileState{err: errors.New("down")})
+		}
+		b.end(o, reconcile.Result{RequeueAfter: time.Minute}, &reconcileState{})
+		if got := b.end(o, reconcile.Result{}, &reconcileState{err: errors.New("down")}).RequeueAfter; !about(got, time.Second, 0.2) {
+			t.Errorf("a failure after success: %s, want about 1s", got)
+		}
+		if got := b.end(o, reconcile.Result{}, &reconcileState{err: Blocked(errors.New("no"))}).RequeueAfter; !about(got, time.Second, 0.1) {
+			t.Errorf("a refusal after success: %s, want about 1s", got)
+		}
+	})
 }
 
 func (b *fixture) annotate(key, value string) {
@@ -309,38 +248,12 @@ func (b *fixture) delete() {
 	}
 }
 
-func (b *fixture) secret(name, value string) {
-	b.t.Helper()
-	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: name}}
-	if err := b.kube.Get(b.t.Context(), client.ObjectKeyFromObject(s), s); err != nil {
-		if err := b.kube.Create(b.t.Context(), s); err != nil {
-			b.t.Fatal(err)
-		}
-	}
-	s.Data = map[string][]byte{"token": []byte(value)}
-	if err := b.kube.Update(b.t.Context(), s); err != nil {
-		b.t.Fatal(err)
-	}
-}
-
-func (b *fixture) config(change func(*v1alpha1.ClusterProviderConfig)) {
-	b.t.Helper()
-	c := &v1alpha1.ClusterProviderConfig{}
-	if err := b.kube.Get(b.t.Context(), types.NamespacedName{Name: "default"}, c); err != nil {
-		b.t.Fatal(err)
-	}
-	change(c)
-	if err := b.kube.Update(b.t.Context(), c); err != nil {
-		b.t.Fatal(err)
-	}
-}
-
 // Nothing is decided on an object that is older than the last write to it.
 //
 // contract: S11
 func TestWaitsForCache(t *testing.T) {
 	b := newFixture(t, fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.ResourceVersion = "5" }))
-	b.writes.record(fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.ResourceVersion = "6" }))
+	b.options.Writes.record(fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.ResourceVersion = "6" }))
 	for _, want := range []time.Duration{minLag, 2 * minLag} {
 		if wait := b.reconcile(); wait != want || b.passes != 0 {
 			t.Fatalf("looked at again after %s, after %d passes", wait, b.passes)
@@ -358,15 +271,16 @@ func TestWaitsForCache(t *testing.T) {
 func TestForget(t *testing.T) {
 	b := newFixture(t, fakeapi.Subscription())
 	b.noted = Blocked(errors.New("no"))
-	b.reconcile()
+	forgotten := 0
+	b.kind.Forget = func(types.UID) { forgotten++ }
+	b.wait(b.reconcile())
 	b.delete()
 	again := fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.UID = "again" })
 	if err := b.kube.Create(t.Context(), again); err != nil {
 		t.Fatal(err)
 	}
-	b.reconcile()
-	if b.forgotten != 1 || b.passes != 2 || len(b.blocked.m) != 1 {
-		t.Errorf("forgotten %d times, %d passes, holds %v", b.forgotten, b.passes, b.blocked.m)
+	if wait := b.reconcile(); forgotten != 1 || wait != time.Second {
+		t.Errorf("forgotten %d times, and retried after %s", forgotten, wait)
 	}
 	b.delete()
 	for range 2 {
@@ -374,8 +288,8 @@ func TestForget(t *testing.T) {
 			t.Errorf("what is gone is looked at again after %s", wait)
 		}
 	}
-	if b.forgotten != 2 || len(b.blocked.m)+len(b.uids.m)+b.failures.delays.NumRequeues("again")+b.requeues.delays.NumRequeues("again") != 0 {
-		t.Errorf("forgotten %d times, holds %v, names %v", b.forgotten, b.blocked.m, b.uids.m)
+	if forgotten != 2 || len(b.kind.memories.byName) > 0 {
+		t.Errorf("forgotten %d times, and still remembered: %v", forgotten, b.kind.memories.byName)
 	}
 }
 
@@ -576,7 +490,7 @@ func TestPollInterval(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			hook, seen := pollIntervalUpTo(tc.most), map[time.Duration]bool{}
+			hook, seen := pollIntervalUpTo(tc.most, nil), map[time.Duration]bool{}
 			for range 100 {
 				got := hook(fakeapi.Subscription(tc.change), tc.poll)
 				seen[got] = true
@@ -678,9 +592,10 @@ func TestOtherPredicates(t *testing.T) {
 		is   client.Object
 		want bool
 	}{
-		"Spec":   {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Generation++ })},
-		"ID":     {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Status.AtProvider.ID = "id" }), want: true},
-		"Labels": {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Labels = map[string]string{"a": "b"} }), want: true},
+		"Spec":          {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Generation++ })},
+		"ID":            {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Status.AtProvider.ID = "id" }), want: true},
+		"CreateAttempt": {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Status.CreateAttempt = &gatewayv1alpha1.CreateAttempt{} })},
+		"Labels":        {is: plan(func(o *gatewayv1alpha1.SubscriptionPlan) { o.Labels = map[string]string{"a": "b"} }), want: true},
 	} {
 		if got := ReferenceChanged().Update(event.UpdateEvent{ObjectOld: plan(func(*gatewayv1alpha1.SubscriptionPlan) {}), ObjectNew: tc.is}); got != tc.want {
 			t.Errorf("reference, %s: %t, want %t", name, got, tc.want)
@@ -733,25 +648,5 @@ func TestUsers(t *testing.T) {
 	u.set(schema.GroupKind{Kind: "C"}, count(0, errors.New("no")))
 	if _, err := u.Count(t.Context(), connection.Ref{}); err == nil {
 		t.Error("a kind that cannot be counted has no users")
-	}
-}
-
-// What a guard lets go is tried again like any other if that fails: the guard need not see its
-// reason twice.
-//
-// contract: A3
-func TestFailureAfterEarlyRetry(t *testing.T) {
-	b := newFixture(t, fakeapi.Subscription())
-	b.noted = Blocked(errors.New("refused"))
-	for range blockedSteps {
-		b.wait(maxBlocked)
-		b.reconcile()
-	}
-	b.guarded, b.noted = true, errors.New("no answer")
-	b.wait(b.reconcile())
-	b.guarded = false
-	before := b.passes
-	if b.reconcile(); b.passes == before {
-		t.Error("it is still left alone")
 	}
 }

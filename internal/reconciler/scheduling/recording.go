@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
 // A recordingClient wraps an external client, and records its errors and results in the
@@ -62,16 +63,25 @@ func (n *recordingClient[T]) countConflict(mg T, before bool) {
 // Observe would no longer report it.
 func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
+	state := stateFrom(ctx)
+	state.reconciled = mg
 	o, err := n.TypedExternalClient.Observe(ctx, mg)
-	if err == nil && o.ResourceExists && !o.ResourceUpToDate && !o.ResourceLateInitialized {
+	writes := err == nil && !o.ResourceUpToDate && !o.ResourceLateInitialized
+	if writes && state.held != "" && state.repeats(findingOf(n.planOf(mg)), mg) {
+		return o, shims.EndQuietly()
+	}
+	if writes && o.ResourceExists {
 		o, err = n.observeFresh(ctx, mg, o)
 	}
 	if err != nil || isDeletionPostponed(mg) {
 		err = n.withdrawDespite(ctx, mg, err)
 	}
+	if IsBlocked(err) {
+		if state.finding = finding(err.Error()); state.repeats(state.finding, mg) {
+			return o, shims.EndQuietly()
+		}
+	}
 	recordError(ctx, err)
-	state := stateFrom(ctx)
-	state.reconciled = mg
 	state.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
 	state.Creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && n.policies.ShouldCreate()
 	return o, err
@@ -94,7 +104,7 @@ func (n *recordingClient[T]) withWarnings(ctx context.Context, mg T) context.Con
 // Create records the error, and whether an object was created.
 func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
-	n.logPlan(mg)
+	n.notePlan(ctx, mg)
 	c, err := n.TypedExternalClient.Create(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	stateFrom(ctx).Created = err == nil
@@ -104,7 +114,7 @@ func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.External
 // Update records the error, or else an event that says what the update has changed.
 func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
-	steps := n.logPlan(mg)
+	steps := n.notePlan(ctx, mg)
 	var before map[string]string
 	if n.shown != nil {
 		before = n.shown(mg)
@@ -124,7 +134,7 @@ func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.External
 
 // Delete records the error.
 func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
-	n.logPlan(mg)
+	n.notePlan(ctx, mg)
 	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
 	if err != nil {
 		err = n.withdrawDespite(ctx, mg, err)

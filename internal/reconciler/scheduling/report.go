@@ -17,6 +17,7 @@ limitations under the License.
 package scheduling
 
 import (
+	"context"
 	"maps"
 	"slices"
 	"strings"
@@ -44,21 +45,25 @@ func (e environmentBuilder) logFor(mg resource.Managed) logging.Logger {
 	return e.log.WithValues("namespace", mg.GetNamespace(), "name", mg.GetName())
 }
 
-// logPlan logs the writes that Observe has decided on, and returns them. It logs no values, which can be secret.
-func (n *recordingClient[T]) logPlan(mg T) []plan.Step {
-	planner, ok := n.TypedExternalClient.(plan.Planner[T])
-	if !ok {
-		return nil
+func (n *recordingClient[T]) planOf(mg T) plan.Plan {
+	if planner, ok := n.TypedExternalClient.(plan.Planner[T]); ok {
+		return planner.Plan(mg)
 	}
-	steps := planner.Plan(mg).Steps
-	for _, s := range steps {
+	return plan.Plan{}
+}
+
+// notePlan records and logs the writes that Observe has decided on, and returns them. It logs no values, which can be secret.
+func (n *recordingClient[T]) notePlan(ctx context.Context, mg T) []plan.Step {
+	p := n.planOf(mg)
+	stateFrom(ctx).finding = findingOf(p)
+	for _, s := range p.Steps {
 		var fields []string
 		for _, c := range s.Changes {
 			fields = append(fields, c.Path)
 		}
 		n.log.Debug("Writing to the gateway", "action", s.Action, "reason", s.Reason, "fields", fields)
 	}
-	return steps
+	return p.Steps
 }
 
 // withShownChanges replaces the planned changes of fields by those that status shows. Only the changes of

@@ -20,8 +20,10 @@ import (
 	"context"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
@@ -39,8 +41,10 @@ type reconcileState struct {
 	// since is when the reconcile became due, if it is part of a burst, and otherwise zero.
 	since time.Time
 
-	// reconciled is the managed resource that the external client works on.
-	reconciled resource.Managed
+	began time.Time
+
+	// stored is the managed resource as the reconcile found it, and reconciled the copy that the external client works on.
+	stored, reconciled resource.Managed
 
 	// veto is the answer of the resource's APIProduct. It holds for the whole reconcile.
 	veto products.Veto
@@ -48,13 +52,23 @@ type reconcileState struct {
 	// leaked is true if the annotation has reported a leak that status did not have.
 	leaked bool
 
-	// due is the earliest time given to ReconcileAt, or zero.
-	due time.Time
-	// graceEnd is when the resource's problem makes it Stalled, or zero.
-	graceEnd time.Time
+	// userWaits is the result of userIsWaiting. inputChanged is true if a watch has seen a change since the last reconcile began.
+	userWaits, inputChanged bool
+
+	// finding is that of this reconcile, and held the one that waits for its back-off. repeated is true if the
+	// reconcile has ended after Observe, because they are the same.
+	finding, held finding
+	repeated      bool
+
+	// due and obstacles are those given to ReconcileAt and Await.
+	due       []time.Time
+	obstacles []connection.Obstacle
+
+	// withdrawing is true if access has to end, and the gateway may still allow it.
+	withdrawing bool
 	// settled is true if Observe found nothing to do.
 	settled bool
-	// keepPolling requests a requeue after the poll interval even if settled is true.
+	// keepPolling is set by KeepPolling.
 	keepPolling bool
 	// gatewayWait measures how long the reconcile has been waiting for the gateway.
 	gatewayWait waitTimer
@@ -74,9 +88,11 @@ func stateFrom(ctx context.Context) *reconcileState {
 	return &reconcileState{}
 }
 
-// KeepPolling requeues the managed resource after the poll interval even if it is up to date.
-// Call it if a change at the gateway might not enqueue the resource.
-func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
+// isBlocked reports whether the reconcile has ended in a problem that only a change can fix. A deletion is
+// retried like a transient failure.
+func (s *reconcileState) isBlocked(mg resource.Managed) bool {
+	return s.repeated || IsBlocked(s.err) && !meta.WasDeleted(mg)
+}
 
 // Deleted is for a Delete that leaves nothing at the gateway, for certain. The managed resource
 // then goes at once, without a status update and without another read.

@@ -19,7 +19,6 @@ package scheduling
 import (
 	"context"
 
-	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -60,12 +59,11 @@ func freed(before, after UniqueValues) []string {
 	return keys
 }
 
-// enqueueWaiters ends the blocked back-off of the managed resources that wait for a unique
+// enqueueWaiters retries the managed resources that wait for a unique
 // value which another one has freed. A renamed object would otherwise stay absent from the
 // gateway for up to ten minutes after its predecessor was pruned.
 func (r *reconciler[T]) enqueueWaiters() handler.EventHandler {
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	enqueue := func(ctx context.Context, q queue, owner client.Object, keys []string) {
+	enqueue := func(ctx context.Context, q Queue, owner client.Object, keys []string) {
 		for _, key := range keys {
 			waiters := r.kind.NewList()
 			if err := r.client.List(ctx, waiters, client.MatchingFields{indexAwaited: key}, client.UnsafeDisableDeepCopy); err != nil {
@@ -77,17 +75,17 @@ func (r *reconciler[T]) enqueueWaiters() handler.EventHandler {
 					continue
 				}
 				req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
-				r.blocked.end(mg.GetUID())
+				r.kind.memories.noteChange(req)
 				r.limiter.markUrgent(req)
 				q.Add(req)
 			}
 		}
 	}
 	return handler.Funcs{
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q Queue) {
 			enqueue(ctx, q, e.ObjectNew, freed(r.kind.uniqueValues(e.ObjectOld), r.kind.uniqueValues(e.ObjectNew)))
 		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q queue) {
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q Queue) {
 			enqueue(ctx, q, e.Object, freed(r.kind.uniqueValues(e.Object), nil))
 		},
 	}

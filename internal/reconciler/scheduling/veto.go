@@ -21,13 +21,10 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/client-go/util/workqueue"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
-	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
@@ -66,33 +63,34 @@ func (k *Kind[T]) recordVeto(ctx context.Context, mg T) {
 	}
 }
 
-// watchProducts enqueues the resources whose product may have changed its answer. A change of a
+// followProducts enqueues the resources whose product may have changed its answer. A change of a
 // namespace's labels enqueues all of its resources anyway.
-func (k *Kind[T]) watchProducts(b *builder.Builder, c client.Reader, o Options) {
+func (r *reconciler[T]) followProducts(ctx context.Context, q Queue) {
+	k, o := r.kind, r.options
 	if k.Composable == nil || o.Products == nil {
 		return
 	}
-	type queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
-	b.WatchesRawSource(source.Func(func(ctx context.Context, q queue) error {
-		o.Products.OnChange(func(product types.NamespacedName) {
-			l := k.NewList()
-			if err := c.List(ctx, l, client.MatchingFields{indexProduct: product.String()}, client.UnsafeDisableDeepCopy); err != nil {
-				return
+	o.Products.OnChange(func(product types.NamespacedName) {
+		l := k.NewList()
+		if err := r.client.List(ctx, l, client.MatchingFields{indexProduct: product.String()}, client.UnsafeDisableDeepCopy); err != nil {
+			return
+		}
+		for _, item := range l.GetItems() {
+			if mg, ok := item.(T); ok && k.concerns(k.judge(ctx, o, mg), mg) {
+				q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
 			}
-			for _, item := range l.GetItems() {
-				if mg, ok := item.(T); ok && k.concerns(k.judge(ctx, o, mg), mg) {
-					q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
-				}
-			}
-		})
-		return nil
-	}))
-	// A reconcile may store another plan than it was judged by, or an answer that is no longer the latest.
-	b.Watches(k.New(), handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q queue) {
-		if mg, ok := e.ObjectNew.(T); ok && k.judge(ctx, o, mg).Outdated {
+		}
+	})
+}
+
+// enqueueOutdatedGrant follows a reconcile that has stored another plan than it was judged by, or an answer
+// that is no longer the latest.
+func (r *reconciler[T]) enqueueOutdatedGrant() handler.EventHandler {
+	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q Queue) {
+		if mg, ok := e.ObjectNew.(T); ok && r.kind.judge(ctx, r.options, mg).Outdated {
 			q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
 		}
-	}})
+	}}
 }
 
 // concerns reports whether a change of its product may give a resource work. Status does not record the

@@ -22,12 +22,10 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/builder"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -37,7 +35,6 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -118,27 +115,6 @@ func ConfigOf(mg resource.ModernManaged) connection.Ref {
 	return connection.Ref{Kind: ref.Kind, Namespace: mg.GetNamespace(), Name: ref.Name}
 }
 
-// desiredStateChanged accepts changes that a user can make: to the spec, the labels, or any
-// annotation but the provider's own records.
-func desiredStateChanged() predicate.Predicate {
-	ignored := []string{meta.AnnotationKeyExternalCreatePending, meta.AnnotationKeyExternalCreateSucceeded, meta.AnnotationKeyExternalCreateFailed}
-	for _, k := range persist.OwnAnnotations() {
-		// Users edit these two as well.
-		if k != meta.AnnotationKeyExternalName && k != gatewayv1alpha1.AnnotationFormerGateways {
-			ignored = append(ignored, k)
-		}
-	}
-	annotations := predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		was, is := maps.Clone(e.ObjectOld.GetAnnotations()), maps.Clone(e.ObjectNew.GetAnnotations())
-		for _, k := range ignored {
-			delete(was, k)
-			delete(is, k)
-		}
-		return !maps.Equal(was, is)
-	}}
-	return predicate.Or[client.Object](annotations, predicate.LabelChangedPredicate{}, predicate.GenerationChangedPredicate{})
-}
-
 // configChanged accepts changes to a provider config's spec or annotations. It ignores status,
 // which changes with every outage, because managed resources notice an outage themselves.
 func configChanged() predicate.Predicate {
@@ -198,24 +174,46 @@ func (k *Kind[T]) SecretKeys(o client.Object) []string {
 	return slices.Compact(keys)
 }
 
-// watch adds watches for the other objects that affect a reconcile. Secrets and ConfigMaps are
-// watched by metadata only. A change to a managed resource's own Secret counts as a user edit,
-// and skips the rate limit.
-func (k *Kind[T]) watch(b *builder.Builder, c client.Reader, o Options, markUrgent func(reconcile.Request)) {
-	configs := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-		return k.Find(ctx, c, IndexConfig, configKey(refTo(o)))
-	})
-	b.Watches(&v1alpha1.ProviderConfig{}, configs, builder.WithPredicates(configChanged()))
-	b.Watches(&v1alpha1.ClusterProviderConfig{}, configs, builder.WithPredicates(configChanged()))
+// A Watch declares a kind of Kubernetes object that is an input of managed resources. An event that it accepts
+// has a refused write repeated at once, so it must not accept the events that a refused write causes.
+type Watch struct {
+	Object client.Object
 
-	sources := func(kind string) handler.EventHandler {
-		return handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-			var requests []reconcile.Request
+	// Users returns the resources that depend on an object. It is called for both versions of an updated object.
+	Users handler.MapFunc
+
+	// Predicates must all accept an event.
+	Predicates []predicate.Predicate
+}
+
+// AddWatch adds a watch to those that a kind has.
+func (k *Kind[T]) AddWatch(o client.Object, users handler.MapFunc, p ...predicate.Predicate) {
+	k.Watches = append(k.Watches, Watch{Object: o, Users: users, Predicates: p})
+}
+
+// WatchData watches Secrets or ConfigMaps. The cache has only their metadata, so any write counts as a change.
+func WatchData(kind string, users handler.MapFunc) Watch {
+	return Watch{metadataOf(kind), users, []predicate.Predicate{predicate.ResourceVersionChangedPredicate{}, notInInitialList()}}
+}
+
+func metadataOf(coreKind string) client.Object {
+	m := &metav1.PartialObjectMetadata{}
+	m.SetGroupVersionKind(corev1.SchemeGroupVersion.WithKind(coreKind))
+	return m
+}
+
+// commonWatches returns the watches that all kinds have.
+func (r *reconciler[T]) commonWatches() []Watch {
+	k, c := r.kind, r.client
+	usersOfConfig := func(ctx context.Context, o client.Object) []reconcile.Request {
+		return k.Find(ctx, c, IndexConfig, configKey(refTo(o)))
+	}
+	data := func(kind string) Watch {
+		return WatchData(kind, func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
 			if kind == connection.KindSecret {
+				// A change to a resource's own Secret counts as a user's edit, and skips the rate limit.
 				requests = k.Find(ctx, c, IndexSecret, o.GetNamespace()+"/"+o.GetName())
-				for _, r := range requests {
-					markUrgent(r)
-				}
+				r.limiter.grant(toChange, requests...)
 			}
 			for _, ref := range ConfigsReading(ctx, c, connection.Dependency{Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName()}) {
 				requests = append(requests, k.Find(ctx, c, IndexConfig, configKey(ref))...)
@@ -223,15 +221,18 @@ func (k *Kind[T]) watch(b *builder.Builder, c client.Reader, o Options, markUrge
 			return requests
 		})
 	}
-	if o.NamespaceLabels {
-		// A namespace's labels decide whether it may use a ClusterProviderConfig.
-		b.WatchesMetadata(&corev1.Namespace{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
-			return k.list(ctx, c, client.InNamespace(o.GetName()))
-		}), builder.WithPredicates(labelsChanged()))
+	all := []Watch{
+		{&v1alpha1.ProviderConfig{}, usersOfConfig, []predicate.Predicate{configChanged()}},
+		{&v1alpha1.ClusterProviderConfig{}, usersOfConfig, []predicate.Predicate{configChanged()}},
+		data(connection.KindSecret), data(connection.KindConfigMap),
 	}
-	changed := builder.WithPredicates(predicate.And[client.Object](predicate.ResourceVersionChangedPredicate{}, notInInitialList()))
-	b.WatchesMetadata(&corev1.Secret{}, sources(connection.KindSecret), changed)
-	b.WatchesMetadata(&corev1.ConfigMap{}, sources(connection.KindConfigMap), changed)
+	if r.options.NamespaceLabels {
+		// A namespace's labels decide whether it may use a ClusterProviderConfig.
+		all = append(all, Watch{metadataOf("Namespace"), func(ctx context.Context, o client.Object) []reconcile.Request {
+			return k.list(ctx, c, client.InNamespace(o.GetName()))
+		}, []predicate.Predicate{labelsChanged()}})
+	}
+	return all
 }
 
 // Find returns requests for the managed resources that match a field index.
@@ -239,16 +240,20 @@ func (k *Kind[T]) Find(ctx context.Context, c client.Reader, index, value string
 	return k.list(ctx, c, client.MatchingFields{index: value})
 }
 
-// list returns requests for the matching managed resources, without deep-copying them.
 func (k *Kind[T]) list(ctx context.Context, c client.Reader, o client.ListOption) []reconcile.Request {
+	return k.Select(ctx, c, func(T) bool { return true }, o)
+}
+
+// Select returns requests for the managed resources that match. Match gets the cache's own objects, and must not change them.
+func (k *Kind[T]) Select(ctx context.Context, c client.Reader, match func(T) bool, opts ...client.ListOption) (requests []reconcile.Request) {
 	l := k.NewList()
-	if err := c.List(ctx, l, o, client.UnsafeDisableDeepCopy); err != nil {
-		return nil
+	if err := c.List(ctx, l, append(opts, client.UnsafeDisableDeepCopy)...); err != nil {
+		return nil // The cache fails only while the provider stops.
 	}
-	items := l.GetItems()
-	requests := make([]reconcile.Request, 0, len(items))
-	for _, mg := range items {
-		requests = append(requests, reconcile.Request{NamespacedName: types.NamespacedName{Namespace: mg.GetNamespace(), Name: mg.GetName()}})
+	for _, item := range l.GetItems() {
+		if mg, ok := item.(T); ok && match(mg) {
+			requests = append(requests, reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
+		}
 	}
 	return requests
 }
@@ -257,7 +262,16 @@ func (k *Kind[T]) list(ctx context.Context, c client.Reader, o client.ListOption
 // and changes of labels or status.
 func ReferenceChanged() predicate.Predicate {
 	return predicate.Funcs{UpdateFunc: func(e event.UpdateEvent) bool {
-		return !maps.Equal(e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()) ||
-			!equality.Semantic.DeepEqual(shims.StatusOf(e.ObjectOld).Interface(), shims.StatusOf(e.ObjectNew).Interface())
+		return !maps.Equal(e.ObjectOld.GetLabels(), e.ObjectNew.GetLabels()) || !shims.SameStatus(withoutAttempt(e.ObjectOld), withoutAttempt(e.ObjectNew))
 	}}
+}
+
+// withoutAttempt returns a copy without status.createAttempt, which each refused create sets and clears. Two
+// refused resources that watch each other would otherwise retry in a loop.
+func withoutAttempt(o client.Object) runtime.Object {
+	copied := o.DeepCopyObject()
+	if mg, ok := copied.(gatewayv1alpha1.Managed); ok && mg.CommonStatus().CreateAttempt != nil {
+		*mg.CommonStatus().CreateAttempt = nil
+	}
+	return copied
 }

@@ -45,6 +45,7 @@ func (n *recordingClient[T]) withdrawDespite(ctx context.Context, mg T, obstacle
 	case obstacle == nil:
 		return err
 	default:
+		stateFrom(ctx).withdrawing = true
 		return fmt.Errorf("%w; %w", obstacle, err)
 	}
 }

@@ -76,12 +76,18 @@ func (w skippingWriter) unchanged(ctx context.Context, o client.Object) (bool, e
 		return false, nil
 	}
 	// This update writes only status, so changes to the rest of o in memory do not matter.
-	was, is := StatusOf(cached), StatusOf(o)
+	return SameStatus(cached, o), nil
+}
+
+// SameStatus reports whether writing next's status would change nothing. It gives next's unchanged conditions
+// their stored times.
+func SameStatus(stored, next runtime.Object) bool {
+	was, is := StatusOf(stored), StatusOf(next)
 	if !was.IsValid() || !is.IsValid() {
-		return false, nil
+		return false
 	}
 	keepTransitionTimes(conditionsOf(was), conditionsOf(is))
-	return equality.Semantic.DeepEqual(was.Interface(), is.Interface()), nil
+	return equality.Semantic.DeepEqual(was.Interface(), is.Interface())
 }
 
 // keepTransitionTimes gives each condition that is as it was its stored time. A condition that one

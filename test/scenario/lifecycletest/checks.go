@@ -131,14 +131,6 @@ func (s *Scenario[T]) wantKept(mg T) {
 	}
 }
 
-// WantShouldRetry checks whether the kind's ShouldRetry asks for a retry.
-func (s *Scenario[T]) WantShouldRetry(mg T, want bool) {
-	s.t.Helper()
-	if got, err := s.ShouldRetry(mg); got != want || err != nil {
-		s.t.Errorf("ShouldRetry: got %t, %v; want %t", got, err, want)
-	}
-}
-
 // WantNothingOwned checks that the resource could be deleted without asking the gateway.
 func (s *Scenario[T]) WantNothingOwned(got T) {
 	s.t.Helper()

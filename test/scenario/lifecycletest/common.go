@@ -55,7 +55,8 @@ func (f *Fixture[T]) RunCommon(t *testing.T) {
 	t.Run("DeleteAnswerLost", f.deleteAnswerLost)
 	t.Run("EndpointChanged", f.endpointChanged)
 	t.Run("DeletedViaAlias", f.deletedViaAlias)
-	t.Run("GuardWaitsForName", f.guardWaitsForName)
+	t.Run("WokenByFreeName", f.wokenByFreeName)
+	t.Run("WokenDuringRefusal", f.wokenDuringRefusal)
 	t.Run("ManagementPolicies", f.managementPolicies)
 	t.Run("PolicySets", f.policySets)
 }
@@ -113,7 +114,6 @@ func (f *Fixture[T]) deletedExternallyAgainAndAgain(t *testing.T) {
 	got := s.WantRefused(mg, v1alpha1.ReasonRefused)
 	s.WantCondition(got, v1alpha1.TypeContested, corev1.ConditionTrue, "control plane")
 	s.WantObjects()
-	s.WantShouldRetry(mg, false)
 
 	s.Advance(11 * time.Minute)
 	s.wantNotTrue(s.SettleReady(mg), v1alpha1.TypeContested)
@@ -278,15 +278,4 @@ func (f *Fixture[T]) deletedViaAlias(t *testing.T) {
 	s.useAlias()
 	s.DeleteAndWait(mg)
 	s.WantObjects()
-}
-
-// A resource whose handle or name is taken is retried once that is free.
-func (f *Fixture[T]) guardWaitsForName(t *testing.T) {
-	mg := f.Resource()
-	s := f.Start(t, mg)
-	s.addByHand(f.Name)
-	s.WantRefused(mg, v1alpha1.ReasonConflict)
-	s.WantShouldRetry(mg, false)
-	s.deleteByHand(f.Name)
-	s.WantShouldRetry(mg, true)
 }

@@ -283,5 +283,5 @@ func (f *Fixture[T]) cachedReadOfReplacedGateway(t *testing.T) {
 
 	s.Gateway.SetGatewayID(first)
 	s.learnGatewayID()
-	s.WantShouldRetry(mg, true)
+	s.SettleReady(mg)
 }

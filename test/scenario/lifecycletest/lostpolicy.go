@@ -69,7 +69,6 @@ func (f *Fixture[T]) RunLostPolicy(t *testing.T, kind emulator.Kind, field strin
 	set("deploymentState", `"undeployed"`)
 	wantRefused(false)
 	wantCall(http.StatusNotFound)
-	s.WantShouldRetry(mg, false)
 
 	// The stored object has no policies now, and must not be deployed like that.
 	set("deploymentState", `"deployed"`)

@@ -40,7 +40,7 @@ func (f *Fixture[T]) RunOptInField(t *testing.T, path, value string) {
 	field := optInField{path: path, value: value}
 	for name, run := range map[string]func(*testing.T, optInField){
 		"SetAndRemoved": f.optInSetAndRemoved, "SetAtGateway": f.optInSetAtGateway, "TakenIntoSpec": f.optInTakenIntoSpec,
-		"Import": f.optInImport, "OlderGateway": f.optInOnOlderGateway,
+		"Import": f.optInImport, "OlderGateway": f.optInOnOlderGateway, "DroppedFieldWaits": f.droppedOptInWaits,
 	} {
 		t.Run(name, func(t *testing.T) { run(t, field) })
 	}
@@ -155,7 +155,6 @@ func (f *Fixture[T]) optInOnOlderGateway(t *testing.T, o optInField) {
 	s.wantNotTrue(s.WantSuccess(mg), xpv2.TypeReady)
 	s.Advance(time.Minute)
 	s.WantRefused(mg, v1alpha1.ReasonRefused, o.inSpec(), "2026.10.0")
-	s.WantShouldRetry(mg, false)
 
 	s.Gateway.SetVersion(emulator.Version2026100)
 	s.SettleReady(mg)

@@ -25,7 +25,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -68,9 +67,9 @@ func WatchInvocations(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Re
 		}
 		return []string{cr.Status.AtProvider.APIID}
 	})
-	rules.AddWatch(k, &v1alpha1.RestApi{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, api client.Object) []reconcile.Request {
+	k.AddWatch(&v1alpha1.RestApi{}, func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexInvokes, handleOf(api))
-	}), predicate.Funcs{
+	}, predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },
 		UpdateFunc: func(e event.UpdateEvent) bool { return invocationsOf(e.ObjectOld) != invocationsOf(e.ObjectNew) },
 		DeleteFunc: func(event.DeleteEvent) bool { return false },

@@ -39,7 +39,7 @@ import (
 func (j *Judge) DecideConflict(in spec.Inputs, there Obstacles) Verdict {
 	return Decide(in.Desired, there.Listed, there.taken.Has, collision{
 		Policy: j.AdoptionPolicy(), Exclusive: j.Gateway.Exclusive(), Generation: j.Gateway.Generation(),
-		RequestedID: in.Attempt.RequestedID, RequestedExists: there.exists,
+		RequestedID: in.Attempt.RequestedID, RequestedExists: there.IDTaken,
 	})
 }
 
@@ -63,8 +63,8 @@ type Obstacles struct {
 	Listed []gateway.Subscription
 	taken  sets.Set[string]
 
-	// exists is true if the requested ID exists, on any API.
-	exists bool
+	// IDTaken is true if the requested ID exists, on any API.
+	IDTaken bool
 }
 
 // Key changes when an obstacle goes away or becomes adoptable.
@@ -79,7 +79,7 @@ func (o Obstacles) Key() string {
 		ids = append(ids, id)
 	}
 	slices.Sort(ids)
-	return fmt.Sprint(o.exists, ids)
+	return fmt.Sprint(o.IDTaken, ids)
 }
 
 // FindObstacles reads the subscriptions that the recorded create could conflict with.
@@ -89,7 +89,7 @@ func (j *Judge) FindObstacles(ctx context.Context, in spec.Inputs) (Obstacles, e
 		return Obstacles{}, err
 	}
 	o := Obstacles{Listed: listed, taken: sets.New[string]()}
-	if o.exists, err = j.Exists(ctx, in.Attempt.RequestedID); err != nil {
+	if o.IDTaken, err = j.Exists(ctx, in.Attempt.RequestedID); err != nil {
 		return Obstacles{}, err
 	}
 	// Another application's subscription is never adopted, so its owner does not matter.

@@ -19,7 +19,6 @@ package owner
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 	"strings"
 
@@ -96,22 +95,4 @@ func (j *Judge) others(ctx context.Context, index, key string) ([]v1alpha1.Subsc
 	l := &v1alpha1.SubscriptionList{}
 	err := j.Kube.List(ctx, l, client.MatchingFields{index: key})
 	return slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return o.GetUID() == j.CR.GetUID() }), errors.Wrap(err, "cannot list Subscriptions")
-}
-
-// Fingerprint identifies the owners of the ID that a resource wants. When they change, the resource is retried.
-func Fingerprint(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
-	var parts []string
-	id := cmp.Or(spec.Value(cr.Spec.ForProvider.ExternalRefID), meta.GetExternalName(cr))
-	if b, _ := kubestore.LoadBaseline(cr); b != nil {
-		id = b.ID
-	}
-	if l := (&v1alpha1.SubscriptionList{}); id != "" && kube.List(ctx, l, client.MatchingFields{IndexID: id}) == nil {
-		for i := range l.Items {
-			if o := &l.Items[i]; identifyOwned(o).ID == id {
-				parts = append(parts, string(o.GetUID()))
-			}
-		}
-	}
-	slices.Sort(parts)
-	return fmt.Sprintln(parts)
 }

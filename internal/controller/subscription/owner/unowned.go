@@ -101,7 +101,7 @@ func mayResultIn(cr *v1alpha1.Subscription, s connection.ActiveSubscription) boo
 // Outdated returns the gateway's Subscriptions whose status.unownedIds is out of date.
 func (s Survey) Outdated(g *connection.Gateway) (names []types.NamespacedName) {
 	for cr := range s.Resources {
-		if cr.Status.Deployed && scheduling.ConfigOf(cr) == g.Ref() && UnownedChanged(g, cr) {
+		if cr.Status.Deployed && scheduling.ConfigOf(cr) == g.Ref() && unownedChanged(g, cr) {
 			names = append(names, client.ObjectKeyFromObject(cr))
 		}
 	}
@@ -114,8 +114,8 @@ func consumerInStatus(cr *v1alpha1.Subscription) connection.Consumer {
 	return connection.ConsumerOf(&gateway.Subscription{APIID: at.APIInternalID, ApplicationID: at.ApplicationID})
 }
 
-// UnownedChanged reports whether status.unownedIds is out of date.
-func UnownedChanged(g *connection.Gateway, cr *v1alpha1.Subscription) bool {
+// unownedChanged reports whether status.unownedIds is out of date.
+func unownedChanged(g *connection.Gateway, cr *v1alpha1.Subscription) bool {
 	return !slices.Equal(cr.Status.UnownedIDs, unownedBeside(g, cr, consumerInStatus(cr), cr.Status.AtProvider.ID))
 }
 

@@ -23,7 +23,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -56,7 +55,7 @@ func offerKinds() []client.Object {
 	return []client.Object{&v1alpha1.RestApi{}, &v1alpha1.SubscriptionPlan{}}
 }
 
-// IndexOffers adds the indexes that WhyPlanIsClosed reads.
+// IndexOffers adds the indexes that whyPlanIsClosed reads.
 func IndexOffers(ctx context.Context, indexer client.FieldIndexer) error {
 	for _, kind := range offerKinds() {
 		if err := indexer.IndexField(ctx, kind, indexOffer, func(o client.Object) []string {
@@ -80,10 +79,10 @@ func WatchOffers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader)
 		return []string{offerKey(at.Endpoint, at.APIID), offerKey(at.Endpoint, at.SubscriptionPlanID)}
 	})
 	for _, kind := range offerKinds() {
-		rules.AddWatch(k, kind, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {
+		k.AddWatch(kind, func(ctx context.Context, o client.Object) []reconcile.Request {
 			key, _ := offerOf(o)
 			return k.Find(ctx, kube, indexOffer, key)
-		}), predicate.Funcs{
+		}, predicate.Funcs{
 			CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList },
 			UpdateFunc: func(e event.UpdateEvent) bool {
 				_, before := offerOf(e.ObjectOld)
@@ -94,9 +93,9 @@ func WatchOffers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader)
 	}
 }
 
-// WhyPlanIsClosed says why the gateway would refuse to create a subscription again, or returns "". It reads the
+// whyPlanIsClosed says why the gateway would refuse to create a subscription again, or returns "". It reads the
 // cached status of RestApis and SubscriptionPlans, so it costs no request, and knows only what those resources show.
-func WhyPlanIsClosed(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
+func whyPlanIsClosed(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
 	at := &cr.Status.AtProvider
 	if at.SubscriptionPlanID == "" {
 		return ""
@@ -126,7 +125,7 @@ func (r Resolver) ExplainClosedPlan(ctx context.Context) string {
 	if r.CR.Status.AtProvider.Status != string(v1alpha1.SubscriptionActive) {
 		return ""
 	}
-	why := WhyPlanIsClosed(ctx, r.Kube, r.CR)
+	why := whyPlanIsClosed(ctx, r.Kube, r.CR)
 	if why == "" {
 		return ""
 	}

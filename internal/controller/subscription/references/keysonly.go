@@ -36,7 +36,7 @@ func KeysOnlyAPIs() (all []rules.Reference[*v1alpha1.Subscription]) {
 		if gateway.Kind(kind.Kind).IsSingleEndpoint() {
 			all = append(all, rules.Reference[*v1alpha1.Subscription]{
 				GroupVersionKind: kind.GroupVersionKind, New: kind.New, NewList: kind.NewList,
-				NameOrSelector: API().NameOrSelector, Fingerprint: client.Object.GetName,
+				NameOrSelector: API().NameOrSelector,
 			})
 		}
 	}

@@ -20,7 +20,6 @@ package references
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -49,7 +48,7 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 		ApplicationID:         strings.TrimSpace(spec.Value(p.ApplicationID)),
 		BillingCustomerID:     spec.Value(p.BillingCustomerID),
 		BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
-		Status:                r.DesiredStatus(in.Baseline),
+		Status:                r.desiredStatus(in.Baseline),
 	}
 	var err error
 	if d.APIID, d.APIProblem, err = r.ResolveAPI(ctx, r.CR, in); err != nil {
@@ -63,8 +62,8 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 	return d, err
 }
 
-// DesiredStatus defaults to ACTIVE, except for an import.
-func (r Resolver) DesiredStatus(b *record.Baseline) string {
+// desiredStatus defaults to ACTIVE, except for an import.
+func (r Resolver) desiredStatus(b *record.Baseline) string {
 	if kubestore.Imported(b) || b == nil && r.Policies.ShouldOnlyObserve() {
 		return spec.Status(r.CR, r.Now(), r.Veto)
 	}
@@ -87,7 +86,7 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 		return "", nil, err
 	}
 	missing := func(format string, args ...any) (string, *rules.Problem, error) {
-		return "", remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...)), nil
+		return "", rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...), nil
 	}
 	if api == nil {
 		if why := r.explainKeysOnly(ctx, cr); why != "" {
@@ -147,7 +146,7 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create a matching SubscriptionPlan, or correct or remove the selector", cr.GetNamespace())
 	case plan.Status.AtProvider.ID == "":
 		d.Pending = true
-		d.Problem = remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace()))
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace())
 	case !r.DeployedHere(plan.Status.AtProvider.Endpoint):
 		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, r.Target.Endpoint)
 	default:
@@ -188,7 +187,6 @@ func API() rules.Reference[*v1alpha1.Subscription] {
 		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
 			return cr.Spec.ForProvider.APIIDRef, cr.Spec.ForProvider.APIIDSelector
 		},
-		Fingerprint: referencedFingerprint,
 	}
 }
 
@@ -201,19 +199,5 @@ func Plan() rules.Reference[*v1alpha1.Subscription] {
 		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
 			return cr.Spec.ForProvider.SubscriptionPlanIDRef, cr.Spec.ForProvider.SubscriptionPlanIDSelector
 		},
-		Fingerprint: referencedFingerprint,
 	}
-}
-
-// referencedFingerprint covers the values of a RestApi or SubscriptionPlan that can cure a refusal.
-func referencedFingerprint(o client.Object) string {
-	switch o := o.(type) {
-	case *v1alpha1.RestApi:
-		at := o.Status.AtProvider
-		return fmt.Sprint(o.GetLabels(), at.ID, at.Endpoint, at.GatewayID, at.SubscriptionPlans)
-	case *v1alpha1.SubscriptionPlan:
-		at := o.Status.AtProvider
-		return fmt.Sprint(o.GetLabels(), at.ID, at.PlanName, at.Status, at.Endpoint)
-	}
-	return ""
 }

@@ -23,7 +23,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/predicate"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -81,9 +80,9 @@ func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube clien
 		}
 		return []string{offerKey(cr.Status.AtProvider.Endpoint, cr.Status.AtProvider.APIID)}
 	})
-	rules.AddWatch(k, &v1alpha1.RestApi{}, handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, api client.Object) []reconcile.Request {
+	k.AddWatch(&v1alpha1.RestApi{}, func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
-	}), predicate.Funcs{
+	}, predicate.Funcs{
 		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && weakValidation(e.Object) != "" },
 		UpdateFunc: func(e event.UpdateEvent) bool { return weakValidation(e.ObjectOld) != weakValidation(e.ObjectNew) },
 		DeleteFunc: func(e event.DeleteEvent) bool { return weakValidation(e.Object) != "" },

@@ -99,13 +99,8 @@ func (e *Env) NoteMissingAPI(d spec.Desired, err error) error {
 }
 
 func (e *Env) apiMissing(d spec.Desired) *rules.Problem {
-	p := rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; deploy the API or correct %s; "+
+	return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; deploy the API or correct %s; "+
 		"an API of another kind than RestApi takes no subscriptions, and needs an ApiKey; the provider checks again once per poll", d.APIID, spec.APIField(e.CR))
-	if d.APIProblem != nil {
-		// The controller's shouldRetry does not check the API of a reference that does not resolve.
-		return RetryWithin(e.Options.PollInterval, p)
-	}
-	return p
 }
 
 // missingAPIs remembers when each API that a gateway lacks was last checked, so that all resources

@@ -22,7 +22,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
@@ -30,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -246,7 +244,7 @@ func refusalOf(s stepKind) *rules.Problem {
 	case stepUnknownToken:
 		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; rotate the token, which also applies the plan, or restore the plan in the spec")
 	case stepRestoredRecently:
-		return remote.RetryWithin(flapping.Pause, rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec"))
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec")
 	}
 	return nil
 }

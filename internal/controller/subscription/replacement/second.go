@@ -57,13 +57,6 @@ func (r *Replacer) ReadSecond(ctx context.Context, b *record.Baseline, urgent bo
 	return s, nil
 }
 
-// SecondChanged reports whether the second subscription is gone, or no longer has the status that goes with
-// the owned subscription's.
-func (r *Replacer) SecondChanged(ctx context.Context, b *record.Baseline, live *gateway.Subscription) bool {
-	second, _ := r.ReadSecond(ctx, b, false)
-	return r.CR.Status.Replacement != nil && (second == nil || second.Status != r.statusForSecond(live.Status, second, *live))
-}
-
 // statusForBoth returns the spec's status. If the spec sets none, or would grant access while the external-name
 // is edited, it returns the owned subscription's status.
 func statusForBoth(cr *v1alpha1.Subscription, in spec.Inputs, live *gateway.Subscription) string {

@@ -1,0 +1,149 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+// A Subscription that has had a problem for long notices within a poll each change that matters to it. These
+// scenarios run the provider's scheduler, so only the provider decides when to reconcile.
+//
+// contract: A3, A13, S18, S23, S30
+func TestWokenDespiteAProblem(t *testing.T) {
+	applied := func(w *world) { wantApplied(w.t, w.stored("s")) }
+	revoked := func(w *world) {
+		if w.LetThrough("books", secretToken) {
+			w.t.Fatal("the revoked token passes")
+		}
+	}
+	create := func(w *world, changes ...change) {
+		w.add(subscription("s", append([]change{application("app")}, changes...)...))
+	}
+	createAndEdit := func(changes ...change) func(*world) {
+		return func(w *world) {
+			create(w)
+			w.settle("s")
+			w.edit("s", changes...)
+		}
+	}
+	besideTheirs := func(token, app string, changes ...change) func(*world) {
+		return func(w *world) {
+			w.byHand(byHandLike(token, app, "theirs"))
+			create(w, changes...)
+		}
+	}
+	deleteTheirs := func(w *world) { w.deleteByHand("theirs") }
+	activate := func(w *world) { w.SetSubscriptionStatus("uid-s", "ACTIVE") }
+	revoke := status(v1alpha1.SubscriptionRevoked)
+
+	for name, tc := range map[string]struct{ problem, change, want func(*world) }{
+		"APIIsDeployed": {func(w *world) { create(w, api("films")) }, func(w *world) { w.addAPI("films") }, applied},
+		"APIComesBack": {func(w *world) {
+			createAndEdit()(w)
+			w.DeleteAPI("books")
+		}, func(w *world) { w.addAPI("books") }, applied},
+		"PlanIsAdded": {func(w *world) { create(w, planName("Gold")) }, func(w *world) { w.addPlan("Gold") }, applied},
+		"PlanNameMoves": {func(w *world) {
+			w.Do(http.MethodPut, "/subscription-plans/"+w.addPlan("Gold").ID, map[string]string{"status": "INACTIVE"})
+			create(w, planName("Gold"))
+		}, func(w *world) {
+			w.Do(http.MethodPut, "/subscription-plans/"+w.Plans()[0].ID, map[string]string{"planName": "Old"})
+			w.addPlan("Gold")
+		}, applied},
+		"ReferenceResolves": {func(w *world) {
+			w.addManagedPlan("gold", "")
+			create(w, planRef("gold"))
+		}, func(w *world) { w.deployPlan("gold", w.addPlan("Gold").ID) }, applied},
+		"SecretIsAdded":    {func(w *world) { create(w, tokenIn("later")) }, func(w *world) { w.add(tokenSecret("later", otherToken)) }, applied},
+		"SecretIsEdited":   {besideTheirs(secretToken, "stranger"), func(w *world) { w.setToken("tok", otherToken) }, applied},
+		"TokenIsFreed":     {besideTheirs(secretToken, "stranger"), deleteTheirs, applied},
+		"IDIsFreed":        {besideTheirs(otherToken, "stranger", externalRef("theirs")), deleteTheirs, applied},
+		"NoLongerMistyped": {besideTheirs(otherToken, "app", externalName("Theirs")), deleteTheirs, applied},
+		"IDIsFreedOnAnotherAPI": {func(w *world) {
+			w.addAPI("films")
+			w.byHand(map[string]any{"apiId": "films", "subscriptionToken": otherToken, "externalRefId": "theirs"})
+			create(w, externalRef("theirs"))
+		}, deleteTheirs, applied},
+		"NewTokenIsFreed": {func(w *world) {
+			createAndEdit()(w)
+			w.byHand(byHandLike(otherToken, "stranger", "theirs"))
+			w.setToken("tok", otherToken)
+		}, deleteTheirs, applied},
+		"ObservedAppears": {func(w *world) { create(w, externalRef("theirs"), observeOnly) }, func(w *world) { w.byHand(byHandLike(secretToken, "app", "theirs")) }, func(w *world) {
+			if w.stored("s").Status.AtProvider.ID != "theirs" {
+				w.t.Fatal("status lacks the subscription")
+			}
+		}},
+		"RecordIsRemoved": {createAndEdit(annotated(v1alpha1.AnnotationBaseline, `{"v":2}`)), func(w *world) {
+			cr := w.stored("s")
+			delete(cr.Annotations, v1alpha1.AnnotationBaseline)
+			if err := w.kube.Update(w.t.Context(), cr); err != nil {
+				w.t.Fatal(err)
+			}
+		}, applied},
+		"ActivatedBesideARefusedPlan":     {createAndEdit(revoke, planID("none")), activate, revoked},
+		"ActivatedBesideAnImmutableField": {createAndEdit(revoke, application("other")), activate, revoked},
+		"ActivatedBesideAnotherName":      {createAndEdit(revoke, externalName("moved")), activate, revoked},
+		"ActivatedBesideAMissingSecret":   {createAndEdit(revoke, tokenIn("none")), activate, revoked},
+		"TokenIsOverwritten": {createAndEdit(planID("none")), func(w *world) { w.changeByHand("uid-s", map[string]any{"subscriptionToken": otherToken}) }, func(w *world) {
+			wantTokenCondition(w.t, w.stored("s"), corev1.ConditionUnknown)
+		}},
+		"DeletedBesideAnImmutableField": {createAndEdit(application("other")), func(w *world) { w.deleteByHand("uid-s") }, func(w *world) { w.only() }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true}, tokenSecret("tok", secretToken))
+			tc.problem(w)
+			m := w.h.Schedule(scenario.Scheduled(Kind))
+			m.WantLongBackoff(subscription("s"))
+			tc.change(w)
+			m.RunOnePoll()
+			tc.want(w)
+		})
+	}
+}
+
+// contract: A3
+func TestRefusedWriteBacksOff(t *testing.T) {
+	w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true}, tokenSecret("tok", secretToken),
+		subscription("s", planID("none"), annotated(meta.AnnotationKeyPollInterval, "10s")))
+	m, start := w.h.Schedule(scenario.Scheduled(Kind)), w.h.Now()
+	var sent []int
+	observed := 0
+	m.Around = func(_ string, _ client.ObjectKey, reconcile func()) {
+		before := w.Writes()
+		observed++
+		if reconcile(); w.Writes() > before {
+			sent = append(sent, int(w.h.Since(start).Seconds()))
+		}
+	}
+	m.Run(1600 * time.Second)
+	if want := []int{0, 1, 5, 21, 85, 341, 941, 1541}; !slices.Equal(sent, want) || observed < 160 {
+		t.Errorf("the create is sent after %v seconds, want %v; %d observations, want one every ten seconds", sent, want, observed)
+	}
+}

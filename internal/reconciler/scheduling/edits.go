@@ -1,0 +1,82 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduling
+
+import (
+	"context"
+	"maps"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/handler"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+)
+
+// desiredStateChanged accepts changes that a user can make: to the spec, the labels, or any
+// annotation but the provider's own records.
+func desiredStateChanged() predicate.Predicate {
+	return predicate.Or[client.Object](predicate.Funcs{UpdateFunc: isEdit}, predicate.LabelChangedPredicate{})
+}
+
+// isEdit reports whether the spec or a user's annotation has changed.
+func isEdit(e event.UpdateEvent) bool {
+	was, is := maps.Clone(e.ObjectOld.GetAnnotations()), maps.Clone(e.ObjectNew.GetAnnotations())
+	for _, k := range persist.OwnAnnotations() {
+		// Users edit these two as well.
+		if k != meta.AnnotationKeyExternalName && k != v1alpha1.AnnotationFormerGateways {
+			delete(was, k)
+			delete(is, k)
+		}
+	}
+	return e.ObjectOld.GetGeneration() != e.ObjectNew.GetGeneration() || !maps.Equal(was, is)
+}
+
+// An editHandler enqueues a managed resource for its own events.
+type editHandler struct {
+	handler.EnqueueRequestForObject
+
+	memories *memories
+}
+
+// Update has a refused write repeated, unless only labels have changed.
+func (h *editHandler) Update(ctx context.Context, e event.UpdateEvent, q Queue) {
+	if isEdit(e) {
+		h.memories.noteChange(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.ObjectNew)})
+	}
+	h.EnqueueRequestForObject.Update(ctx, e, q)
+}
+
+// enqueueEditedRecords wakes a failing resource whose records a user has removed or corrected, as some messages
+// advise. The provider's own writes look the same, so the delay of a poll rules out a loop.
+func enqueueEditedRecords(poll time.Duration) handler.EventHandler {
+	return handler.Funcs{UpdateFunc: func(_ context.Context, e event.UpdateEvent, q Queue) {
+		was, is := e.ObjectOld.GetAnnotations(), e.ObjectNew.GetAnnotations()
+		baselineEdited := was[v1alpha1.AnnotationBaseline] != is[v1alpha1.AnnotationBaseline]
+		attemptRemoved := was[v1alpha1.AnnotationCreateAttempt] != "" && is[v1alpha1.AnnotationCreateAttempt] == ""
+		if mg, ok := e.ObjectNew.(resource.Managed); ok && (baselineEdited || attemptRemoved) && mg.GetCondition(xpv2.TypeSynced).Reason == xpv2.ReasonReconcileError {
+			q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}, poll)
+		}
+	}}
+}

@@ -1,0 +1,58 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scheduling
+
+import (
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+)
+
+// A resource with a problem runs Observe whenever it is woken, like any other. This file holds back only a
+// repetition: the same write, or the report of the same problem, before the back-off has ended and while no
+// input has changed. When in doubt, the write is sent.
+
+// A finding identifies the result of an Observe: its problem, or the writes that it has planned.
+type finding string
+
+func findingOf(p plan.Plan) finding {
+	p.Result = nil // It has the whole resource, with its labels and version.
+	text, err := json.Marshal(p)
+	if err != nil {
+		return ""
+	}
+	return finding(fmt.Sprintf("%x", sha256.Sum256(text)))
+}
+
+// heldFinding returns the finding that a reconcile must not act on again yet, or "".
+func (p lastProblem) heldFinding(state *reconcileState) finding {
+	if state.inputChanged || state.userWaits || !state.began.Before(p.retryAt) {
+		return ""
+	}
+	return p.finding
+}
+
+// repeats reports whether Observe has made the held finding again, and has nothing new for status.
+func (s *reconcileState) repeats(f finding, mg resource.Managed) bool {
+	s.repeated = s.held != "" && f == s.held && shims.SameStatus(s.stored, mg)
+	return s.repeated
+}

@@ -1,0 +1,68 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package lifecycletest
+
+import (
+	"net/http"
+	"testing"
+
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+)
+
+// The scenarios in this file run the provider's scheduler, so a resource is reconciled only if something wakes it.
+
+// StartScheduled starts an unrecorded scenario under a scenario.Manager.
+func (f *Fixture[T]) StartScheduled(t scenario.TB, resources ...client.Object) (*Scenario[T], *scenario.Manager) {
+	t.Helper()
+	s := f.StartWith(t, scenario.Options{Unrecorded: true}, resources...)
+	return s, s.Schedule(scenario.Scheduled(f.Kind))
+}
+
+func (f *Fixture[T]) wokenByFreeName(t *testing.T) {
+	mg := f.Resource()
+	s, m := f.StartScheduled(t, mg)
+	s.addByHand(f.Name)
+	m.WantLongBackoff(mg)
+	s.deleteByHand(f.Name)
+	m.RunOnePoll()
+	s.WantReady(s.Get(mg))
+}
+
+// An object that is deleted while the gateway refuses its update is created again.
+func (f *Fixture[T]) wokenDuringRefusal(t *testing.T) {
+	mg := f.Resource()
+	s, m := f.StartScheduled(t, mg)
+	m.RunOnePoll()
+	accept := s.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodPut, Kind: f.Collection}, emulator.Status(http.StatusBadRequest, "refused")))
+	s.Edit(mg, f.Change)
+	m.WantLongBackoff(mg)
+	accept()
+	s.deleteByHand(f.Name)
+	m.RunOnePoll()
+	s.WantReady(s.Get(mg))
+}
+
+// An update that the gateway accepts without a field changes the object, which must not have it repeated.
+func (f *Fixture[T]) droppedOptInWaits(t *testing.T, o optInField) {
+	mg := f.Resource()
+	s, m := f.StartScheduled(t, mg)
+	s.setInSpec(mg, o, o.value)
+	m.WantLongBackoff(mg)
+}

@@ -1,0 +1,210 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package scenario
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource/fake"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/client-go/util/workqueue"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+)
+
+const (
+	// Poll is a Manager's poll interval, and the provider's default.
+	Poll = time.Minute
+
+	// refreshTick is how often a Manager lets the gateways' caches check whether a list is due.
+	refreshTick = 5 * time.Second
+
+	// maxBusySteps is how many steps may follow each other without a pause, before they count as a loop.
+	maxBusySteps = 100
+)
+
+// A Manager reconciles a resource only when the provider would: for an event of a watch, a change in a gateway's
+// cache, or a requeue. It runs the provider's own scheduling on the scenario's clock, and records nothing.
+type Manager struct {
+	*Env
+
+	// Around is called in place of each reconcile, and has to call it.
+	Around func(kind string, key client.ObjectKey, reconcile func())
+
+	kinds   []ScheduledKind
+	running []runningKind
+}
+
+// A ScheduledKind is a kind that a Manager runs.
+type ScheduledKind struct {
+	index func(e *Env, i client.FieldIndexer) error
+	start func(e *Env, o scheduling.Options) runningKind
+}
+
+type runningKind struct {
+	*scheduling.Controller
+
+	name  string
+	queue *queue
+}
+
+// Scheduled returns a kind for NewManager.
+func Scheduled[T resource.ModernManaged](newKind func(client.Client) *scheduling.Kind[T]) ScheduledKind {
+	return ScheduledKind{
+		index: func(e *Env, i client.FieldIndexer) error { return newKind(e.provider).AddIndexes(e.t.Context(), i) },
+		start: func(e *Env, o scheduling.Options) runningKind {
+			k, kube := newKind(e.provider), shims.SkipUnchangedStatus(e.provider, isManaged)
+			existing := k.NewList()
+			e.must(e.Kube.List(e.t.Context(), existing))
+			for _, mg := range existing.GetItems() {
+				e.tracker.changes = append(e.tracker.changes, change{after: mg, initial: true})
+			}
+			c := k.NewController(&fake.Manager{Client: kube, Scheme: e.Kube.Scheme()}, e.provider, e.Events, o.Logger, o)
+			return runningKind{Controller: c, name: k.GroupVersionKind.Kind, queue: &queue{clock: e.Clock, due: map[reconcile.Request]time.Time{}}}
+		},
+	}
+}
+
+// NewManager returns a manager that lasts as long as the test. Kinds that are due together run in the given order.
+func NewManager(t TB, o Options, kinds ...ScheduledKind) *Manager {
+	t.Helper()
+	e := newEnv(t, o)
+	e.start(o, func(i client.FieldIndexer) error {
+		for _, k := range kinds {
+			e.must(k.index(e, i))
+		}
+		return nil
+	})
+	return e.Schedule(kinds...)
+}
+
+// Schedule restarts the provider under a Manager. The scenario must have been started with these kinds.
+func (e *Env) Schedule(kinds ...ScheduledKind) *Manager {
+	m := &Manager{Env: e, kinds: kinds, Around: func(_ string, _ client.ObjectKey, reconcile func()) { reconcile() }}
+	// On a clock that stands still, the cache would serve a live read.
+	e.DriftInterval, e.requestTime, e.tracker.watched = Poll, time.Microsecond, true
+	m.Restart()
+	return m
+}
+
+// WantLongBackoff runs until a resource with a new problem has over six minutes to wait for its next retry. It
+// checks that neither a poll nor a new label then causes a write or an event.
+func (m *Manager) WantLongBackoff(mg resource.Managed) {
+	m.t.Helper()
+	m.Run(400 * time.Second)
+	m.must(m.Kube.Patch(m.t.Context(), mg, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"labels":{"at":"%d"}}}`, m.Now().Unix()))))
+	if mg.GetCondition(xpv2.TypeSynced).Reason != xpv2.ReasonReconcileError {
+		m.t.Fatalf("%s has no problem: %v", mg.GetName(), conditionsOf(mg))
+	}
+	writes, events, version := m.GatewayWrites(), m.Events.len(), mg.GetResourceVersion()
+	m.Run(2 * Poll)
+	m.must(m.Kube.Get(m.t.Context(), client.ObjectKeyFromObject(mg), mg))
+	if m.GatewayWrites() != writes || m.Events.len() != events || mg.GetResourceVersion() != version {
+		m.t.Fatalf("%s does not wait: %d writes, the events %v, and the version %s after %s", mg.GetName(), m.GatewayWrites()-writes, m.Events.All()[events:], mg.GetResourceVersion(), version)
+	}
+}
+
+// RunOnePoll runs until everything has been polled once.
+func (m *Manager) RunOnePoll() {
+	m.t.Helper()
+	m.Run(Poll + 2*refreshTick)
+}
+
+// Restart the provider, which loses its memory, its connections and its queues. No time passes.
+func (m *Manager) Restart() {
+	m.newPool()
+	o := scheduling.Options{
+		Options: controller.Options{
+			Logger: logging.NewNopLogger(), PollInterval: Poll, Features: &feature.Flags{}, MaxConcurrentReconciles: 24,
+			// The provider's rate limit reads the real clock.
+			GlobalRateLimiter: workqueue.NewTypedMaxOfRateLimiter[string](),
+		},
+		ResyncInterval: time.Hour, ClusterID: ClusterID, NamespaceLabels: true, Clock: m.Clock, Jitter: func() float64 { return 0.5 },
+		Gateways: m.Pool, Products: m.Products, Enqueuer: m.enqueuer, Metrics: m.enqueuer.Metrics, Writes: &scheduling.Writes{},
+	}
+	o.Features.Enable(feature.EnableBetaManagementPolicies)
+	m.running, m.tracker.changes = nil, nil
+	for _, k := range m.kinds {
+		r := k.start(m.Env, o)
+		m.must(r.Source.Start(m.t.Context(), r.queue))
+		m.running = append(m.running, r)
+	}
+}
+
+// Run lets the provider run for a time. Advance, in contrast, lets time pass while the provider is frozen.
+func (m *Manager) Run(d time.Duration) {
+	m.t.Helper()
+	for end, busy := m.Now().Add(d), 0; m.Now().Before(end); busy++ {
+		m.Step()
+		wait := max(min(refreshTick, end.Sub(m.Now())), 0)
+		for _, k := range m.running {
+			wait = k.queue.wait(wait)
+		}
+		if m.Advance(wait); wait >= 100*time.Millisecond {
+			busy = 0
+		} else if busy == maxBusySteps {
+			m.t.Fatal("the provider reconciles without a pause")
+		}
+	}
+}
+
+// Step reconciles each resource that is due, once. If kinds are named, the others stay queued.
+func (m *Manager) Step(kinds ...string) {
+	m.Advance(time.Millisecond)
+	m.Pool.Refresh(m.t.Context())
+	m.deliverChanges()
+	for _, k := range m.running {
+		if len(kinds) > 0 && !slices.Contains(kinds, k.name) {
+			continue
+		}
+		for _, req := range k.queue.ready() {
+			k.queue.remove(req)
+			m.Around(k.name, req.NamespacedName, func() { m.reconcile(k, req) })
+			m.deliverChanges()
+		}
+	}
+}
+
+func (m *Manager) reconcile(k runningKind, req reconcile.Request) {
+	if res, err := k.Reconcile(m.t.Context(), req); err != nil {
+		k.queue.AddAfter(req, time.Second)
+	} else if res.RequeueAfter > 0 {
+		k.queue.AddAfter(req, res.RequeueAfter)
+	}
+}
+
+func (m *Manager) deliverChanges() {
+	changes := m.tracker.changes
+	m.tracker.changes = nil
+	for _, c := range changes {
+		for _, k := range m.running {
+			for _, h := range k.Handlers {
+				c.deliver(m.t.Context(), h, k.queue)
+			}
+		}
+	}
+}
