@@ -108,6 +108,12 @@ func (s AgentSpec) WithVhost(host string) AgentSpec {
 	return s
 }
 
+// Undeployed implements ArtifactSpec.
+func (s AgentSpec) Undeployed() AgentSpec {
+	s.DeploymentState = StateUndeployed
+	return s
+}
+
 // WithAuth implements ArtifactSpec.
 func (s AgentSpec) WithAuth(replace func(path string, a *Auth) *Auth) AgentSpec {
 	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)

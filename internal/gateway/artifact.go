@@ -48,6 +48,12 @@ type ArtifactSpec[S any] interface {
 
 	// WithVhost returns a copy that is served under one host name.
 	WithVhost(host string) S
+
+	// Undeployed returns a copy with the deploymentState undeployed.
+	Undeployed() S
+
+	// WithoutPolicies returns a copy that lists no policy.
+	WithoutPolicies() S
 }
 
 // AnySpec is the spec of an artifact of any kind.
@@ -177,6 +183,11 @@ type ArtifactWrite[S ArtifactSpec[S]] struct {
 	Labels      map[string]string
 	Annotations map[string]string
 	Spec        S
+}
+
+// AsWrite returns the body that repeats the artifact. It shares the artifact's maps and slices.
+func (a *Artifact[S]) AsWrite() ArtifactWrite[S] {
+	return ArtifactWrite[S]{Name: a.Metadata.Name, Labels: a.Metadata.Labels, Annotations: a.Metadata.Annotations, Spec: a.Spec}
 }
 
 func (w ArtifactWrite[S]) wire(at Endpoint) any {

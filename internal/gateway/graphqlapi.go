@@ -63,6 +63,12 @@ func (s GraphQLAPISpec) WithVhost(host string) GraphQLAPISpec {
 	return s
 }
 
+// Undeployed implements ArtifactSpec.
+func (s GraphQLAPISpec) Undeployed() GraphQLAPISpec {
+	s.DeploymentState = StateUndeployed
+	return s
+}
+
 // WithAuth implements ArtifactSpec. A GraphQL API has no auth.
 func (s GraphQLAPISpec) WithAuth(func(path string, a *Auth) *Auth) GraphQLAPISpec { return s }
 

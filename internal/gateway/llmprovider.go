@@ -92,6 +92,12 @@ func (s LLMProviderSpec) WithVhost(host string) LLMProviderSpec {
 	return s
 }
 
+// Undeployed implements ArtifactSpec.
+func (s LLMProviderSpec) Undeployed() LLMProviderSpec {
+	s.DeploymentState = StateUndeployed
+	return s
+}
+
 // WithAuth implements ArtifactSpec.
 func (s LLMProviderSpec) WithAuth(replace func(path string, a *Auth) *Auth) LLMProviderSpec {
 	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)

@@ -99,6 +99,12 @@ func (s LLMProxySpec) WithVhost(host string) LLMProxySpec {
 	return s
 }
 
+// Undeployed implements ArtifactSpec.
+func (s LLMProxySpec) Undeployed() LLMProxySpec {
+	s.DeploymentState = StateUndeployed
+	return s
+}
+
 // WithAuth implements ArtifactSpec.
 func (s LLMProxySpec) WithAuth(replace func(path string, a *Auth) *Auth) LLMProxySpec {
 	s.Provider.Auth = replace("provider.auth", s.Provider.Auth)

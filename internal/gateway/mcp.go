@@ -90,6 +90,12 @@ func (s MCPSpec) WithVhost(host string) MCPSpec {
 	return s
 }
 
+// Undeployed implements ArtifactSpec.
+func (s MCPSpec) Undeployed() MCPSpec {
+	s.DeploymentState = StateUndeployed
+	return s
+}
+
 // WithAuth implements ArtifactSpec.
 func (s MCPSpec) WithAuth(replace func(path string, a *Auth) *Auth) MCPSpec {
 	s.Upstream.Auth = replace("upstream.auth", s.Upstream.Auth)

@@ -17,7 +17,6 @@ limitations under the License.
 package gateway
 
 import (
-	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -46,13 +45,6 @@ func missingPolicies(message string, fields []FieldError) map[policyID]bool {
 	return missing
 }
 
-// MayLackPolicy reports whether a write was refused for a policy that the gateway's image lacks, or
-// without any reason, as the update of an MCP proxy is.
-func MayLackPolicy(err error) bool {
-	e := AsError(err)
-	return e != nil && e.Reason == ReasonInvalid && (len(e.missingPolicies) > 0 || e.HTTPStatus == http.StatusNotFound)
-}
-
 // SkippedPolicies returns the policies of a deployed artifact that the gateway's image lacks, going by the
 // refusal of a write. The gateway serves the routes without them, and no read shows that.
 func (a *Artifact[S]) SkippedPolicies(refusal error) (skipped []string) {
@@ -70,17 +62,6 @@ func (a *Artifact[S]) SkippedPolicies(refusal error) (skipped []string) {
 	}
 	slices.Sort(skipped)
 	return slices.Compact(skipped)
-}
-
-// UndeployWithoutPolicies returns a copy without policies. It returns false unless the write undeploys, and
-// a real gateway is known to remove the routes of the kind for such a write.
-func (w ArtifactWrite[S]) UndeployWithoutPolicies() (ArtifactWrite[S], bool) {
-	spec, ok := AnySpec(w.Spec).(interface{ WithoutPolicies() S })
-	if !ok || w.Spec.Summary().DeploymentState != StateUndeployed {
-		return w, false
-	}
-	w.Spec = spec.WithoutPolicies()
-	return w, true
 }
 
 // WithoutPolicies returns a copy that lists no policy.
@@ -106,6 +87,21 @@ func (s LLMProviderSpec) WithoutPolicies() LLMProviderSpec {
 
 // WithoutPolicies returns a copy that lists no policy.
 func (s LLMProxySpec) WithoutPolicies() LLMProxySpec {
-	s.LLMPolicies = LLMPolicies{}
+	s.LLMPolicies, s.Provider.Transformer, s.AdditionalProviders = LLMPolicies{}, nil, slices.Clone(s.AdditionalProviders)
+	for i := range s.AdditionalProviders {
+		s.AdditionalProviders[i].Transformer = nil
+	}
+	return s
+}
+
+// WithoutPolicies returns a copy that lists no policy.
+func (s GraphQLAPISpec) WithoutPolicies() GraphQLAPISpec {
+	s.Policies = nil
+	return s
+}
+
+// WithoutPolicies returns a copy that lists no policy. It has no settings of operations and cards either.
+func (s AgentSpec) WithoutPolicies() AgentSpec {
+	s.A2A.OperationConfigs, s.A2A.AgentCard = A2AOperationConfigs{Transports: s.A2A.OperationConfigs.Transports}, nil
 	return s
 }

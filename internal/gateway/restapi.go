@@ -89,6 +89,12 @@ func (s RestAPISpec) WithVhost(host string) RestAPISpec {
 	return s
 }
 
+// Undeployed implements ArtifactSpec.
+func (s RestAPISpec) Undeployed() RestAPISpec {
+	s.DeploymentState = StateUndeployed
+	return s
+}
+
 // WithAuth implements ArtifactSpec. An API has no auth.
 func (s RestAPISpec) WithAuth(func(path string, a *Auth) *Auth) RestAPISpec { return s }
 

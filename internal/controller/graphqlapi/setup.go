@@ -59,7 +59,7 @@ func fields(mg managed) artifact.Fields[v1alpha1.GraphQLApiParameters] {
 	p, s := &mg.Spec.ForProvider, &mg.Status
 	return artifact.Fields[v1alpha1.GraphQLApiParameters]{
 		AdoptionPolicy: mg.Spec.AdoptionPolicy, UnknownFields: mg.Spec.UnknownFields, ForProvider: p,
-		Common:     &v1alpha1.ArtifactParameters{DisplayName: p.DisplayName, Version: p.Version},
+		Common:     &v1alpha1.ArtifactParameters{DisplayName: p.DisplayName, Version: p.Version, DeploymentState: p.DeploymentState},
 		Conditions: &s.ConditionedStatus, Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt, AtProvider: &s.AtProvider,
 	}
 }

@@ -20,32 +20,42 @@ import (
 	"context"
 	"time"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 )
 
 var _ lifecycle.Withdrawer[*v1alpha1.RestApi, connection.ObservedRestAPI] = adapter{}
 
-func (adapter) MayWithdraw(mg *v1alpha1.RestApi) bool { return tlsOf(&mg.Spec.ForProvider).HasPolicy() }
+func (adapter) MayWithdraw(mg *v1alpha1.RestApi) bool {
+	return undeploys(mg) || tlsOf(&mg.Spec.ForProvider).HasPolicy()
+}
 
-// Withdrawal returns the update that locks out the callers of a removed client CA, or nil.
+func undeploys(mg *v1alpha1.RestApi) bool {
+	return ptr.Deref(mg.Spec.ForProvider.DeploymentState, "") == v1alpha1.DeploymentStateUndeployed
+}
+
+// Withdrawal returns the update that undeploys the API, or that locks out the callers of a removed client CA, or nil.
 func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, since time.Time) (*lifecycle.Withdrawal[connection.ObservedRestAPI], error) {
-	api, p := apiOf(observed), &mg.Spec.ForProvider
+	// The body takes no other object's route. The route guard is left out, so that it goes on watching the routes that the spec waits for.
+	put := func(ctx context.Context, body gateway.RestAPIWrite) (*connection.ObservedRestAPI, error) {
+		return asObserved(a.Gateway.UpdateRestAPI(ctx, body.Name, body))
+	}
+	api := apiOf(observed)
+	if undeploys(mg) {
+		return artifact.Undeploy(a.Env, api, put), nil
+	}
 	if !mutualtls.AdmitsByCertificate(api) {
 		return nil, nil
 	}
-	body := gateway.RestAPIWrite{Name: api.Metadata.Name, Labels: api.Metadata.Labels, Annotations: api.Metadata.Annotations, Spec: api.Spec}
-	removal := mutualtls.Removal{Due: true}
-	var err error
-	if state := p.DeploymentState; state != nil && *state == v1alpha1.DeploymentStateUndeployed {
-		// Undeploying is how a user locks out an API's only CA.
-		body.Spec.DeploymentState = gateway.StateUndeployed
-		body = routeguard.HideUndeployed(a.Env, body, api)
-	} else if removal, err = mutualtls.WithdrawCAs(ctx, a.Env, mg, tlsOf(p), &body, since); err != nil {
+	body := api.AsWrite()
+	removal, err := mutualtls.WithdrawCAs(ctx, a.Env, mg, tlsOf(&mg.Spec.ForProvider), &body, since)
+	if err != nil {
 		return nil, err
 	}
 	w := &lifecycle.Withdrawal[connection.ObservedRestAPI]{
@@ -53,10 +63,7 @@ func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed 
 		Postponable: removal.Postponable, Effect: removal.Effect, Avoidable: removal.Avoidable,
 	}
 	if removal.Due {
-		// The body adds no route. The route guard is left out, so that it goes on watching the routes that the spec waits for.
-		w.Send = func(ctx context.Context) (*connection.ObservedRestAPI, error) {
-			return asObserved(a.Gateway.UpdateRestAPI(ctx, body.Name, body))
-		}
+		w.Send = func(ctx context.Context) (*connection.ObservedRestAPI, error) { return put(ctx, body) }
 	}
 	return w, nil
 }

@@ -201,6 +201,9 @@ type Withdrawal[O any] struct {
 	Erases []string
 	// Send is nil if no update is due now.
 	Send func(ctx context.Context) (*O, error)
+	// SendBare follows if the gateway refuses Send. It leaves out the object's policies and credentials, which
+	// only an undeploy can afford. Optional.
+	SendBare func(ctx context.Context) (*O, error)
 
 	// Postponable is true while an object that the spec names, and that is missing, may make the withdrawal needless.
 	Postponable bool

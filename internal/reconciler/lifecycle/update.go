@@ -47,15 +47,12 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 		// list would report it as a change, which would have the update repeated at every poll.
 		_, _ = e.observeOwn(ctx, mg, s.observation, e.Read)
 	}
-	if gateway.MayLackPolicy(err) {
-		err = e.handleLostPolicy(request, mg, s, err)
-	}
 	done()
 	if err != nil {
 		if len(s.differences) > 0 {
 			conditions.Set(mg, conditions.Differs(s.differences))
 		}
-		return e.writeFailed(ctx, mg, s, err, false)
+		return e.writeFailed(ctx, mg, s, e.explainLostPolicy(mg, s, err), false)
 	}
 	e.memory.contests.Wrote(mg.GetUID(), mg.GetGeneration(), s.desired.contestKey(s.differences), e.Now())
 

@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -49,22 +50,43 @@ func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
 	if w == nil {
 		return err
 	}
+	return e.sendWithdrawal(ctx, mg, o, w)
+}
+
+func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observation[M, O], w *Withdrawal[O]) error {
 	origin := e.scheme.origin(mg, o.attempt)
 	if len(w.Erases) > 0 {
-		// An unknown field may be what keeps callers out, so it takes the user's consent here too.
-		if e.checkErasure(mg, o, origin) != nil {
-			return fmt.Errorf("the provider cannot end %s alone, because that update would erase fields too; set spec.unknownFields to Erase", w.Ends)
-		}
 		e.warnOfErasure(mg, o, w.Erases)
 	}
+	rest := fmt.Sprintf("the rest of the %s is unchanged", e.def.Noun)
 	updated, err := w.Send(ctx)
-	if err != nil {
-		// Leave out the gateway's message. It can quote a secret, whose value may be unknown here and so cannot be redacted.
-		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
+	// The bare update also erases the fault policies that the resource does not manage.
+	if w.SendBare != nil && e.rejection(err) != nil && e.checkErasure(mg, o, origin) == nil {
+		if paths := e.unknownFields(mg, o.object); len(paths) > len(w.Erases) {
+			e.warnOfErasure(mg, o, paths)
+		}
+		rest = fmt.Sprintf("the gateway took it only without the %s's policies and credentials, which return when the whole spec is applied", e.def.Noun)
+		updated, err = w.SendBare(ctx)
 	}
-	e.Recorder.Event(mg, event.Normal(events.ReasonUpdated, fmt.Sprintf("Sent an update that only ends %s; the rest of the %s is unchanged", w.Ends, e.def.Noun)))
+	if err != nil {
+		return e.withdrawalFailed(mg, w, err)
+	}
+	e.Recorder.Event(mg, event.Normal(events.ReasonUpdated, fmt.Sprintf("Sent an update that only ends %s; %s", w.Ends, rest)))
 	e.adapter.SetAtProvider(mg, updated, e.provenance(o, origin))
 	return nil
+}
+
+// withdrawalFailed leaves out the gateway's message. It can quote a secret, whose value may be unknown here and
+// so cannot be redacted.
+func (e *external[M, O, D]) withdrawalFailed(mg M, w *Withdrawal[O], err error) error {
+	if w.SendBare == nil || e.rejection(err) == nil {
+		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
+	}
+	remedy := "correct the other problem, so that the whole spec can be applied, or delete the resource, which also deletes any keys and subscriptions"
+	if meta.WasDeleted(mg) {
+		remedy = "let the deletion finish"
+	}
+	return fmt.Errorf("the gateway refuses its own copy of the %s in an update that only ends %s, and its log has the cause; %s", e.def.Noun, w.Ends, remedy)
 }
 
 // warnOfWithdrawal adds the effect of Withdraw to a problem, which would otherwise read as if nothing changed.
@@ -73,7 +95,9 @@ func (e *external[M, O, D]) warnOfWithdrawal(ctx context.Context, mg M, err erro
 	if !ok {
 		return err
 	}
-	w, _ := e.planWithdrawal(ctx, mg, e.seen) // Withdraw reports the error.
+	// Withdraw reports the errors of these two calls.
+	o, _ := e.ownObservation(ctx, mg, e.seen)
+	w, _ := e.planWithdrawal(ctx, mg, o)
 	if w == nil || w.Effect == "" {
 		return err
 	}
@@ -88,44 +112,58 @@ func (e *external[M, O, D]) warnOfWithdrawal(ctx context.Context, mg M, err erro
 
 // withdrawal returns the update that ends access to the resource's own object, or nil if none is due or allowed.
 func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[M, O]) (*Withdrawal[O], error) {
-	w, err := e.planWithdrawal(ctx, mg, o)
-	if w == nil || w.Send == nil {
+	o, err := e.ownObservation(ctx, mg, o)
+	if err != nil || o.action != manage || o.object == nil {
 		return nil, err
+	}
+	w, err := e.planWithdrawal(ctx, mg, o)
+	due, origin := w != nil && w.Send != nil, e.scheme.origin(mg, o.attempt)
+	if due || isUndeployPending(mg) {
+		// Status decides whether a withdrawal is pending, and Observe may have failed before it filled status.
+		e.adapter.SetAtProvider(mg, o.object, e.provenance(o, origin))
+	}
+	switch {
+	case !due:
+		return nil, err
+	case len(w.Erases) > 0 && e.checkErasure(mg, o, origin) != nil:
+		// An unknown field may be what keeps callers out, so it takes the user's consent here too.
+		return nil, fmt.Errorf("the provider cannot end %s alone, because that update would erase fields too; set spec.unknownFields to Erase", w.Ends)
 	}
 	return w, nil
 }
 
+func isUndeployPending(mg resource.Managed) bool {
+	ours, ok := mg.(v1alpha1.Managed)
+	return ok && ours.CommonStatus().UndeployPending
+}
+
 // planWithdrawal also returns a withdrawal that is postponed, or whose effect lasts.
-func (e *external[M, O, D]) planWithdrawal(ctx context.Context, mg M, o observation[M, O]) (_ *Withdrawal[O], err error) {
+func (e *external[M, O, D]) planWithdrawal(ctx context.Context, mg M, o observation[M, O]) (*Withdrawal[O], error) {
 	w, ok := e.adapter.(Withdrawer[M, O])
-	if !ok || !e.Policies.ShouldUpdate() {
-		return nil, nil
-	}
-	if renamed := o.baseline != nil && o.key != o.baseline.ID; renamed && w.MayWithdraw(mg) {
-		// An edit of the external name was refused before the resource's own object was read.
-		if o, err = e.observeOwn(ctx, mg, o, e.Read); err != nil {
-			return nil, err
-		}
-	}
-	if o.action != manage || o.object == nil {
+	if !ok || !e.Policies.ShouldUpdate() || o.action != manage || o.object == nil {
 		return nil, nil
 	}
 	// The time outlasts edits, so that a series of them cannot keep the access open.
-	stored, _ := e.memory.postponed.Load(mg.GetUID())
-	since, waited := stored.(time.Time)
-	if !waited {
-		since = e.Now()
-	}
+	stored, _ := e.memory.postponed.LoadOrStore(mg.GetUID(), e.Now())
+	since, _ := stored.(time.Time)
 	planned, err := w.Withdrawal(ctx, mg, o.object, since)
 	if err != nil {
 		return nil, err
 	}
-	if planned != nil && planned.Postponable {
-		e.memory.postponed.Store(mg.GetUID(), since)
-	} else {
+	if planned == nil || !planned.Postponable {
 		e.memory.postponed.Delete(mg.GetUID())
 	}
 	return planned, nil
+}
+
+// ownObservation returns o, unless an edit of the external name was refused before the resource's own object
+// was read. It then reads that object, if a withdrawal is likely.
+func (e *external[M, O, D]) ownObservation(ctx context.Context, mg M, o observation[M, O]) (observation[M, O], error) {
+	w, ok := e.adapter.(Withdrawer[M, O])
+	if renamed := o.baseline != nil && o.key != o.baseline.ID; renamed && ok && e.Policies.ShouldUpdate() && w.MayWithdraw(mg) {
+		return e.observeOwn(ctx, mg, o, e.Read)
+	}
+	return o, nil
 }
 
 // observeOwn repeats an observation for the object in the baseline, whatever the external name says.

@@ -66,3 +66,18 @@ func (f *Fixture[T]) droppedOptInWaits(t *testing.T, o optInField) {
 	s.setInSpec(mg, o, o.value)
 	m.WantLongBackoff(mg)
 }
+
+// wantKeptUndeployed checks that an undeploy which another client undoes is sent again within a poll, however
+// long the rest of the spec has been stuck.
+func (s undeployScenario[T]) wantKeptUndeployed() {
+	m := s.Schedule(scenario.Scheduled(s.f.Kind))
+	s.set("deploymentState", `"undeployed"`)
+	s.set("displayName", `"Edited"`)
+	m.WantLongBackoff(s.mg)
+	s.wantCall(http.StatusNotFound)
+
+	s.editByHand(s.f.Name, func(doc fields) { s.setJSON(doc, "spec.deploymentState", `"deployed"`) })
+	s.wantCall(http.StatusOK)
+	m.RunOnePoll()
+	s.wantCall(http.StatusNotFound)
+}

@@ -1,0 +1,73 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package artifact
+
+import (
+	"context"
+	"time"
+
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
+)
+
+// MayWithdraw implements lifecycle.Withdrawer.
+func (a Adapter[M, P, S]) MayWithdraw(mg M) bool {
+	return ptr.Deref(a.Fields(mg).Common.DeploymentState, "") == v1alpha1.DeploymentStateUndeployed
+}
+
+// Withdrawal implements lifecycle.Withdrawer.
+func (a Adapter[M, P, S]) Withdrawal(_ context.Context, mg M, observed *gateway.Artifact[S], _ time.Time) (*lifecycle.Withdrawal[gateway.Artifact[S]], error) {
+	if !a.MayWithdraw(mg) {
+		return nil, nil
+	}
+	return Undeploy(a.Env, observed, func(ctx context.Context, w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
+		return a.put(ctx, w, observed)
+	}), nil
+}
+
+// Undeploy returns the update that undeploys the gateway's own copy of an artifact, or nil if the artifact is
+// not deployed. The update moves the artifact to a private host, so put needs no route guard.
+func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, observed *gateway.Artifact[S],
+	put func(context.Context, gateway.ArtifactWrite[S]) (*O, error),
+) *lifecycle.Withdrawal[O] {
+	if !observed.Routed().Deployed {
+		return nil
+	}
+	send := func(spec S) func(context.Context) (*O, error) {
+		return func(ctx context.Context) (*O, error) {
+			body := observed.AsWrite()
+			body.Spec = spec.Undeployed()
+			return put(ctx, routeguard.HideUndeployed(env, body, observed))
+		}
+	}
+	// The gateway hides the value of an auth, and keeps it for an update that has none. That does not hold for
+	// the type none, for which an MCP proxy needs a value too. put supplies one in place of an absent auth.
+	whole := observed.Spec.WithAuth(func(_ string, a *gateway.Auth) *gateway.Auth {
+		if a != nil && a.Type == gateway.AuthNone {
+			return nil
+		}
+		return a
+	})
+	// The gateway refuses its own copy if it has lost a policy or a secret, and gateway 1.1.0 demands each auth's
+	// value. Leaving them out opens nothing: the artifact has no routes, and deploying it sends the whole spec.
+	bare := observed.Spec.WithoutPolicies().WithAuth(func(string, *gateway.Auth) *gateway.Auth { return nil })
+	return &lifecycle.Withdrawal[O]{Ends: "the deployment", Erases: observed.Unknown, Send: send(whole), SendBare: send(bare)}
+}
