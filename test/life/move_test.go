@@ -33,6 +33,9 @@ import (
 
 // moveTo confirms another gateway, and deploys the plans there. The API is deployed later.
 func (w *world) moveTo(g *emulator.Server) {
+	for _, c := range w.consumers {
+		w.applyAPI(c, obstacles["a pause"])
+	}
 	if w.Gateway = g; len(g.Plans()) == 0 {
 		g.AddPlan(plans[0])
 	}

@@ -55,6 +55,10 @@ func TestRestingResourceFollowsItsConfig(t *testing.T) {
 	moves := map[string]func(*world){
 		"NewEndpoint": func(w *world) { w.Use(w.NewAlias()) },
 		"NewGateway": func(w *world) {
+			w.Use(w.anotherGateway())
+			if w.catchUp(); w.get(w.consumers[0]).GetCondition(v1alpha1.TypeApplied).Reason != v1alpha1.ReasonGatewayChanged {
+				w.fail(w.consumers[0], "the resource has followed to a gateway that nobody has accepted")
+			}
 			w.moveTo(w.anotherGateway())
 			w.deployAPIs()
 			w.catchUp()

@@ -142,7 +142,9 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		if err := e.Target.Identify(ctx, e.Gateway, l.baseline.GatewayID); err != nil {
 			return l, rules.Unavailable(err)
 		}
-		f.elsewhere = e.Target.Changed(&l.baseline)
+		if f.elsewhere, err = e.isElsewhere(ctx, l); err != nil {
+			return l, err
+		}
 		owners := &v1alpha1.ApiKeyList{}
 		if err := e.Kube.List(ctx, owners, client.MatchingFields{indexOwns: e.Target.Endpoint + l.id.String()}); err != nil {
 			return l, errors.Wrap(err, "cannot list the other ApiKeys")
@@ -157,20 +159,6 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		l.keys = []gateway.APIKey{*key}
 	}
 	return l, e.noteMove(ctx, l, own)
-}
-
-// noteMove records a move to another gateway, before the key's absence there can count as the end of a leak.
-func (e *external) noteMove(ctx context.Context, l location, own bool) error {
-	if l.action == elsewhere || meta.WasDeleted(e.cr) {
-		return nil
-	}
-	hadNoKey := e.cr.Status.Deployed && e.cr.Status.AtProvider.CreationStamp == nil
-	// A gateway that has the key is the same gateway under another endpoint, unless the resource has left it before.
-	sameGateway := own && !rules.IsBackAt(e.cr, e.Target)
-	if hadNoKey || sameGateway {
-		return e.StoreMove(ctx, e.cr, nil, e.Target)
-	}
-	return e.StoreMove(ctx, e.cr, &l.baseline, e.Target)
 }
 
 // owns goes by the owner in a key's record. If another client's PUT has erased the record, it compares the

@@ -18,6 +18,7 @@ limitations under the License.
 // within its parent, and a POST overwrites an existing key. Each status field is written in one file:
 //
 //	locate.go      finds the keys, and decides who owns them
+//	moves.go       follows the provider config to another endpoint; writes that endpoint while there is no key
 //	keys.go        says which key has which value
 //	observe.go     plans the next step; writes the fields not named below, and clears or restores all of them
 //	value.go       reads and writes the Secrets; writes valueChecksum, handledRotation and pastRotations

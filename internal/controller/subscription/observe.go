@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
@@ -141,7 +142,12 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 		return o, err
 	}
 	in.Immutable = refusedEdit
-	return e.prepareCreate(ctx, in, keepToken)
+	o, err = e.prepareCreate(ctx, in, keepToken)
+	if p := problemOf(err); p != nil && p.Reason == v1alpha1.ReasonCredentialLeaked && e.Target.Accepted {
+		// No create will record this gateway until the user has a new token, and accept-gateway may be gone by then.
+		err = cmp.Or(e.records.StoreGateway(ctx, *in.Baseline), err)
+	}
+	return o, err
 }
 
 // observeExisting runs the phases for an owned subscription that exists.

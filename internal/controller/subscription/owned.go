@@ -164,7 +164,11 @@ func (e *external) relocate(ctx context.Context, b *record.Baseline, listed []ga
 	}
 	// Another endpoint of the same gateway shows the same internal ID of the API.
 	if at := e.Target.WithID(live.GatewayID); at.Former(b) != "" && (live.APIID != b.APIInternalID || rules.IsBackAt(e.CR, at)) {
-		if err := e.StoreMove(ctx, e.CR, b, at); err != nil {
+		left := b
+		if e.CR.Status.AtProvider.Missing && rules.IsBackAt(e.CR, at) {
+			left = nil // The recorded gateway never got the subscription, or has lost it.
+		}
+		if err := e.StoreMove(ctx, e.CR, left, at); err != nil {
 			return nil, err
 		}
 		e.leaks.Reopen()

@@ -188,3 +188,17 @@ func pinsFormerID(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 	stored, _ := record.ReadBaseline(cr)
 	return slices.Contains(b.FormerIDs, name) && (stored == nil || stored.ID != name)
 }
+
+// StoreGateway records this gateway for a subscription that is still to be recreated here.
+func (w Writer) StoreGateway(ctx context.Context, b record.Baseline) error {
+	if w.Target.Former(&b) != "" {
+		b.Endpoint, b.GatewayID = w.Target.Endpoint, w.Target.GatewayID
+		if err := w.StoreBaseline(ctx, &b); err != nil {
+			return err
+		}
+	}
+	if at := &w.CR.Status.AtProvider; at.ID == b.ID {
+		at.Endpoint, at.GatewayID = b.Endpoint, b.GatewayID
+	}
+	return nil
+}
