@@ -55,14 +55,15 @@ func (w *world) judge() {
 	for _, p := range parents {
 		listed[p] = w.list(p)
 	}
-	r := w.settledRouter()
-	for _, p := range parents {
-		w.wantSecretsToWork(r, p)
-		w.wantOnlyPublishedToPass(r, p)
-		w.wantOnlyListed(r, p, listed[p])
-		w.wantPolicies(r, p)
+	for i, r := range w.settledRouters() {
+		for _, p := range parents {
+			w.wantSecretsToWork(r, p)
+			w.wantOnlyPublishedToPass(r, p)
+			w.wantOnlyListed(r, p, slices.Clone(listed[p]))
+			w.wantPolicies(r, p)
+		}
+		w.t.Logf("judged %d changes at replica %d, %.0f s after the last", w.changes, i+1, time.Since(started).Seconds())
 	}
-	w.t.Logf("judged %d changes, %.0f s after the last", w.changes, time.Since(started).Seconds())
 }
 
 // unfinished returns an error unless kstatus calls a resource current.

@@ -137,9 +137,11 @@ func (w *world) moveParents() {
 			w.await(func() error { return w.unsettled(c) })
 		}
 	}
-	r := w.settledRouter()
+	routers := w.settledRouters()
 	for _, p := range w.managed {
-		w.wantSecretsToWork(r, p)
+		for _, r := range routers {
+			w.wantSecretsToWork(r, p)
+		}
 		before := p.manifest()
 		p.awaits = ""
 		w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))

@@ -19,7 +19,7 @@ package gateway
 import (
 	"cmp"
 	"context"
-	"errors"
+	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
@@ -59,8 +59,10 @@ func optionsFromEnvironment(t *testing.T) sandbox.Options {
 		if err := connect(t, o.Gateway).Probe(t.Context()); err != nil {
 			t.Fatalf("check GATEWAY_URL, GATEWAY_USER and GATEWAY_PASSWORD: %v", err)
 		}
-		if _, err := xds.Read(t.Context(), os.Getenv("GATEWAY_XDS")); err != nil {
-			t.Fatalf("set GATEWAY_XDS to the controller's two xDS addresses, such as localhost:18000,localhost:18001: %v", err)
+		for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
+			if _, err := xds.Read(t.Context(), replica); err != nil {
+				t.Fatalf("set GATEWAY_XDS to the two xDS addresses of each replica of the controller, such as localhost:18000,localhost:18001: %v", err)
+			}
 		}
 	}
 	var err error
@@ -134,23 +136,34 @@ func (w *world) createByHand(p *parent) {
 	w.must(err)
 }
 
-// settledRouter returns the router after all writes so far. Events are delivered in order, so it creates one more
-// API and waits for that.
-func (w *world) settledRouter() (r router) {
+// settledRouters returns the router of each replica after all writes so far. Events are delivered in order, so it
+// creates one more API and waits for that.
+func (w *world) settledRouters() (routers []router) {
 	marker := w.newParent(gateway.KindRestAPI, life.Keys, 1)
 	w.createByHand(marker)
-	w.await(func() (err error) {
-		if r = w.Emulator; w.Emulator == nil {
-			r, err = xds.Read(w.ctx, os.Getenv("GATEWAY_XDS"))
-			w.must(err)
-		}
-		if status := r.Call(marker.call(0, "")).Status; status == http.StatusNotFound || status == http.StatusInternalServerError {
-			return errors.New("the router lacks a new API; is GATEWAY_XDS that of this gateway?")
+	w.await(func() error {
+		routers = w.routers()
+		for i, r := range routers {
+			if status := r.Call(marker.call(0, "")).Status; status == http.StatusNotFound || status == http.StatusInternalServerError {
+				return fmt.Errorf("the router of replica %d lacks a new API; is GATEWAY_XDS that of this gateway?", i+1)
+			}
 		}
 		return nil
 	})
 	w.must(w.client.DeleteRestAPI(w.ctx, marker.Handle))
-	return r
+	return routers
+}
+
+func (w *world) routers() (all []router) {
+	if w.Emulator != nil {
+		return []router{w.Emulator}
+	}
+	for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
+		r, err := xds.Read(w.ctx, replica)
+		w.must(err)
+		all = append(all, r)
+	}
+	return all
 }
 
 // tidy deletes the parents, and with them all keys and subscriptions. It needs no provider, which may have failed.

@@ -24,6 +24,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"os/exec"
+	"slices"
 	"strings"
 	"sync"
 
@@ -75,14 +76,22 @@ var buildReader = sync.OnceValues(func() ([]byte, error) {
 	return exec.CommandContext(context.Background(), "../../hack/tools/build.sh", "xds").Output()
 })
 
-// Read returns the snapshots at the addresses of GATEWAY_XDS. The working directory must be a folder in test.
+// Replicas splits GATEWAY_XDS into the pair of addresses of each replica. The result is never empty.
+func Replicas(addresses string) (pairs []string) {
+	for pair := range slices.Chunk(strings.Split(addresses, ","), 2) {
+		pairs = append(pairs, strings.Join(pair, ","))
+	}
+	return pairs
+}
+
+// Read returns the snapshots at the first pair of addresses. The working directory must be a folder in test.
 func Read(ctx context.Context, addresses string) (*Snapshots, error) {
 	reader, err := buildReader()
 	if err != nil {
 		return nil, fmt.Errorf("hack/tools/build.sh xds: %w", err)
 	}
 	var problem bytes.Buffer
-	read := exec.CommandContext(ctx, strings.TrimSpace(string(reader)), addresses) //nolint:gosec // The project's own tool.
+	read := exec.CommandContext(ctx, strings.TrimSpace(string(reader)), Replicas(addresses)[0]) //nolint:gosec // The project's own tool.
 	read.Stderr = &problem
 	out, err := read.Output()
 	if err != nil {
