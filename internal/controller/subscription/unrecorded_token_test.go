@@ -175,3 +175,32 @@ func TestAdoptionWithAPublishedToken(t *testing.T) {
 		w.wantWorking(false, otherToken)
 	})
 }
+
+// contract: S47
+func TestNewOwnTokenAfterRestoreOnLegacyGateway(t *testing.T) {
+	for name, forget := range map[string]func(*world){
+		"Restore":       func(w *world) { w.restore(); wantApplied(w.t, w.settle("s")) },
+		"RestoreUnseen": (*world).restore,
+		"Restart":       (*world).restart,
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, emulator.Legacy, tokenKinds()["Own"])
+			forget(w)
+			w.setToken("tok", otherToken)
+			cr, err := w.reconcile("s")
+			wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			w.wantWorking(true, secretToken, w.published())
+
+			// Both ways out that the message names.
+			w.setToken("tok", secretToken)
+			wantApplied(t, w.settle("s"))
+			w.setToken("tok", otherToken)
+			w.reconcileThrice("s")
+			w.edit("s", zeroDowntime)
+			w.propagate()
+			wantApplied(t, w.finish())
+			w.wantWorking(true, otherToken, w.published())
+			w.wantWorking(false, secretToken)
+		})
+	}
+}

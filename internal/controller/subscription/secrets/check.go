@@ -131,13 +131,13 @@ func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, err
 	return v, nil
 }
 
-// CheckPublished returns a problem if the connection Secret has another token than the spec, and no record says
-// which token the subscription has. After an adoption, the published token is probably a former subscription's.
-// It is not removed, because a legacy gateway cannot prove that.
+// CheckPublished returns a problem if the connection Secret has another token than the spec, and the provider
+// cannot compare the spec's token with the applied one. After a restore or a restart, the user has changed the token.
+// After an adoption, the published token is probably a former subscription's. It is not removed, because a legacy
+// gateway cannot prove that.
 func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gateway.Subscription, t token.Token) (*rules.Problem, error) {
-	unrecorded := t.State == token.Unknown && k.LastApplied(in, live) == nil
 	copiesToken := !spec.GeneratesToken(k.CR) && connectionsecret.Name(k.CR) != ""
-	if !k.Gateway.UpdatesOnlyStatus() || !unrecorded || !copiesToken || live.Status != gateway.SubscriptionActive {
+	if !k.Gateway.UpdatesOnlyStatus() || t.State != token.Unknown || !copiesToken || live.Status != gateway.SubscriptionActive {
 		return nil, nil
 	}
 	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
@@ -148,6 +148,10 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 		return nil, nil
 	}
 	source, _ := spec.TokenSource(k.CR)
+	if k.LastApplied(in, live) != nil && !spec.Replaceable(k.CR) {
+		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "Secret %q has a new token, and this legacy gateway cannot change the token of a subscription; "+
+			"set spec.replacementPolicy to ZeroDowntime to have the subscription replaced, or restore the earlier token, which stays valid, from connection Secret %q", source, s.Name), nil
+	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; "+
 		"set spec.replacementPolicy to ZeroDowntime, and put a new token into Secret %q", s.Name, source, live.ID, source), nil
 }
