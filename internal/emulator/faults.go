@@ -199,6 +199,12 @@ func LoseEvent() Fault {
 	return Fault{LoseEvent: true}
 }
 
+// ReplicaDies stores a write, and neither answers nor tells the router. A gateway stores a row and its event in
+// two transactions, and one of its replicas can die between them.
+func ReplicaDies() Fault {
+	return Fault{Phase: AfterCommit, Cut: true, LoseEvent: true}
+}
+
 // EchoRequest answers with the status code and a message that repeats the body
 // of the request, secrets included.
 func EchoRequest(code int) Fault {

@@ -263,3 +263,16 @@ func MayHaveBeenApplied(err error) bool {
 		return false
 	}
 }
+
+// MayLackEvent reports whether a failed write may be in the gateway's database, and never reach its routers. The
+// gateway stores a row and its event in two transactions. If a replica dies between them, the client gets no
+// response, or a proxy's error, and all reads show the change.
+//
+// https://github.com/wso2/api-platform/blob/gateway/v1.2.0/common/eventhub/sqlbackend.go
+func MayLackEvent(err error) bool {
+	e := AsError(err)
+	if e == nil || e.Envelope || !MayHaveBeenApplied(err) {
+		return false
+	}
+	return e.HTTPStatus == 0 || e.HTTPStatus == http.StatusRequestTimeout || e.HTTPStatus >= http.StatusInternalServerError
+}

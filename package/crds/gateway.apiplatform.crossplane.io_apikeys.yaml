@@ -494,13 +494,13 @@ spec:
                     - until
                     type: object
                   stale:
-                    description: Names of the key that were imported, or overwritten
-                      by another client.
+                    description: Names of the key that were imported, overwritten
+                      by another client, or deleted without a response.
                     items:
                       description: A StaleAPIKey is a name under which the gateway's
                         router may ignore changes, because another client may have
-                        overwritten the key. That lasts until the gateway's controller
-                        restarts.
+                        overwritten the key, or its deletion got no response. That
+                        lasts until the gateway's controller restarts.
                       properties:
                         ended:
                           description: True if the router has no usable value under
@@ -533,6 +533,34 @@ spec:
                       required:
                       - id
                       - since
+                      type: object
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  unansweredDeletes:
+                    description: Deletions that got no response. If such a key turns
+                      out to be gone, its name moves to stale.
+                    items:
+                      description: An UnansweredDelete is the deletion of a key that
+                        got no response.
+                      properties:
+                        creationStamp:
+                          description: Creation time of the key.
+                          format: date-time
+                          type: string
+                        id:
+                          description: Name of the key on the gateway.
+                          type: string
+                        time:
+                          description: Time when the request failed.
+                          format: date-time
+                          type: string
+                        valueChecksum:
+                          description: A 16-bit checksum of your own value, if the
+                            key had it.
+                          type: string
+                      required:
+                      - id
+                      - time
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic

@@ -178,7 +178,8 @@ type SecondAPIKey struct {
 }
 
 // A StaleAPIKey is a name under which the gateway's router may ignore changes, because another
-// client may have overwritten the key. That lasts until the gateway's controller restarts.
+// client may have overwritten the key, or its deletion got no response. That lasts until the
+// gateway's controller restarts.
 type StaleAPIKey struct {
 	// Name of the key on the gateway.
 	ID string `json:"id"`
@@ -215,6 +216,23 @@ type DeletedAPIKey struct {
 
 	// Time when the key was created.
 	CreatedAt metav1.Time `json:"createdAt"`
+}
+
+// An UnansweredDelete is the deletion of a key that got no response.
+type UnansweredDelete struct {
+	// Name of the key on the gateway.
+	ID string `json:"id"`
+
+	// Creation time of the key.
+	// +optional
+	CreationStamp *metav1.MicroTime `json:"creationStamp,omitempty"`
+
+	// Time when the request failed.
+	Time metav1.Time `json:"time"`
+
+	// A 16-bit checksum of your own value, if the key had it.
+	// +optional
+	ValueChecksum string `json:"valueChecksum,omitempty"`
 }
 
 // ApiKeyObservation is the state of an API key as observed on the gateway.
@@ -274,7 +292,8 @@ type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it
 	// +optional
 	Retiring *SecondAPIKey `json:"retiring,omitempty"`
 
-	// Names of the key that were imported, or overwritten by another client.
+	// Names of the key that were imported, overwritten by another client, or deleted
+	// without a response.
 	// +optional
 	// +listType=atomic
 	Stale []StaleAPIKey `json:"stale,omitempty"`
@@ -284,6 +303,12 @@ type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it
 	// +optional
 	// +listType=atomic
 	DeletedEarly []DeletedAPIKey `json:"deletedEarly,omitempty"`
+
+	// Deletions that got no response. If such a key turns out to be gone, its name
+	// moves to stale.
+	// +optional
+	// +listType=atomic
+	UnansweredDeletes []UnansweredDelete `json:"unansweredDeletes,omitempty"`
 
 	// A 16-bit checksum of your own value, too short to help in guessing it. Under expiresIn,
 	// it tells a new value from an expired one while the gateway has no key.

@@ -425,6 +425,11 @@ type SubscriptionStatus struct {
 	// +optional
 	TokenCheck *TokenCheck `json:"tokenCheck,omitempty"`
 
+	// True after an update or deletion that got no response, until the gateway has
+	// answered another write. Meanwhile its routers may lack the change.
+	// +optional
+	UnansweredWrite bool `json:"unansweredWrite,omitempty"`
+
 	// Record of a second subscription during a rotation, for the provider's own use.
 	// +optional
 	Replacement *Replacement `json:"replacement,omitempty"`

@@ -41,3 +41,11 @@ func StoreTokenCheck(ctx context.Context, c client.Client, s *gatewayv1alpha1.Su
 		return c.Status().Patch(ctx, written, p)
 	}), "cannot record the token check in status")
 }
+
+// StoreUnansweredWrite stores a Subscription's status.unansweredWrite, like StoreLeaks.
+func StoreUnansweredWrite(ctx context.Context, c client.Client, s *gatewayv1alpha1.Subscription) error {
+	merge := map[string]any{"metadata": map[string]any{"uid": s.GetUID()}, "status": map[string]bool{"unansweredWrite": s.Status.UnansweredWrite}}
+	return errors.Wrap(patch(s, merge, func(written client.Object, p client.Patch) error {
+		return c.Status().Patch(ctx, written, p)
+	}), "cannot record the unanswered write in status")
+}

@@ -934,6 +934,11 @@ spec:
                 - applicationId
                 - time
                 type: object
+              unansweredWrite:
+                description: True after an update or deletion that got no response,
+                  until the gateway has answered another write. Meanwhile its routers
+                  may lack the change.
+                type: boolean
               unownedIds:
                 description: IDs of up to five ACTIVE subscriptions of the same application
                   and API that no resource owns. Their tokens keep working when this
