@@ -83,6 +83,9 @@ func tokenState(s *v1alpha1.Subscription) grant.State {
 		return grant.Inactive
 	case at.Status == active && !at.Missing, second != nil && second.SecondStatus == active:
 		return grant.Active
+	case s.Status.UnansweredWrite:
+		// Reads show the gateway's database, and a router may have missed the change.
+		return grant.Unknown
 	case s.Status.CreateAttempt != nil:
 		// A create whose response was lost may have made an active subscription.
 		return grant.Unknown

@@ -57,6 +57,9 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 		if ids := e.tokens.FindLeftovers(ctx); len(ids) > 0 {
 			return &observation{exists: true, strays: &strays{leftovers: ids}}, nil
 		}
+		if e.CR.Status.UnansweredWrite {
+			return &observation{exists: true, resend: &resend{in: in}}, nil
+		}
 		if e.CR.Status.TokenCheck != nil {
 			return nil, rules.WaitFor(max(e.tokens.UntilCheckExpires(), remote.ListPatience), "waiting until the gateway shows that a failed token check has left no subscription")
 		}

@@ -43,6 +43,8 @@ func TestDelete(t *testing.T) {
 		before func(w *world)
 		// errors is how many reconciles may fail.
 		errors int
+		// checks is how many token checks make up for a DELETE without an answer.
+		checks int
 	}{
 		"Plain":              {reason: "What is held is deleted.", before: func(*world) {}},
 		"SecretGone":         {reason: "The token is not needed.", before: func(w *world) { w.deleteSecret("tok") }},
@@ -56,7 +58,7 @@ func TestDelete(t *testing.T) {
 		"Restarted":    {reason: "All that is needed is stored.", before: func(w *world) { w.restart() }},
 		"RefGone":      {reason: "References are not followed.", before: func(w *world) { w.edit("s", planRef("nowhere")) }},
 		"DeleteFails":  {reason: "A failure is tried again.", before: func(w *world) { w.failDelete(emulator.Status(http.StatusInternalServerError, "no")) }, errors: 1},
-		"AnswerLost":   {reason: "A lost answer too.", before: func(w *world) { w.failDelete(emulator.Cut().After()) }, errors: 1},
+		"AnswerLost":   {reason: "A lost answer too.", before: func(w *world) { w.failDelete(emulator.Cut().After()) }, errors: 1, checks: 1},
 		"Deleted404":   {reason: "404 is success.", before: func(w *world) { w.failDelete(emulator.Status(http.StatusNotFound, "Subscription not found").After()) }},
 		"Unauthorized": {reason: "A refusal is no absence.", before: func(w *world) { w.failDelete(emulator.Denied(http.StatusUnauthorized)) }, errors: 1},
 	}
@@ -96,7 +98,7 @@ func TestDelete(t *testing.T) {
 				if w.LetThrough("books", secretToken) {
 					t.Errorf("%s: the token still works", tc.reason)
 				}
-				if w.count(http.MethodPost)+w.count(http.MethodPut) != writes {
+				if w.count(http.MethodPost)+w.count(http.MethodPut) != writes+tc.checks {
 					t.Errorf("%s: something else was written", tc.reason)
 				}
 			})

@@ -88,7 +88,10 @@ func (e *external) closeOne(ctx context.Context, id string, created *metav1.Micr
 		return "", err
 	case !kubestore.MatchesBaseline(b, live), created != nil && !spec.SameMillisecond(created.Time, live.CreatedAt):
 		return "", scheduling.Unproven()
-	case live.Status != gateway.SubscriptionActive:
+	case live.Status == gateway.SubscriptionActive:
+	case e.CR.Status.UnansweredWrite:
+		closed = live.Status
+	default:
 		return live.Status, nil
 	}
 	after, err := e.updater.Put(ctx, id, gateway.SubscriptionUpdate{Status: closed})

@@ -184,3 +184,11 @@ func TestExcludedWithoutProof(t *testing.T) {
 		})
 	}
 }
+
+// contract: C5, S54
+func TestExcludedNamespaceRepeatsAnUnansweredWithdrawal(t *testing.T) {
+	w := newProductWorld(t, emulator.Legacy, "gold")
+	w.allow(false)
+	w.loseNext(http.MethodPut)
+	w.wantAfterReconcile(false)
+}

@@ -119,6 +119,10 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if o != nil || err != nil {
 		return o, err
 	}
+	if e.CR.Status.UnansweredWrite && e.tokens.MayAsk() {
+		// The recreate would do too, but it may never be possible.
+		return &observation{exists: true, resend: &resend{in: in}}, nil
+	}
 	if in.Baseline, err = e.followRenamedAPI(ctx, in); err != nil {
 		return nil, err
 	}

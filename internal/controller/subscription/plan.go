@@ -39,7 +39,7 @@ type observation struct {
 	// exists is true if the resource has a subscription at the gateway.
 	exists bool
 
-	// At most one of the next six fields is set. If none is, there is nothing to send.
+	// At most one of the next six fields is set.
 	create  *creation
 	change  *update.Change
 	replace *replacement.Step
@@ -48,6 +48,9 @@ type observation struct {
 	check *tokenCheck
 	// strays has Update delete subscriptions that the resource made and does not own.
 	strays *strays
+
+	// resend is set after an unanswered write, also beside one of those fields.
+	resend *resend
 
 	// adopted is set if Observe has made the resource the owner of an existing subscription.
 	adopted plan.Reason
@@ -66,6 +69,8 @@ func (o *observation) result() managed.ExternalObservation {
 		r.Diff = spec.FieldToken
 	case o.replace != nil && !o.replace.Waits():
 		r.Diff = "replacement"
+	case o.resend != nil:
+		r.Diff = spec.FieldStatus
 	default:
 		r.ResourceUpToDate = true
 	}
@@ -105,6 +110,8 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.Leaked, Notes: []string{"a replaced subscription is back at the gateway, and may have a leaked token"}})
 	case o.replace != nil && !o.replace.Waits():
 		e.replacer.Describe(&p, *o.replace)
+	case o.resend != nil:
+		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.InProgress, Notes: []string{"an earlier write got no response, and a router may have missed it"}})
 	}
 	if len(p.Steps) > 0 {
 		p.Resumes = p.Resumes || slices.ContainsFunc(p.Steps, activates)

@@ -92,6 +92,9 @@ func (e *external) observe(ctx context.Context) (*observation, error) {
 	if in.Baseline, o, err = e.verifyOwned(ctx, in, live); o != nil || err != nil {
 		return o, err
 	}
+	if e.CR.Status.UnansweredWrite && e.Policies.ShouldUpdate() {
+		return e.observeUnanswered(ctx, in, live), nil
+	}
 	return e.observeExisting(ctx, in, live)
 }
 
@@ -120,6 +123,9 @@ func (e *external) Update(ctx context.Context, _ *v1alpha1.Subscription) (manage
 }
 
 func (e *external) update(ctx context.Context, o *observation) (err error) {
+	if o.resend != nil {
+		return e.updateAndResend(ctx, *o)
+	}
 	if o.check != nil {
 		var failed error
 		if o, failed = e.checkTokens(ctx, o); o == nil {
@@ -154,13 +160,16 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 
 // Delete deletes the subscription that Observe found.
 func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (managed.ExternalDelete, error) {
-	if o := e.observation; o.check != nil {
+	switch o := e.observation; {
+	case o.resend != nil:
+		return managed.ExternalDelete{}, e.checkRandomToken(ctx, o.resend.in)
+	case o.check != nil:
 		return managed.ExternalDelete{}, e.ask(ctx, *o.check)
-	} else if o.strays != nil {
+	case o.strays != nil:
 		return managed.ExternalDelete{}, e.DeleteAll(ctx, o.strays.leftovers)
 	}
 	d := e.observation.remove
-	err := e.Gateway.DeleteSubscription(ctx, d.id)
+	err := e.DeleteSubscription(ctx, d.id)
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
 	}

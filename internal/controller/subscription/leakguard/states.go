@@ -98,6 +98,11 @@ func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alph
 			f.Leaks[i].State, atFormer = v1alpha1.LeakReported, why
 			continue
 		}
+		if g.CR.Status.UnansweredWrite {
+			// A router may have missed the write that ended the token.
+			f.Leaks[i].State = v1alpha1.LeakReported
+			continue
+		}
 		strangersLack := l.Located || f.holdersOf(l).Strangers == verdict.Lacks
 		if state == v1alpha1.LeakReported || strangersLack {
 			continue
@@ -185,10 +190,10 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 
 // DeleteRevived deletes the subscriptions that FindRevived has found.
 func (g *Guard) DeleteRevived(ctx context.Context) error {
-	if err := g.DeleteAll(ctx, g.found.Revived); err != nil {
-		return err
-	}
 	for _, id := range g.found.Revived {
+		if err := g.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
+			return err
+		}
 		g.Recorder.Event(g.CR, event.Warning("Replaced", errors.Errorf("deleted the replaced subscription %q again: it was back at the gateway, and may have had a leaked token", id)))
 	}
 	return nil

@@ -84,7 +84,7 @@ func GatewayChanged(b *record.Baseline, endpoint, gatewayID string) *rules.Probl
 		"subscription %q is recorded at %s, and was not found at the provider config's new endpoint %s; restore the endpoint, or accept the new gateway by setting the provider config's annotation apiplatform.crossplane.io/accept-gateway to %s", b.ID, b.Endpoint, endpoint, endpoint)
 }
 
-// DeleteAll deletes subscriptions that the resource has made and does not own.
+// DeleteAll deletes the leftovers of token checks, which grant no access.
 func (e *Env) DeleteAll(ctx context.Context, ids []string) error {
 	for _, id := range ids {
 		if err := e.Gateway.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {

@@ -111,7 +111,7 @@ func (k *Keeper) remember(value gateway.Secret, a answer) {
 // Ask checks a token, and remembers the answer. If the check has updated one of the question's subscriptions, Ask
 // overwrites that subscription with the result.
 func (k *Keeper) Ask(ctx context.Context, q Question, rivals Rivals) error {
-	found, err := k.probe(ctx, q)
+	found, err := k.Probe(ctx, q)
 	if err != nil {
 		return err
 	}
@@ -134,9 +134,9 @@ func (k *Keeper) Ask(ctx context.Context, q Question, rivals Rivals) error {
 	return nil
 }
 
-// probe creates a subscription with the token, and deletes it at once if that succeeds. The subscription is
+// Probe creates a subscription with the token, and deletes it at once if that succeeds. The subscription is
 // INACTIVE, so it grants no access. Status names it first, so that it is found after a failure or a crash.
-func (k *Keeper) probe(ctx context.Context, q Question) (found verdict.Answer, err error) {
+func (k *Keeper) Probe(ctx context.Context, q Question) (found verdict.Answer, err error) {
 	check := v1alpha1.TokenCheck{APIID: q.APIID, ApplicationID: "token-check-" + q.SubscriptionID, Time: metav1.NewTime(k.Now())}
 	earlierMayLand := k.UntilCheckExpires() > 0
 	if earlier := k.CR.Status.TokenCheck; earlier != nil {
@@ -267,7 +267,7 @@ func (k *Keeper) listLeftovers(ctx context.Context, check v1alpha1.TokenCheck) (
 		left, err = k.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: check.APIID, ApplicationID: check.ApplicationID})
 	}
 	for _, s := range spec.OfApplication(left, check.ApplicationID) {
-		// A tenant can use this application name too, so take only INACTIVE subscriptions, as probe creates them.
+		// A tenant can use this application name too, so take only INACTIVE subscriptions, as Probe creates them.
 		if s.Status == gateway.SubscriptionInactive {
 			ids = append(ids, s.ID)
 		}

@@ -59,10 +59,10 @@ type Inputs struct {
 }
 
 // Busy reports whether a resource may have more than its owned subscription: the second subscription
-// of a replacement, that of a token check, or the result of a pending create.
+// of a replacement, that of a token check, the result of a pending create, or a token that a router has kept.
 func (in Inputs) Busy(cr *v1alpha1.Subscription) bool {
 	createPending := in.Attempt != nil && in.Attempt.Outcome == record.Pending
-	return cr.Status.Replacement != nil || cr.Status.TokenCheck != nil || createPending
+	return cr.Status.Replacement != nil || cr.Status.TokenCheck != nil || cr.Status.UnansweredWrite || createPending
 }
 
 // A Desired is a spec with its references resolved.

@@ -41,11 +41,14 @@ type revocationFacts struct {
 
 	// HasSecond is true during a replacement: status does not show the second subscription's status.
 	HasSecond bool
+
+	// Unanswered is true if a router may have missed the last write.
+	Unanswered bool
 }
 
 // revocationPending reports whether access may still have to be revoked.
 func revocationPending(f revocationFacts) bool {
-	return spec.Desired{Status: f.Desired}.Revokes() && (f.Desired != f.Observed || !f.ObservedSinceEdit || f.MayBeUndone || f.HasSecond)
+	return spec.Desired{Status: f.Desired}.Revokes() && (f.Desired != f.Observed || !f.ObservedSinceEdit || f.MayBeUndone || f.HasSecond || f.Unanswered)
 }
 
 // Revoking reports whether this reconcile may have to revoke access, and so must not wait for lists.
@@ -56,6 +59,7 @@ func (u *Updater) Revoking(b *record.Baseline) bool {
 		ObservedSinceEdit: u.Previous.ReadSinceEdit,
 		MayBeUndone:       u.memory.statuses.mayBeUndone(),
 		HasSecond:         u.CR.Status.Replacement != nil,
+		Unanswered:        u.CR.Status.UnansweredWrite,
 	})
 }
 
@@ -89,6 +93,7 @@ func (u *Updater) Put(ctx context.Context, id string, body gateway.SubscriptionU
 	u.beforeStatus(id, body.Status)
 	u.memory.statuses.noteSent(body.Status)
 	after, err := u.Gateway.UpdateSubscription(ctx, id, body)
+	u.NoteWrite(ctx, err)
 	if err == nil && activates && id == u.memory.withdrawal.id {
 		u.memory.withdrawal = withdrawalMemory{}
 	}
@@ -114,7 +119,7 @@ type assumeFacts struct {
 	Current bool
 	// Healthy is true if the resource is Ready and Synced.
 	Healthy bool
-	// Busy is true during a replacement, or while a create or a token check is pending.
+	// Busy is true during a replacement, or while a create, a token check or an unanswered write is pending.
 	Busy bool
 
 	// GatewayChoseID is true if the gateway chose the ID, and IDIsUID if the ID is the resource's UID.
