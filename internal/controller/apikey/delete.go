@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -86,7 +85,7 @@ func (e *external) deleteKeys(ctx context.Context, s step) error {
 	}
 	for _, name := range s.remove {
 		e.refused = e.refused || s.keys.published != nil && s.keys.published.Name == name
-		if err := resource.Ignore(gateway.IsNotFound, e.Gateway.DeleteAPIKey(ctx, s.id.Parent, name)); err != nil {
+		if err := e.deleteKey(ctx, s, name); err != nil {
 			return err
 		}
 	}

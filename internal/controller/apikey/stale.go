@@ -52,6 +52,7 @@ func (n *staleNames) mayPass() bool {
 
 // trackStale brings the stale names in status up to date.
 func (e *external) trackStale(s step) {
+	e.trackUnanswered(s)
 	at := &e.cr.Status.AtProvider
 	add := func(name string, since time.Time) {
 		if staleEntry(e.cr, name) == nil && s.id.Covers(name) && !since.IsZero() {
