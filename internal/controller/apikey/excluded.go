@@ -25,17 +25,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // closeExcluded ends the access of an ApiKey whose provider config excludes its namespace.
-func (m *memory) closeExcluded(ctx context.Context, cr apiKey, given scheduling.Environment) error {
-	env, err := rules.NewEnv(ctx, given)
+func (c *controller) closeExcluded(ctx context.Context, cr apiKey, given scheduling.Environment) error {
+	e, err := c.connect(ctx, cr, given)
 	if err != nil {
 		return err
 	}
-	e := &external{Env: env, memory: m, cr: cr}
 	return e.finish(e.closeAll(ctx))
 }
 

@@ -136,7 +136,8 @@ func (e *external) announceExpiry() {
 	}
 	for _, notice := range expiryNotices {
 		if due := at.ExpiresAt.Add(-notice); !e.Now().Before(due) {
-			if last, _ := e.announced.Swap(e.cr.UID, due.Unix()); last != due.Unix() {
+			if !e.announced.Equal(due) {
+				e.announced = due
 				e.Recorder.Event(e.cr, event.Warning("ExpiresSoon", errors.Errorf("the key expires at %s; to keep access, %s", at.ExpiresAt.UTC().Format(time.RFC3339), remedy)))
 			}
 			return

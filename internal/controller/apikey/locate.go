@@ -119,7 +119,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 
 // read adds the key, and the action that follows, to a location.
 func (e *external) read(ctx context.Context, l location) (location, error) {
-	read, lagging := e.Read, e.lag.Pending(e.cr.UID, e.Now())
+	read, lagging := e.Read, e.Lag.Pending(e.Now())
 	waits := lastReason(e.cr) == v1alpha1.ReasonConflict || lastReason(e.cr) == v1alpha1.ReasonParentMissing
 	if lagging != nil || waits || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
 		read = read.Live() // The cached list may be older than the reason for this reconcile.
@@ -133,7 +133,7 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	if lagging != nil && !own && key == nil && !l.parentMissing {
 		return l, lagging
 	}
-	e.lag.End(e.cr.UID)
+	e.Lag.End()
 	e.forgetDeleted(names(family)...)
 	f := facts{own: own, present: own || key != nil, foreign: !own && key != nil && hasRecord(*key), deleting: meta.WasDeleted(e.cr), observeOnly: e.ObserveOnly()}
 	if f.own && l.baseline.Endpoint == e.Target.Endpoint {

@@ -199,8 +199,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	e.trackStale(s)
 	s, until := e.planRepair(ctx, s)
 	s.exists = s.reason != ""
-	stored, _ := e.lostPosts.Load(e.cr.UID)
-	switch lost, _ := stored.(time.Time); {
+	switch lost := e.lostPost; {
 	case s.exists:
 	case e.Now().Before(lost):
 		return s, rules.WaitFor(lost.Sub(e.Now()), "waiting for an earlier update: its response was lost, and it may still take effect")
@@ -313,7 +312,7 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	if s.value.problem != nil {
 		return e.settle(ctx, s)
 	}
-	if mayUpdate && e.contests.FieldsPaused(e.cr.UID, e.cr.Generation, differences, e.Now()) {
+	if mayUpdate && e.Contests.FieldsPaused(e.cr.Generation, differences, e.Now()) {
 		return s, rules.Contested(conditions.Contested(differences))
 	}
 	e.found.driftKnown, e.found.differences = true, differences
@@ -324,7 +323,7 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 		s.reason, s.differences = plan.Differs, differences
 		return e.prepareWrite(ctx, s)
 	}
-	e.contests.Settled(e.cr.UID)
+	e.Contests.Settled()
 	if e.awaitRouter(ctx, s) {
 		return s, e.stage(ctx, s)
 	}
@@ -371,7 +370,7 @@ func (e *external) prepareCreate(s step) error {
 		return connectionsecret.CheckName(e.cr) // A generated value would be lost.
 	case s.parentMissing:
 		return e.parentMissing(s.id.Parent)
-	case e.contests.RecreationPaused(e.cr.UID, e.Now()):
+	case e.Contests.RecreationPaused(e.Now()):
 		return rules.Contested(conditions.RepeatedlyDeleted())
 	}
 	record.WriteAttempt(e.cr, record.Attempt{RequestedID: s.id.Name, APIID: s.id.Parent.Path(), Endpoint: e.Target.Endpoint, AbsentBefore: true, Outcome: record.Pending})

@@ -75,10 +75,10 @@ func (e *external) schedule(ctx context.Context, s step) bool {
 	}
 	at.NextRotationAt = conditions.Seconds(due)
 	if e.Now().Before(due) || s.keys.isNew || s.value.problem != nil {
-		e.pacer.Forget(e.cr.UID)
+		e.turn.Drop()
 		return false
 	}
-	return !e.waitUntil(ctx, e.pacer.Turn(e.cr.UID, e.Now()))
+	return !e.waitUntil(ctx, e.turn.Take(e.pacer, e.Now()))
 }
 
 // nameFor returns the name for the desired value. Only a new value gets a new name, because the

@@ -36,6 +36,7 @@ import (
 	"context"
 	"fmt"
 	"sync"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -45,7 +46,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -61,26 +61,30 @@ const (
 	indexOwns = "apikey.owns"
 )
 
-// memory is what the reconciles of one process share. A restart loses it.
-type memory struct {
-	contests flapping.Tracker
-	lag      rules.ReadLag
+// A controller is the state that all reconciles of ApiKeys share.
+type controller struct {
 	// creating has the IDs for which a create is in progress.
 	creating sync.Map
-	// lostPosts maps a UID to the time until which an unanswered POST of Update may still create a key.
-	lostPosts sync.Map
-	// failedTries has the UIDs whose last tryValue got a 500.
-	failedTries sync.Map
-	waiters     waiters
-	// announced maps a UID to the due time of its last expiry warning, so that each is sent once.
-	announced sync.Map
-	pacer     *timing.Pacer
+	waiters  waiters
+	pacer    *timing.Pacer
+}
+
+// A memory carries the state of one ApiKey from reconcile to reconcile. A restart loses it.
+type memory struct {
+	// lostPost is the time until which an unanswered POST of Update may still create a key.
+	lostPost time.Time
+	// tryFailed is true if the last tryValue got a 500.
+	tryFailed bool
+	// announced is the due time of the last expiry warning, so that each is sent once.
+	announced time.Time
+	turn      timing.Turn
 }
 
 // An external is the client for one reconcile.
 type external struct {
 	rules.Env
 
+	*controller
 	*memory
 
 	// cr is the resource, which Crossplane also passes to each method.
@@ -104,32 +108,22 @@ func Setup(mgr ctrl.Manager, o scheduling.Options) error {
 
 // Kind returns what the manager needs to run the ApiKey controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
-	m := &memory{pacer: timing.NewPacer(), waiters: waiters{byUID: map[types.UID]waiter{}}}
+	c := &controller{pacer: timing.NewPacer(), waiters: waiters{byUID: map[types.UID]waiter{}}}
 	k := &scheduling.Kind[apiKey]{
 		GroupVersionKind: v1alpha1.ApiKeyGroupVersionKind,
 		New:              func() apiKey { return &v1alpha1.ApiKey{} },
 		NewList:          func() resource.ManagedList { return &v1alpha1.ApiKeyList{} },
 		Client: func(ctx context.Context, cr apiKey, env scheduling.Environment) (managed.TypedExternalClient[apiKey], error) {
-			e, err := rules.NewEnv(ctx, env)
-			return &external{Env: e, memory: m, cr: cr}, err
+			return c.connect(ctx, cr, env)
 		},
 		MayOwn: func(cr apiKey) bool { return cr.Status.Deployed || record.MayOwn(cr, nil) },
-		Forget: func(uid types.UID) {
-			m.contests.Forget(uid)
-			m.lag.End(uid)
-			m.pacer.Forget(uid)
-			m.lostPosts.Delete(uid)
-			m.announced.Delete(uid)
-			m.failedTries.Delete(uid)
-			m.waiters.forget(uid)
-		},
-		Due:   dueTimes,
-		Leaks: func(cr apiKey) *[]v1alpha1.Leak { return &cr.Status.Leaks },
+		Due:    dueTimes,
+		Leaks:  func(cr apiKey) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable: &scheduling.Composable[apiKey]{
 			Observed: func(cr apiKey) products.Observed { return products.Observed{Grant: cr.Status.Grant} },
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 		},
-		Close: m.closeExcluded,
+		Close: c.closeExcluded,
 		Secrets: func(cr apiKey) []string {
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 				return []string{connectionsecret.Name(cr), ref.Name}
@@ -158,6 +152,13 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		rules.AddReferences(k, kube, r)
 	}
 	return k
+}
+
+func (c *controller) connect(ctx context.Context, cr apiKey, given scheduling.Environment) (*external, error) {
+	uid := cr.UID
+	given.Memory.WhenGone("waiters", func() { c.waiters.forget(uid) })
+	env, err := rules.NewEnv(ctx, given)
+	return &external{Env: env, controller: c, memory: scheduling.Recall[memory](given.Memory), cr: cr}, err
 }
 
 // Disconnect does nothing: connections are shared.

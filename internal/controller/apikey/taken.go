@@ -54,13 +54,14 @@ func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) 
 			s.remove = append(s.remove, s.name)
 		}
 	}
-	_, failedBefore := e.failedTries.LoadAndDelete(e.cr.UID)
+	failedBefore := e.tryFailed
+	e.tryFailed = false
 	switch p := (*rules.Problem)(nil); {
 	case !errors.As(err, &p):
 		e.refused = e.refused || s.keys.published != nil // Even without a response, the old value may have ended.
 	case p.Reason == v1alpha1.ReasonRefused && p.RetryWithin > 0 && !failedBefore:
 		// Only its repetition tells a refusal with status 500 from a passing fault.
-		e.failedTries.Store(e.cr.UID, nil)
+		e.tryFailed = true
 	case p.Reason != v1alpha1.ReasonConflict:
 		// The quota is full, or another gateway user has created the key. A replaced value must end all the same.
 		return s, false, nil

@@ -51,14 +51,14 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 		if e.cr.Status.Deployed && !accessEnded(e.cr) {
 			if !orphaned {
 				// A key that vanished with its parent is no sign of a client that keeps deleting keys.
-				e.contests.Recreated(e.cr.UID, e.Now())
+				e.Contests.Recreated(e.Now())
 			}
 			e.Recorder.Event(e.cr, events.Recreated(noun, e.Target.Former(&s.baseline)))
 			if previous := s.value.stored(keyPrevious); previous != "" && withValue(s.keys.old, previous) == nil {
 				e.Recorder.Event(e.cr, event.Warning("OverlapEnded", errors.New("the gateway has lost the key with the old value, so the overlap has ended early; give the current value to all consumers")))
 			}
 		}
-		e.lag.Start(e.cr.UID, e.Now())
+		e.Lag.Start(e.Now())
 		e.setBaseline(s.id, s.name, s.record.IssuedAt)
 	case !unknown && !s.pending:
 		record.Refuse(e.cr, new(*v1alpha1.CreateAttempt))
@@ -256,7 +256,7 @@ func (e *external) takeSteps(ctx context.Context) error {
 // stepFailed returns the error of Update for a failed step.
 func (e *external) stepFailed(ctx context.Context, s step, unknown bool, err error) error {
 	if unknown {
-		e.lostPosts.Store(e.cr.UID, e.Target.WriteDeadline(e.Now()))
+		e.lostPost = e.Target.WriteDeadline(e.Now())
 	}
 	switch p := (*rules.Problem)(nil); {
 	case (s.repair != "" || s.placeholders) && errors.As(err, &p):
@@ -279,7 +279,7 @@ func (e *external) announce(s step) {
 		return
 	}
 	if s.name != "" {
-		e.contests.Wrote(e.cr.UID, e.cr.Generation, s.differences, e.Now())
+		e.Contests.Wrote(e.cr.Generation, s.differences, e.Now())
 	}
 	switch {
 	case s.reason == plan.OverlapEnded:

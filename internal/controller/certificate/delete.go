@@ -41,7 +41,7 @@ func (e *external) Delete(ctx context.Context, mg certificate) (managed.External
 	}
 	switch _, err := e.write(ctx, mg, e.facts, e.writes); {
 	case isInUse(err):
-		r := e.deletions.of(mg.GetUID(), e.writes.remove, e.Now())
+		r := e.deletion.of(e.writes.remove, e.Now())
 		r.noteRefusal(gateway.AsError(err))
 		return managed.ExternalDelete{}, e.reportDeletionBlocked(mg, r, nil)
 	case err != nil:
@@ -60,10 +60,10 @@ func (e *external) awaitUsers(ctx context.Context, mg certificate) error {
 	if err != nil {
 		return rules.Report(mg, err)
 	}
-	if len(users) == 0 && !e.facts.mayBeNamed && !e.deletions.has(mg.GetUID()) {
+	if len(users) == 0 && !e.facts.mayBeNamed && !e.deletion.hasBegun() {
 		return nil
 	}
-	r := e.deletions.of(mg.GetUID(), e.writes.remove, e.Now())
+	r := e.deletion.of(e.writes.remove, e.Now())
 	switch r.observe(users, e.atRouter()); {
 	case len(users) > 0:
 		return e.reportDeletionBlocked(mg, r, e.renewWhileDeleting(ctx, mg))

@@ -130,8 +130,8 @@ func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bund
 	}
 	e.choose(f, f.decide(e.Policies.ShouldUpdate()))
 	if e.writes.renew == nil {
-		e.contests.Settled(mg.GetUID())
-	} else if e.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), []string{digest(f.desired[0].PEM())}, e.Now()) {
+		e.Contests.Settled()
+	} else if e.Contests.FieldsPaused(mg.GetGeneration(), []string{digest(f.desired[0].PEM())}, e.Now()) {
 		return managed.ExternalObservation{}, rules.Contested(conditions.Contested([]string{f.sourceField()}))
 	}
 	if e.writes.sendsBundle() && len(e.plan.Steps) > 0 {
@@ -160,7 +160,7 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 		recorded:  recorded,
 		published: mg.Status.AtProvider,
 	}
-	lagging := e.lag.Pending(mg.GetUID(), e.Now())
+	lagging := e.Lag.Pending(e.Now())
 	if lagging != nil {
 		how = how.Live()
 	}
@@ -171,7 +171,7 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 	if lagging != nil && len(f.owned()) == 0 {
 		return f, lagging
 	}
-	e.lag.End(mg.GetUID())
+	e.Lag.End()
 	if !recorded.exists() || len(f.owned()) > 0 || e.ObserveOnly() {
 		return f, nil
 	}
@@ -245,7 +245,7 @@ func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObserv
 		// Up to date, so that Crossplane tries no update.
 		return managed.ExternalObservation{ResourceUpToDate: true}, nil
 	}
-	if mg.Status.Deployed && e.contests.RecreationPaused(mg.GetUID(), e.Now()) {
+	if mg.Status.Deployed && e.Contests.RecreationPaused(e.Now()) {
 		return managed.ExternalObservation{}, rules.Contested(conditions.RepeatedlyDeleted())
 	}
 	return managed.ExternalObservation{}, nil

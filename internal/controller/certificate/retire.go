@@ -22,11 +22,9 @@ import (
 	"regexp"
 	"slices"
 	"strings"
-	"sync"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -90,32 +88,22 @@ func describeAPIs(handles []string) string {
 	return fmt.Sprintf("%s (%s)", conditions.Count(len(handles), "API"), listSome(handles))
 }
 
-// retirements has the current retirement of each resource.
-type retirements struct{ byUID sync.Map }
-
-// of returns the Certificate's retirement for these bundles, and starts a new retirement if the bundles
-// have changed. The result needs no lock, because a resource's reconciles never run concurrently.
-func (rs *retirements) of(uid types.UID, bundles []gateway.Certificate, now time.Time) *retirement {
+// of returns the retirement, which it starts again if the bundles have changed.
+func (r *retirement) of(bundles []gateway.Certificate, now time.Time) *retirement {
 	ids := make([]string, len(bundles))
 	for i, c := range bundles {
 		ids[i] = c.ID
 	}
 	slices.Sort(ids)
-	stored, _ := rs.byUID.Load(uid)
-	r, ok := stored.(*retirement)
-	if !ok || !slices.Equal(r.ids, ids) {
-		r = &retirement{ids: ids, began: now}
-		rs.byUID.Store(uid, r)
+	if !r.hasBegun() || !slices.Equal(r.ids, ids) {
+		*r = retirement{ids: ids, began: now}
 	}
 	return r
 }
 
-func (rs *retirements) has(uid types.UID) bool {
-	_, ok := rs.byUID.Load(uid)
-	return ok
-}
+func (r retirement) hasBegun() bool { return !r.began.IsZero() }
 
-func (rs *retirements) forget(uid types.UID) { rs.byUID.Delete(uid) }
+func (r *retirement) end() { *r = retirement{} }
 
 // isRetiring reports whether there are superseded bundles that APIs may still name, so that their deletion
 // has to wait.
@@ -125,13 +113,13 @@ func (f facts) isRetiring() bool { return f.mayBeNamed && len(f.superseded()) > 
 func (e *external) observeRetirement(ctx context.Context, mg certificate, f facts) (facts, error) {
 	former := f.superseded()
 	if len(former) == 0 || !e.Policies.ShouldUpdate() {
-		e.retirements.forget(mg.GetUID())
+		e.retirement.end()
 		return f, nil
 	}
 	// APIs switch to the new bundles only once the stored status names those bundles.
 	published := f.areDesired(where(f.owned(), f.isPublished))
 	if f.mayBeNamed && !published {
-		e.retirements.forget(mg.GetUID())
+		e.retirement.end()
 		return f, nil
 	}
 	users, err := e.listUsers(ctx, former, false)
@@ -140,9 +128,9 @@ func (e *external) observeRetirement(ctx context.Context, mg certificate, f fact
 	}
 	// A list of certificates without usages may come from an old replica of a partly upgraded gateway. If
 	// an API names the bundles, wait anyway.
-	f.mayBeNamed = f.mayBeNamed || len(users) > 0 || e.retirements.has(mg.GetUID())
+	f.mayBeNamed = f.mayBeNamed || len(users) > 0 || e.retirement.hasBegun()
 	if f.mayBeNamed && published {
-		r := e.retirements.of(mg.GetUID(), former, e.Now())
+		r := e.retirement.of(former, e.Now())
 		r.observe(users, e.atRouter())
 		f.retired = r.isOver(e.Now())
 	}
@@ -197,7 +185,7 @@ func (r *retirement) noteRefusal(refusal *gateway.Error) {
 
 // whileRetiring returns the condition Applied for a Certificate whose superseded bundles are still at the gateway.
 func (e *external) whileRetiring(ctx context.Context, mg certificate, former []gateway.Certificate, notes []string) xpv2.Condition {
-	r := e.retirements.of(mg.GetUID(), former, e.Now())
+	r := e.retirement.of(former, e.Now())
 	scheduling.ReconcileAt(ctx, r.nextCheck(e.Now()))
 	at := mg.Status.AtProvider
 	overdue := r.isOverdue(e.Now()) || isRemovalOverdue(at, e.Now())

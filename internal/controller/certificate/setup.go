@@ -33,14 +33,12 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/apimachinery/pkg/types"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -54,13 +52,11 @@ const (
 	indexConfigMap = "certificate.configMap"
 )
 
-// memory is shared by all reconciles of Certificates, and lost on a restart.
+// A memory carries the state of one Certificate from reconcile to reconcile. A restart loses it.
 type memory struct {
-	contests flapping.Tracker
-	lag      rules.ReadLag
-	// retirements tracks the waits before superseded bundles are deleted. deletions tracks the same wait
+	// retirement is the wait before superseded bundles are deleted, and deletion the same wait
 	// for the bundles of a deleted Certificate.
-	retirements, deletions retirements
+	retirement, deletion retirement
 }
 
 // Setup adds a controller for Certificates.
@@ -72,14 +68,13 @@ func Setup(mgr ctrl.Manager, o scheduling.Options) error {
 
 // Kind returns what the manager needs to run the Certificate controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
-	m := &memory{}
 	k := &scheduling.Kind[certificate]{
 		GroupVersionKind: v1alpha1.CertificateGroupVersionKind,
 		New:              func() certificate { return &v1alpha1.Certificate{} },
 		NewList:          func() resource.ManagedList { return &v1alpha1.CertificateList{} },
 		Client: func(ctx context.Context, _ certificate, env scheduling.Environment) (managed.TypedExternalClient[certificate], error) {
 			shared, err := rules.NewEnv(ctx, env)
-			return &external{Env: shared, memory: m}, err
+			return &external{Env: shared, memory: scheduling.Recall[memory](env.Memory)}, err
 		},
 		MayOwn: func(mg certificate) bool {
 			return mg.Status.Deployed || mg.GetAnnotations()[v1alpha1.AnnotationBaseline] != ""
@@ -95,12 +90,6 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 		},
 		Withdrawal: func(ctx context.Context, mg certificate, now time.Time) string {
 			return unreportedRemoval(ctx, kube, mg, now)
-		},
-		Forget: func(uid types.UID) {
-			m.contests.Forget(uid)
-			m.lag.End(uid)
-			m.retirements.forget(uid)
-			m.deletions.forget(uid)
 		},
 	}
 	followConfigMaps(k, kube)

@@ -36,7 +36,7 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 	if _, err := e.write(ctx, mg, f, e.writes); err != nil {
 		return managed.ExternalCreation{}, rules.Report(mg, err)
 	}
-	e.lag.Start(mg.GetUID(), e.Now())
+	e.Lag.Start(e.Now())
 	// Set the external name only after the upload. An external name without a baseline would be read as a
 	// request to import.
 	meta.SetExternalName(mg, f.base)
@@ -46,7 +46,7 @@ func (e *external) Create(ctx context.Context, mg certificate) (managed.External
 		e.Recorder.Event(mg, events.LeftBehind(fmt.Errorf("the gateway still trusts the certificate %q, which this resource uploaded under another cluster ID, namespace or name; "+
 			"delete it at the gateway unless the original resource still exists", former[0].Name)))
 	case mg.Status.Deployed && len(e.writes.upload) > 0 && len(f.owned()) == 0:
-		e.contests.Recreated(mg.GetUID(), e.Now())
+		e.Contests.Recreated(e.Now())
 		e.Recorder.Event(mg, events.Recreated(noun, e.Target.Former(f.recorded.record())))
 	}
 	return managed.ExternalCreation{}, nil
@@ -64,12 +64,12 @@ func (e *external) update(ctx context.Context, mg certificate) error {
 		f = f.after(stored)
 		e.show(ctx, mg, f, f.decideShown(f.owned(), true))
 		if e.writes.renew != nil {
-			e.contests.Wrote(mg.GetUID(), mg.GetGeneration(), []string{f.recorded.identity.chain}, e.Now())
+			e.Contests.Wrote(mg.GetGeneration(), []string{f.recorded.identity.chain}, e.Now())
 		}
 	}
 	switch {
 	case isInUse(err) && e.plan.Problem == nil:
-		e.retirements.of(mg.GetUID(), e.writes.remove, e.Now()).noteRefusal(gateway.AsError(err))
+		e.retirement.of(e.writes.remove, e.Now()).noteRefusal(gateway.AsError(err))
 		f.mayBeNamed, f.retired = true, false
 	case err != nil:
 		return err

@@ -58,7 +58,7 @@ func TestValueWaitsForNewBackend(t *testing.T) {
 	s.WantRefused(mg, v1alpha1.ReasonRefused, `the new upstream of Mcp "tools"`)
 	wantValue(t, s, firstValue)
 
-	m := s.Schedule(scenario.Scheduled(Kind))
+	m := s.Schedule(scenario.Scheduled(fixture.Kind))
 	m.Run(30 * time.Second)
 	send(http.MethodPut, "/mcp-proxies/tools", "https://b.example.org")
 	conditions.Set(user, conditions.Applied(""))

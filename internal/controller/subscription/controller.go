@@ -22,8 +22,6 @@ import (
 	"sync"
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
@@ -35,7 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
@@ -45,12 +42,8 @@ import (
 type controller struct {
 	gateways  remote.Shared
 	registry  owner.Registry
-	contests  flapping.Tracker
 	rotations *timing.Pacer
 	key       token.Key
-
-	mu       sync.Mutex
-	memories map[types.UID]*memory
 
 	// started is the time of the first reconcile. With several replicas, that is after the leader election.
 	started time.Time
@@ -58,7 +51,7 @@ type controller struct {
 }
 
 func newController() *controller {
-	return &controller{rotations: timing.NewPacer(), key: token.NewKey(), memories: map[types.UID]*memory{}}
+	return &controller{rotations: timing.NewPacer(), key: token.NewKey()}
 }
 
 // An external is the external client for one reconcile of one Subscription.
@@ -73,8 +66,7 @@ type external struct {
 	updater    *update.Updater
 	replacer   *replacement.Replacer
 
-	contests *flapping.Tracker
-	memory   *memory
+	memory *memory
 
 	// observation is set by Observe, and only read afterwards.
 	observation observation
@@ -88,13 +80,13 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, giv
 	c.start.Do(func() { c.started = base.Now() })
 	env := remote.NewEnv(base, cr, &c.gateways)
 	m := c.memoryOf(env)
-	e := &external{Env: env, contests: &c.contests, memory: m}
+	e := &external{Env: env, memory: m}
 	e.references = references.Resolver{Env: env}
 	e.records = kubestore.Writer{Env: env}
 	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)
 	e.owners = owner.NewJudge(env, &c.registry, e.tokens, c.started)
 	e.leaks = leakguard.NewGuard(env, e.owners, e.tokens, &m.leaks)
-	e.updater = update.NewUpdater(env, e.owners, e.tokens, &c.contests, &m.updates)
+	e.updater = update.NewUpdater(env, e.owners, e.tokens, &m.updates)
 	e.replacer = replacement.NewReplacer(env, e.owners, e.tokens, e.updater, e.leaks, c.key, &m.replacement)
 	return e, nil
 }
@@ -105,8 +97,8 @@ func (e *external) Disconnect(context.Context) error { return nil }
 // A memory carries the state of one resource from reconcile to reconcile. A restart loses it, which
 // costs at most one request that changes nothing, or restarts a replacement.
 type memory struct {
-	// now is the clock for forget, which runs outside a reconcile.
-	now func() time.Time
+	// begun is false until the first reconcile.
+	begun bool
 
 	tokens      secrets.Memory
 	leaks       leakguard.Memory
@@ -134,15 +126,14 @@ type refusalMemory struct {
 	nothingToTakeOver search
 }
 
-// memoryOf returns the memory of a resource, which only one reconcile at a time uses.
 func (c *controller) memoryOf(env *remote.Env) *memory {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	uid := env.CR.GetUID()
-	if c.memories[uid] == nil {
-		c.memories[uid] = &memory{now: env.Options.Clock.Now, updates: update.NewMemory(env.CR.Status.Deployed && !env.Previous.Applied)}
+	m := scheduling.Recall[memory](env.Memory)
+	if !m.begun {
+		m.begun, m.updates = true, update.NewMemory(env.CR.Status.Deployed && !env.Previous.Applied)
+		uid, clock := env.CR.GetUID(), env.Options.Clock
+		env.Memory.WhenGone("owners", func() { c.registry.Forget(uid, clock.Now()) })
 	}
-	return c.memories[uid]
+	return m
 }
 
 // forgetSubscription drops the memory of the previous subscription, when the resource gets another.
@@ -151,19 +142,6 @@ func (e *external) forgetSubscription() {
 	e.updater.ForgetUpdatedAt()
 	kubestore.ReportMissing(e.CR, false)
 	e.memory.refusals, e.memory.hadSubscription = refusalMemory{}, true
-}
-
-// forget drops all state of a resource that is gone.
-func (c *controller) forget(uid types.UID) {
-	c.gateways.Forget(uid)
-	c.contests.Forget(uid)
-	c.rotations.Forget(uid)
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if m := c.memories[uid]; m != nil {
-		c.registry.Forget(uid, m.now())
-	}
-	delete(c.memories, uid)
 }
 
 func (c *controller) surveyOf(all iter.Seq[*v1alpha1.Subscription], now func() time.Time) owner.Survey {

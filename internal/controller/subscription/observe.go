@@ -34,7 +34,7 @@ func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
 	secrets.SkipPastRotation(e.CR)
 	if e.Veto.Changed {
 		// A veto changes the desired state without a new generation. Do not blame the difference on another client.
-		e.contests.Settled(e.CR.GetUID())
+		e.Contests.Settled()
 	}
 	in, err := e.records.Load(ctx)
 	if err != nil {

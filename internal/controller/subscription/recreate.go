@@ -57,7 +57,7 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 		return false, nil, e.refuseGateway(in, at.GatewayID)
 	}
 	kubestore.ReportMissing(e.CR, true)
-	if e.contests.RecreationPaused(e.CR.GetUID(), e.Now()) {
+	if e.Contests.RecreationPaused(e.Now()) {
 		return false, nil, rules.Contested(conditions.RepeatedlyDeleted())
 	}
 	if !e.Policies.ShouldCreate() {

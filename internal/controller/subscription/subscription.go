@@ -349,7 +349,7 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 	if was := c.Baseline; was != nil {
 		if !orphaned {
 			// A subscription that was deleted with its API is no sign that another client keeps deleting subscriptions.
-			e.contests.Recreated(e.CR.GetUID(), e.Now())
+			e.Contests.Recreated(e.Now())
 		}
 		// An empty gateway at the same endpoint shows its ID only now.
 		at := e.Target.WithID(s.GatewayID)

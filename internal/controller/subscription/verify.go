@@ -64,7 +64,7 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 	}
 	if e.hasOpenLeak() {
 		// A leak changes the desired state without a new generation. Do not blame the difference on another client.
-		e.contests.Settled(e.CR.GetUID())
+		e.Contests.Settled()
 	}
 	isActive := func(s *gateway.Subscription) bool { return s != nil && s.Status == gateway.SubscriptionActive }
 	grantsAccess := isActive(live) || isActive(seen.Second)

@@ -36,7 +36,7 @@ type adapter struct {
 	lifecycle.Env
 
 	generation connection.Generation
-	ignored    *ignoredClears
+	ignored    *ignoredClear
 }
 
 var (

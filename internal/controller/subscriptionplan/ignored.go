@@ -17,46 +17,24 @@ limitations under the License.
 package subscriptionplan
 
 import (
-	"sync"
-
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
-// ignoredClears records the plans for which the gateway accepted a request to clear a limit or expiry time,
+// An ignoredClear records that the gateway accepted a request to clear a plan's limit or expiry time,
 // but kept the value. Only the response shows that a gateway cannot clear these fields, and without this
 // record every reconcile would repeat the request. It is sent again after an edit of the spec, an upgrade
 // of the gateway or a restart of the provider.
-type ignoredClears struct {
-	mu sync.Mutex
-	m  map[types.UID]ignoredClear
-}
-
 type ignoredClear struct {
+	recorded          bool
 	specGeneration    int64
 	gatewayGeneration connection.Generation
 }
 
-func (c *ignoredClears) record(mg *v1alpha1.SubscriptionPlan, g connection.Generation) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.m == nil {
-		c.m = map[types.UID]ignoredClear{}
-	}
-	c.m[mg.GetUID()] = ignoredClear{mg.GetGeneration(), g}
+func (c *ignoredClear) record(mg *v1alpha1.SubscriptionPlan, g connection.Generation) {
+	*c = ignoredClear{true, mg.GetGeneration(), g}
 }
 
-func (c *ignoredClears) has(mg *v1alpha1.SubscriptionPlan, g connection.Generation) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	was, ok := c.m[mg.GetUID()]
-	return ok && was == ignoredClear{mg.GetGeneration(), g}
-}
-
-func (c *ignoredClears) forget(uid types.UID) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.m, uid)
+func (c *ignoredClear) has(mg *v1alpha1.SubscriptionPlan, g connection.Generation) bool {
+	return *c == ignoredClear{true, mg.GetGeneration(), g}
 }

@@ -35,7 +35,6 @@ func Setup(mgr ctrl.Manager, o scheduling.Options) error { return Kind(mgr.GetCl
 
 // Kind returns what the manager needs to run the SubscriptionPlan controller.
 func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.SubscriptionPlan] {
-	ignored := &ignoredClears{}
 	return lifecycle.ByName(kube, lifecycle.Definition[*v1alpha1.SubscriptionPlan]{
 		GroupVersionKind: v1alpha1.SubscriptionPlanGroupVersionKind,
 		New:              func() *v1alpha1.SubscriptionPlan { return &v1alpha1.SubscriptionPlan{} },
@@ -53,9 +52,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.SubscriptionPlan] {
 			New:              func() client.Object { return &v1alpha1.Subscription{} },
 			Uses:             planOfSubscription,
 		}},
-		Forget: ignored.forget,
 	}, func(env lifecycle.Env) lifecycle.NameAdapter[*v1alpha1.SubscriptionPlan, gateway.SubscriptionPlan, desired] {
-		return adapter{Env: env, generation: env.Gateway.Generation(), ignored: ignored}
+		return adapter{Env: env, generation: env.Gateway.Generation(), ignored: scheduling.Recall[ignoredClear](env.Memory)}
 	})
 }
 

@@ -21,10 +21,7 @@ package flapping
 import (
 	"slices"
 	"strings"
-	"sync"
 	"time"
-
-	"k8s.io/apimachinery/pkg/types"
 )
 
 const (
@@ -36,84 +33,47 @@ const (
 	Pause = 10 * time.Minute
 )
 
-// Tracker tracks the writes that did not last, per managed resource.
+// Tracker tracks the writes of one managed resource that did not last.
 type Tracker struct {
-	mu sync.Mutex
-	m  map[types.UID]contest
-	// recreated has the times of the recreations within the last hour.
-	recreated map[types.UID][]time.Time
-}
-
-type contest struct {
 	generation int64
 	fields     string
 	writes     int
 	last       time.Time
+
+	// recreated has the times of the recreations within the last hour.
+	recreated []time.Time
 }
 
-// Wrote records that the given fields of a managed resource were written.
-func (c *Tracker) Wrote(uid types.UID, generation int64, fields []string, now time.Time) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.m == nil {
-		c.m = map[types.UID]contest{}
+// Wrote records that the given fields were written.
+func (c *Tracker) Wrote(generation int64, fields []string, now time.Time) {
+	if !c.isAbout(generation, fields) {
+		c.generation, c.fields, c.writes = generation, strings.Join(fields, ","), 0
 	}
-	next := contest{generation: generation, fields: strings.Join(fields, ","), writes: 1, last: now}
-	if was, ok := c.m[uid]; ok && was.generation == next.generation && was.fields == next.fields {
-		next.writes = was.writes + 1
-	}
-	c.m[uid] = next
+	c.writes, c.last = c.writes+1, now
 }
 
 // FieldsPaused reports whether writes of the given fields are paused.
-func (c *Tracker) FieldsPaused(uid types.UID, generation int64, fields []string, now time.Time) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	was, ok := c.m[uid]
-	return ok && was.fields == strings.Join(fields, ",") && was.paused(generation, now)
+func (c *Tracker) FieldsPaused(generation int64, fields []string, now time.Time) bool {
+	return c.isAbout(generation, fields) && c.writes >= maxWrites && now.Before(c.last.Add(Pause))
 }
 
-func (c contest) paused(generation int64, now time.Time) bool {
-	return c.generation == generation && c.writes >= maxWrites && now.Before(c.last.Add(Pause))
+func (c *Tracker) isAbout(generation int64, fields []string) bool {
+	return c.generation == generation && c.fields == strings.Join(fields, ",")
 }
 
-// Settled forgets the writes of a managed resource, because the last write lasted.
-func (c *Tracker) Settled(uid types.UID) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.m, uid)
-}
+// Settled forgets the writes, because the last write lasted.
+func (c *Tracker) Settled() { c.writes = 0 }
 
-// Recreated records that a managed resource's object was deleted externally and created again.
-func (c *Tracker) Recreated(uid types.UID, now time.Time) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	if c.recreated == nil {
-		c.recreated = map[types.UID][]time.Time{}
-	}
-	c.recreated[uid] = append(withinLastHour(c.recreated[uid], now), now)
+// Recreated records that the object was deleted externally and created again.
+func (c *Tracker) Recreated(now time.Time) {
+	c.recreated = append(withinLastHour(c.recreated, now), now)
 }
 
 // RecreationPaused reports whether recreation is paused, because the object was deleted externally too
 // often.
-func (c *Tracker) RecreationPaused(uid types.UID, now time.Time) bool {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	times := withinLastHour(c.recreated[uid], now)
-	if len(times) > 0 {
-		c.recreated[uid] = times
-	} else {
-		delete(c.recreated, uid)
-	}
-	return len(times) >= maxRecreations && now.Before(times[len(times)-1].Add(Pause))
-}
-
-// Forget a managed resource that is gone.
-func (c *Tracker) Forget(uid types.UID) {
-	c.mu.Lock()
-	defer c.mu.Unlock()
-	delete(c.m, uid)
-	delete(c.recreated, uid)
+func (c *Tracker) RecreationPaused(now time.Time) bool {
+	c.recreated = withinLastHour(c.recreated, now)
+	return len(c.recreated) >= maxRecreations && now.Before(c.recreated[len(c.recreated)-1].Add(Pause))
 }
 
 func withinLastHour(times []time.Time, now time.Time) []time.Time {

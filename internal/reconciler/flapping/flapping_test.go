@@ -26,27 +26,27 @@ func TestUpdatesPaused(t *testing.T) {
 	fields := []string{"spec.a"}
 	c := &Tracker{}
 	for i := range maxWrites {
-		if c.FieldsPaused("u", 1, fields, now) {
+		if c.FieldsPaused(1, fields, now) {
 			t.Fatalf("lost after %d writes", i)
 		}
-		c.Wrote("u", 1, fields, now)
+		c.Wrote(1, fields, now)
 	}
-	if !c.FieldsPaused("u", 1, fields, now) {
+	if !c.FieldsPaused(1, fields, now) {
 		t.Error("not lost")
 	}
-	if c.FieldsPaused("u", 2, fields, now) || c.FieldsPaused("u", 1, []string{"spec.b"}, now) || c.FieldsPaused("v", 1, fields, now) {
-		t.Error("another generation, field or object is not lost")
+	if c.FieldsPaused(2, fields, now) || c.FieldsPaused(1, []string{"spec.b"}, now) {
+		t.Error("another generation or field is not lost")
 	}
 	later := now.Add(Pause)
-	if c.FieldsPaused("u", 1, fields, later) {
+	if c.FieldsPaused(1, fields, later) {
 		t.Error("lost after the pause")
 	}
-	c.Wrote("u", 1, fields, later)
-	if !c.FieldsPaused("u", 1, fields, later) {
+	c.Wrote(1, fields, later)
+	if !c.FieldsPaused(1, fields, later) {
 		t.Error("not lost after another try")
 	}
-	c.Settled("u")
-	if c.FieldsPaused("u", 1, fields, later) {
+	c.Settled()
+	if c.FieldsPaused(1, fields, later) {
 		t.Error("lost after it settled")
 	}
 }
@@ -55,24 +55,20 @@ func TestRecreationPaused(t *testing.T) {
 	now := time.Unix(0, 0)
 	c := &Tracker{}
 	for i := range maxRecreations {
-		if c.RecreationPaused("u", now) {
+		if c.RecreationPaused(now) {
 			t.Fatalf("vanishes after %d", i)
 		}
-		c.Recreated("u", now)
+		c.Recreated(now)
 	}
-	if !c.RecreationPaused("u", now) || c.RecreationPaused("v", now) {
-		t.Error("does not vanish, or another does")
+	if !c.RecreationPaused(now) {
+		t.Error("does not vanish")
 	}
-	c.Settled("u")
-	if !c.RecreationPaused("u", now.Add(Pause-1)) || c.RecreationPaused("u", now.Add(Pause)) {
+	c.Settled()
+	if !c.RecreationPaused(now.Add(Pause-1)) || c.RecreationPaused(now.Add(Pause)) {
 		t.Error("the pause is not kept")
 	}
-	if c.Recreated("u", now.Add(2*time.Hour)); c.RecreationPaused("u", now.Add(2*time.Hour)) {
+	if c.Recreated(now.Add(2 * time.Hour)); c.RecreationPaused(now.Add(2 * time.Hour)) {
 		t.Error("vanishes although the last time is long ago")
-	}
-	c.Forget("u")
-	if c.RecreationPaused("u", now) {
-		t.Error("not forgotten")
 	}
 }
 
@@ -98,9 +94,9 @@ func TestRecreationsCountForAnHour(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			start, c := time.Unix(0, 0), &Tracker{}
 			for _, at := range tc.recreated {
-				c.Recreated("u", start.Add(time.Duration(at)*time.Minute))
+				c.Recreated(start.Add(time.Duration(at) * time.Minute))
 			}
-			if got := c.RecreationPaused("u", start.Add(time.Duration(tc.gone)*time.Minute)); got != tc.want {
+			if got := c.RecreationPaused(start.Add(time.Duration(tc.gone) * time.Minute)); got != tc.want {
 				t.Errorf("%s\nRecreationPaused(...): want %t, got %t", tc.reason, tc.want, got)
 			}
 		})

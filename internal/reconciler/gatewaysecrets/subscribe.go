@@ -61,7 +61,7 @@ func Route(enqueue connection.EnqueueFunc) connection.EnqueueFunc {
 func (s *Set) subscribe(ctx context.Context, slot int, handle string) (*gateway.ManagedSecret, error) {
 	pool, kind, read := s.env.Options.Gateways, s.kind, s.env.Read
 	resource := read.Subscriber
-	s.env.WhenGone(s.mg.GetUID(), func() { unsubscribe(pool, kind, resource, 0) })
+	s.env.Memory.WhenGone("secrets", func() { unsubscribe(pool, kind, resource, 0) })
 
 	read.Subscriber = subscriberOf(kind, resource, slot).Name
 	observed, err := s.env.Gateway.ObserveManagedSecret(ctx, read, handle)

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
@@ -85,7 +86,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 
 	conditions.Drop(status, v1alpha1.TypeDrifted)
 	if len(differences) == 0 {
-		e.memory.contests.Settled(mg.GetUID())
+		e.Contests.Settled()
 		e.reportApplied(ctx, mg, desired, o.object)
 		// The provider may have died between an update and the pruning that follows it.
 		return s, desired.pruneCompanions(ctx)
@@ -96,7 +97,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	if err := e.validate(ctx, mg, desired, o.object); err != nil {
 		return step[M, O, D]{}, err
 	}
-	if e.memory.contests.FieldsPaused(mg.GetUID(), mg.GetGeneration(), desired.contestKey(differences), e.Now()) {
+	if e.Contests.FieldsPaused(mg.GetGeneration(), desired.contestKey(differences), e.Now()) {
 		return step[M, O, D]{}, rules.Contested(conditions.Contested(differences))
 	}
 	if drifted {
@@ -135,7 +136,7 @@ func (e *external[M, O, D]) showObject(mg M, o observation[M, O], origin v1alpha
 
 // reportApplied sets the conditions of a resource whose object needs no further update.
 func (e *external[M, O, D]) reportApplied(ctx context.Context, mg M, desired Desired[D], object *O) {
-	e.memory.postponed.Delete(mg.GetUID())
+	*scheduling.Recall[postponement](e.Memory) = postponement{}
 	conditions.Drop(e.def.Status(mg).Conditions, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
 	note, problem := e.assess(ctx, mg, desired, object)
 	if problem = cmp.Or(problem, desired.Unresolved, desired.Unusable); problem != nil {

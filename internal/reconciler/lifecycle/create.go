@@ -43,7 +43,7 @@ func (e *external[M, O, D]) prepareCreate(ctx context.Context, mg M, o observati
 	if err != nil {
 		return step[M, O, D]{}, err
 	}
-	if o.baseline != nil && e.memory.contests.RecreationPaused(mg.GetUID(), e.Now()) {
+	if o.baseline != nil && e.Contests.RecreationPaused(e.Now()) {
 		return step[M, O, D]{}, rules.Contested(conditions.RepeatedlyDeleted())
 	}
 	if err := e.awaitOtherCreate(o); err != nil {
@@ -149,7 +149,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 	if s.gateway.Unconfirmed(s.baseline, id.GatewayID) {
 		return e.rollBack(ctx, mg, s, created)
 	}
-	e.memory.lag.Start(mg.GetUID(), e.Now())
+	e.Lag.Start(e.Now())
 	e.announceRecreation(mg, s.observation)
 	e.acknowledge(mg, s.observation, id)
 	return nil

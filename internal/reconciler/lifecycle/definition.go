@@ -28,12 +28,10 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -78,9 +76,6 @@ type Definition[M resource.ModernManaged] struct {
 
 	// Users are the kinds that can block the deletion of an object. Optional.
 	Users []User
-
-	// Forget is called when a resource is gone. Optional.
-	Forget func(uid types.UID)
 }
 
 // Status points at the fields of a resource's status that this package writes, and has copies
@@ -103,13 +98,7 @@ type Status struct {
 // Env holds the clients and settings that an adapter uses during one reconcile.
 type Env struct {
 	rules.Env
-
-	whenGone *sync.Map
 }
-
-// WhenGone registers a function to call once the resource with this UID is gone from the cluster. It
-// replaces any function registered earlier for that UID.
-func (e Env) WhenGone(uid types.UID, call func()) { e.whenGone.Store(uid, call) }
 
 // memory is shared by all reconciles of a kind, and lost on a restart.
 type memory struct {
@@ -120,11 +109,6 @@ type memory struct {
 
 	reservations ownerindex.Reservations
 	lastOwners   ownerindex.LastOwners
-	contests     flapping.Tracker
-	lag          rules.ReadLag
-	whenGone     sync.Map
-	// postponed has, by UID, the time since which a withdrawal has waited for a missing object.
-	postponed sync.Map
 }
 
 // A scope holds the state that the life cycle and the identity schemes share during one reconcile.
@@ -185,13 +169,18 @@ func newKind[M resource.ModernManaged, O, D any](
 	kube client.Client, def *Definition[M], orStatus fallback, build func(scope[M]) (Adapter[M, O, D], scheme[M, O]),
 ) *scheduling.Kind[M] {
 	m := &memory{}
-	connect := func(ctx context.Context, env scheduling.Environment) (*external[M, O, D], error) {
+	connect := func(ctx context.Context, mg M, env scheduling.Environment) (managed.TypedExternalClient[M], error) {
+		uid := mg.GetUID()
+		env.Memory.WhenGone("owners", func() {
+			m.reservations.ReleaseAll(uid)
+			m.lastOwners.Forget(uid)
+		})
 		m.start.Do(func() { m.started = env.Options.Clock.Now() })
 		shared, err := rules.NewEnv(ctx, env)
 		if err != nil {
 			return nil, err
 		}
-		e := &external[M, O, D]{scope: scope[M]{Env: Env{Env: shared, whenGone: &m.whenGone}, def: def, memory: m}, orStatus: orStatus}
+		e := &external[M, O, D]{scope: scope[M]{Env: Env{Env: shared}, def: def, memory: m}, orStatus: orStatus}
 		e.adapter, e.scheme = build(e.scope)
 		return e, nil
 	}
@@ -200,27 +189,11 @@ func newKind[M resource.ModernManaged, O, D any](
 		New:              def.New,
 		NewList:          def.NewList,
 		Secrets:          def.Secrets,
-		Client: func(ctx context.Context, _ M, env scheduling.Environment) (managed.TypedExternalClient[M], error) {
-			return connect(ctx, env)
-		},
+		Client:           connect,
 		// If a later version of the provider wrote the baseline, assume that the resource owns an object.
 		MayOwn: func(mg M) bool {
 			b, err := readBaseline(orStatus, mg, def.Status(mg))
 			return err != nil || b != nil || record.MayOwn(mg, *def.Status(mg).CreateAttempt) || mayHaveCompanions(mg)
-		},
-		Forget: func(uid types.UID) {
-			m.reservations.ReleaseAll(uid)
-			m.lastOwners.Forget(uid)
-			m.contests.Forget(uid)
-			m.lag.End(uid)
-			m.postponed.Delete(uid)
-			stored, _ := m.whenGone.LoadAndDelete(uid)
-			if call, ok := stored.(func()); ok {
-				call()
-			}
-			if def.Forget != nil {
-				def.Forget(uid)
-			}
 		},
 	}
 	rules.AddIndex(k, indexOwns, func(mg M) []string {

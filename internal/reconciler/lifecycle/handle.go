@@ -181,7 +181,7 @@ func (s handleScheme[M, O, D]) chooseHandle(ctx context.Context, mg M, o observa
 
 // read adds the object with the handle to an observation.
 func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, O]) (observation[M, O], error) {
-	lagging := s.memory.lag.Pending(mg.GetUID(), s.Now())
+	lagging := s.Lag.Pending(s.Now())
 	// Read live before recording a new gateway ID. The cached list may still come from the previous gateway.
 	newGatewayID := o.baseline != nil && o.gateway.GatewayID != "" && o.baseline.GatewayID != o.gateway.GatewayID
 	if lagging != nil || newGatewayID {
@@ -200,7 +200,7 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 	case err != nil:
 		return o, s.ReadFailed(err)
 	}
-	s.memory.lag.End(mg.GetUID())
+	s.Lag.End()
 	o.object, o.identity = object, s.adapter.Identify(object)
 	return o, nil
 }

@@ -98,7 +98,7 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 		return o, nil // The object with the other ID is not read at all.
 	}
 
-	lagging := s.memory.lag.Pending(mg.GetUID(), s.Now())
+	lagging := s.Lag.Pending(s.Now())
 	if lagging != nil {
 		o.read = o.read.Live()
 	}
@@ -109,7 +109,7 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 	if o.object == nil && lagging != nil {
 		return o, lagging
 	}
-	s.memory.lag.End(mg.GetUID())
+	s.Lag.End()
 	if a := o.attempt; a != nil && o.foundBy != byAttempt && a.RequestedID != o.key && s.otherCreate(mg, o) <= 0 {
 		// The spec's name has changed. The create with the old name made nothing and can no longer take
 		// effect, so release that name.

@@ -155,7 +155,7 @@ func (e *external[M, O, D]) announceRecreation(mg M, o observation[M, O]) {
 	if o.baseline == nil || e.scheme.isOriginal(mg, o) {
 		return
 	}
-	e.memory.contests.Recreated(mg.GetUID(), e.Now())
+	e.Contests.Recreated(e.Now())
 	e.Recorder.Event(mg, events.Recreated(e.def.Noun, o.gateway.Former(o.baseline)))
 }
 

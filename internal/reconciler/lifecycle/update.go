@@ -45,7 +45,9 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 	if _, isProblem := errors.AsType[*rules.Problem](err); isProblem {
 		// The gateway may have accepted the update and dropped a field. Read the result now. Otherwise the next
 		// list would report it as a change, which would have the update repeated at every poll.
-		_, _ = e.observeOwn(ctx, mg, s.observation, e.Read)
+		if o, err := e.observeOwn(ctx, mg, s.observation, e.Read); err == nil && o.action == manage && s.action == manage {
+			e.showObject(mg, o, s.origin)
+		}
 	}
 	done()
 	if err != nil {
@@ -54,7 +56,7 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 		}
 		return e.writeFailed(ctx, mg, s, e.explainLostPolicy(mg, s, err), false)
 	}
-	e.memory.contests.Wrote(mg.GetUID(), mg.GetGeneration(), s.desired.contestKey(s.differences), e.Now())
+	e.Contests.Wrote(mg.GetGeneration(), s.desired.contestKey(s.differences), e.Now())
 
 	origin := s.origin
 	if s.action == adopt {

@@ -17,6 +17,7 @@ limitations under the License.
 package lifecycle
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -34,6 +35,9 @@ import (
 )
 
 var _ scheduling.Withdrawer[resource.ModernManaged] = (*external[resource.ModernManaged, struct{}, struct{}])(nil)
+
+// A postponement has the time since which a withdrawal has waited for a missing object, or zero.
+type postponement struct{ since time.Time }
 
 // Withdraw implements scheduling.Withdrawer.
 func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
@@ -144,14 +148,14 @@ func (e *external[M, O, D]) planWithdrawal(ctx context.Context, mg M, o observat
 		return nil, nil
 	}
 	// The time outlasts edits, so that a series of them cannot keep the access open.
-	stored, _ := e.memory.postponed.LoadOrStore(mg.GetUID(), e.Now())
-	since, _ := stored.(time.Time)
-	planned, err := w.Withdrawal(ctx, mg, o.object, since)
+	postponed := scheduling.Recall[postponement](e.Memory)
+	postponed.since = cmp.Or(postponed.since, e.Now())
+	planned, err := w.Withdrawal(ctx, mg, o.object, postponed.since)
 	if err != nil {
 		return nil, err
 	}
 	if planned == nil || !planned.Postponable {
-		e.memory.postponed.Delete(mg.GetUID())
+		*postponed = postponement{}
 	}
 	return planned, nil
 }

@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -32,12 +33,17 @@ type Env struct {
 
 	// Target describes the gateway and the settings of its provider config.
 	Target gatewayidentity.Target
+
+	// These parts of the resource's Memory are the same for every kind.
+	Contests *flapping.Tracker
+	Lag      *ReadLag
 }
 
 // NewEnv reads the provider config of a reconcile.
 func NewEnv(ctx context.Context, env scheduling.Environment) (Env, error) {
 	at, err := gatewayidentity.Of(ctx, env.Kube, env.Gateway)
-	return Env{Environment: env, Target: at}, errors.Wrap(err, "cannot get the provider config")
+	e := Env{Environment: env, Target: at, Contests: scheduling.Recall[flapping.Tracker](env.Memory), Lag: scheduling.Recall[ReadLag](env.Memory)}
+	return e, errors.Wrap(err, "cannot get the provider config")
 }
 
 // Now returns the time of the provider's clock.

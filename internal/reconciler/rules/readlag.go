@@ -17,11 +17,9 @@ limitations under the License.
 package rules
 
 import (
-	"sync"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -29,42 +27,21 @@ import (
 // maxReadLag is how long reads may lag behind a create.
 const maxReadLag = 30 * time.Second
 
-// ReadLag remembers the creates that a gateway has acknowledged and that no read has
+// ReadLag remembers a create that a gateway has acknowledged and that no read has
 // shown yet. Behind a cache or a database replica, a 404 then proves no absence. The runtime's
 // own grace period lasts even after a read has shown the object, and would delay the repair
 // of one that really was deleted.
-type ReadLag struct {
-	mu      sync.Mutex
-	created map[types.UID]time.Time
-}
+type ReadLag struct{ created time.Time }
 
-// Start tolerating lag for a managed resource whose create was acknowledged.
-func (l *ReadLag) Start(uid types.UID, now time.Time) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if l.created == nil {
-		l.created = map[types.UID]time.Time{}
-	}
-	l.created[uid] = now
-}
+// Start tolerating lag, because a create was acknowledged.
+func (l *ReadLag) Start(now time.Time) { l.created = now }
 
-// End the tolerance: a read has shown the object, or the managed resource is gone.
-func (l *ReadLag) End(uid types.UID) {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	delete(l.created, uid)
-}
+// End the tolerance, because a read has shown the object.
+func (l *ReadLag) End() { l.created = time.Time{} }
 
 // Pending returns the error to report in place of an absence while reads may lag, and nil
 // otherwise.
-func (l *ReadLag) Pending(uid types.UID, now time.Time) error {
-	l.mu.Lock()
-	defer l.mu.Unlock()
-	if created, ok := l.created[uid]; ok {
-		return AwaitFirstRead(created, now)
-	}
-	return nil
-}
+func (l *ReadLag) Pending(now time.Time) error { return AwaitFirstRead(l.created, now) }
 
 // AwaitFirstRead is Pending for an object whose create was acknowledged at a known time.
 func AwaitFirstRead(created, now time.Time) error {

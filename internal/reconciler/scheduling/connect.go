@@ -84,7 +84,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 // Kind.Preview calls it too, so a step that changes what Observe decides belongs here.
 func (c *Connector[T]) prepare(ctx context.Context, mg T) {
 	c.options.Products.AwaitList(ctx, mg)
-	c.kind.memoryOf(mg, c.options)
+	stateFrom(ctx).memory = c.kind.memoryOf(mg, c.options)
 	stateFrom(ctx).veto = c.kind.judge(ctx, c.options, mg)
 	c.kind.recordVeto(ctx, mg)
 	c.recordLeaks(ctx, mg)

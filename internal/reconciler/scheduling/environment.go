@@ -55,6 +55,7 @@ func (e environmentBuilder) environmentAt(ctx context.Context, mg resource.Moder
 		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx)),
 		NewLeak:  stateFrom(ctx).leaked,
 		Veto:     stateFrom(ctx).veto,
+		Memory:   stateFrom(ctx).memory,
 		Kube:     e.kube,
 		Cache:    e.cache,
 		Recorder: e.recorder,

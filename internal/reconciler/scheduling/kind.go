@@ -30,7 +30,6 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
-	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -162,6 +161,9 @@ type Environment struct {
 	// NewLeak is true if this reconcile has added to status.leaks.
 	NewLeak bool
 
+	// Memory is that of the managed resource.
+	Memory *Memory
+
 	// Options of the kind.
 	Options Options
 }
@@ -221,9 +223,6 @@ type Kind[T resource.ModernManaged] struct {
 	// BeforeRemoval is called before a deleted managed resource loses its finalizer, also if its
 	// management policies keep the gateway's object. An error postpones the removal. Optional.
 	BeforeRemoval func(ctx context.Context, kube client.Client, mg T) error
-
-	// Forget is called when a managed resource is gone. Optional.
-	Forget func(uid types.UID)
 
 	// Export is called once, on the leader, for metrics that are computed at scrape time. The
 	// sequence yields the cache's current resources, which must not be modified. Optional.

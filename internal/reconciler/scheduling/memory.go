@@ -34,6 +34,31 @@ type Memory struct {
 	inputChanged atomic.Bool
 
 	backoff backoff
+
+	// parts has a pointer for each type that Recall was asked for.
+	parts    []any
+	whenGone map[string]func()
+}
+
+// Recall returns the part of a Memory that has the type T. It is the zero value at first.
+func Recall[T any](m *Memory) *T {
+	for _, part := range m.parts {
+		if found, ok := part.(*T); ok {
+			return found
+		}
+	}
+	part := new(T)
+	m.parts = append(m.parts, part)
+	return part
+}
+
+// WhenGone has a function remove the resource from an index that all resources share, once the resource is gone. It
+// replaces an earlier function for that index.
+func (m *Memory) WhenGone(index string, remove func()) {
+	if m.whenGone == nil {
+		m.whenGone = map[string]func(){}
+	}
+	m.whenGone[index] = remove
 }
 
 // memories has the Memory of each resource of a kind. It goes by name, because that is all that is known of a
@@ -71,8 +96,8 @@ func (k *Kind[T]) ForgetResource(name types.NamespacedName, o Options) {
 	}
 	o.Gateways.Unsubscribe(k.subscriber(name))
 	o.Writes.Forget(m.uid)
-	if k.Forget != nil {
-		k.Forget(m.uid)
+	for _, remove := range m.whenGone {
+		remove()
 	}
 }
 

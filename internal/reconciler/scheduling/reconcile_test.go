@@ -272,7 +272,7 @@ func TestForget(t *testing.T) {
 	b := newFixture(t, fakeapi.Subscription())
 	b.noted = Blocked(errors.New("no"))
 	forgotten := 0
-	b.kind.Forget = func(types.UID) { forgotten++ }
+	b.kind.memoryOf(fakeapi.Subscription(), b.options).WhenGone("test", func() { forgotten++ })
 	b.wait(b.reconcile())
 	b.delete()
 	again := fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.UID = "again" })
@@ -288,7 +288,7 @@ func TestForget(t *testing.T) {
 			t.Errorf("what is gone is looked at again after %s", wait)
 		}
 	}
-	if forgotten != 2 || len(b.kind.memories.byName) > 0 {
+	if forgotten != 1 || len(b.kind.memories.byName) > 0 {
 		t.Errorf("forgotten %d times, and still remembered: %v", forgotten, b.kind.memories.byName)
 	}
 }

@@ -41,7 +41,8 @@ type reconcileState struct {
 	// since is when the reconcile became due, if it is part of a burst, and otherwise zero.
 	since time.Time
 
-	began time.Time
+	began  time.Time
+	memory *Memory
 
 	// stored is the managed resource as the reconcile found it, and reconciled the copy that the external client works on.
 	stored, reconciled resource.Managed

@@ -18,12 +18,10 @@ limitations under the License.
 package timing
 
 import (
-	"sync"
 	"time"
 
 	"golang.org/x/time/rate"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
 )
 
 // AtRouter returns when the router has a write, given the gateway's event poll interval and the
@@ -49,30 +47,21 @@ const (
 )
 
 // A Pacer spreads the scheduled rotations of a kind over time.
-type Pacer struct {
-	mu      sync.Mutex
-	limiter *rate.Limiter
-	turns   map[types.UID]time.Time
-}
+type Pacer struct{ limiter *rate.Limiter }
 
 // NewPacer returns a pacer that allows a full burst.
-func NewPacer() *Pacer {
-	return &Pacer{limiter: rate.NewLimiter(PerSecond, Burst), turns: map[types.UID]time.Time{}}
-}
+func NewPacer() *Pacer { return &Pacer{limiter: rate.NewLimiter(PerSecond, Burst)} }
 
-// Turn returns the time at which a resource's due rotation may start. The resource keeps that turn until Forget.
-func (p *Pacer) Turn(uid types.UID, now time.Time) time.Time {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	if _, ok := p.turns[uid]; !ok {
-		p.turns[uid] = now.Add(p.limiter.ReserveN(now, 1).DelayFrom(now))
+// A Turn is one resource's place among the due rotations.
+type Turn struct{ at time.Time }
+
+// Take returns the time at which the due rotation may start. The resource keeps that time until Drop.
+func (t *Turn) Take(p *Pacer, now time.Time) time.Time {
+	if t.at.IsZero() {
+		t.at = now.Add(p.limiter.ReserveN(now, 1).DelayFrom(now))
 	}
-	return p.turns[uid]
+	return t.at
 }
 
-// Forget drops the turn of a resource whose rotation is no longer due.
-func (p *Pacer) Forget(uid types.UID) {
-	p.mu.Lock()
-	defer p.mu.Unlock()
-	delete(p.turns, uid)
-}
+// Drop the turn of a rotation that is no longer due.
+func (t *Turn) Drop() { t.at = time.Time{} }

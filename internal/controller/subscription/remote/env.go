@@ -23,8 +23,6 @@ package remote
 import (
 	"time"
 
-	"k8s.io/apimachinery/pkg/types"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -54,14 +52,10 @@ func NewEnv(env rules.Env, cr *v1alpha1.Subscription, shared *Shared) *Env {
 	return &Env{Env: env, CR: cr, Previous: spec.PreviousOf(cr), shared: shared, began: env.Now()}
 }
 
-// Shared holds the missing APIs and the read lags, for all reconciles.
+// Shared holds the missing APIs, for all reconciles.
 type Shared struct {
 	missing missingAPIs
-	lag     rules.ReadLag
 }
-
-// Forget drops the state of a resource that is gone.
-func (s *Shared) Forget(uid types.UID) { s.lag.End(uid) }
 
 // DeployedHere reports whether another resource's status has this endpoint, or none yet.
 func (e *Env) DeployedHere(endpoint string) bool {

@@ -28,10 +28,10 @@ import (
 )
 
 // StartReadLag notes that reads may miss a new subscription for a while.
-func (e *Env) StartReadLag() { e.shared.lag.Start(e.CR.GetUID(), e.Now()) }
+func (e *Env) StartReadLag() { e.Lag.Start(e.Now()) }
 
 // EndReadLag notes that a 404 can be believed again.
-func (e *Env) EndReadLag() { e.shared.lag.End(e.CR.GetUID()) }
+func (e *Env) EndReadLag() { e.Lag.End() }
 
 // ReadLag returns the error to report in place of a 404, until a read has shown a new subscription.
 // A 404 from another endpoint is no lag.
@@ -42,7 +42,7 @@ func (e *Env) ReadLag(b *record.Baseline) error {
 	if e.Gateway.HasShownSubscription(b.ID) {
 		e.EndReadLag()
 	}
-	return e.shared.lag.Pending(e.CR.GetUID(), e.Now())
+	return e.Lag.Pending(e.Now())
 }
 
 // ConfirmGone checks that a 404 comes from the recorded gateway.

@@ -56,6 +56,8 @@ func NewKeeper(env *remote.Env, key token.Key, pacer *timing.Pacer, m *Memory) *
 
 // A Memory identifies the tokens that a resource has sent, because the gateway never returns a token.
 type Memory struct {
+	turn timing.Turn
+
 	// applied is the MAC of the last applied token, and ignored of the last token that a legacy
 	// gateway ignored.
 	applied, ignored []byte

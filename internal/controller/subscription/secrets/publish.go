@@ -245,7 +245,7 @@ func (k *Keeper) noteIssued(issuedAt time.Time) {
 	if !issuedAt.IsZero() && spec.GeneratesToken(k.CR) {
 		k.CR.Status.AtProvider.TokenIssuedAt = conditions.Seconds(issuedAt)
 		k.memory.issuedAt = issuedAt
-		k.pacer.Forget(k.CR.GetUID())
+		k.memory.turn.Drop()
 	}
 }
 

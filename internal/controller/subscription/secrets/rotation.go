@@ -113,7 +113,7 @@ func (k *Keeper) ScheduleRotation(ctx context.Context, in spec.Inputs, live *gat
 	}
 	at.NextRotationAt = conditions.Seconds(at.TokenIssuedAt.Add(r.Every.Duration))
 	if !due() {
-		k.pacer.Forget(k.CR.GetUID())
+		k.memory.turn.Drop()
 		return false, nil
 	}
 	return k.mayRotateNow(ctx, now), nil
@@ -138,7 +138,7 @@ func (k *Keeper) showIssueTime(ctx context.Context, live *gateway.Subscription) 
 // mayRotateNow reports whether a rotation that is due may start, and otherwise has the resource
 // reconciled when it may.
 func (k *Keeper) mayRotateNow(ctx context.Context, now time.Time) bool {
-	if turn := k.pacer.Turn(k.CR.GetUID(), now); now.Before(turn) {
+	if turn := k.memory.turn.Take(k.pacer, now); now.Before(turn) {
 		scheduling.ReconcileAt(ctx, turn)
 		return false
 	}

@@ -40,7 +40,8 @@ func TestRotationsAreSpread(t *testing.T) {
 	for i := range n {
 		cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{UID: types.UID(fmt.Sprint(i))}}
 		k.Env = &remote.Env{CR: cr}
-		now, turn := k.mayRotateNow(t.Context(), start), k.pacer.Turn(cr.UID, start)
+		k.memory = &Memory{}
+		now, turn := k.mayRotateNow(t.Context(), start), k.memory.turn.Take(k.pacer, start)
 		if now != turn.Equal(start) || !k.mayRotateNow(t.Context(), turn) {
 			t.Fatalf("a rotation does not start at its turn, %s", turn)
 		}

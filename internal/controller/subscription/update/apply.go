@@ -94,7 +94,7 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 
 func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, after *gateway.Subscription) error {
 	if fields := spec.Differs(c.Desired, c.Live); len(fields) > 0 {
-		u.contests.Wrote(u.CR.GetUID(), u.CR.GetGeneration(), fields, u.Now())
+		u.Contests.Wrote(u.CR.GetGeneration(), fields, u.Now())
 	}
 	if u.memory.updates.noteFull(c.decision.ExternalWrite, u.Now()) {
 		u.Recorder.Event(u.CR, event.Normal("Rewritten", "Another client updated the subscription on the gateway, so the spec was sent again"))

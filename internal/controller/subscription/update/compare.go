@@ -37,23 +37,21 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 )
 
 // An Updater compares one owned subscription with its spec, and sends the update.
 type Updater struct {
 	*remote.Env
 
-	records  kubestore.Writer
-	owners   *owner.Judge
-	tokens   *secrets.Keeper
-	contests *flapping.Tracker
-	memory   *Memory
+	records kubestore.Writer
+	owners  *owner.Judge
+	tokens  *secrets.Keeper
+	memory  *Memory
 }
 
 // NewUpdater returns the updater for one reconcile.
-func NewUpdater(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, contests *flapping.Tracker, m *Memory) *Updater {
-	return &Updater{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, contests: contests, memory: m}
+func NewUpdater(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, m *Memory) *Updater {
+	return &Updater{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, memory: m}
 }
 
 // A Change is an owned subscription together with its desired state.
@@ -111,7 +109,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		PlanPendingFor:    u.memory.plans.pendingFor(u.Previous, d.Plan, now),
 		ResentRecently:    u.memory.updates.resentRecently(now),
 		UpdatesOnlyStatus: u.Gateway.UpdatesOnlyStatus(),
-		KeepsBeingUndone:  u.contests.FieldsPaused(u.CR.GetUID(), u.CR.GetGeneration(), spec.Differs(d, *live), now),
+		KeepsBeingUndone:  u.Contests.FieldsPaused(u.CR.GetGeneration(), spec.Differs(d, *live), now),
 		SentAlready:       equality.Semantic.DeepEqual(u.CR.Status.AtProvider.IgnoredUpdate, requestedChange(u.CR, d, t)),
 	})
 	c := Change{Inputs: in, Live: *live, Token: t, decision: decided}
@@ -170,7 +168,7 @@ func (u *Updater) upToDate(ctx context.Context, c Change) error {
 		secrets.MarkUnchanged(u.CR, version)
 	}
 	if !c.decision.Contested {
-		u.contests.Settled(u.CR.GetUID())
+		u.Contests.Settled()
 		u.AcceptUpdatedAt(&c.Live)
 		u.memory.updates.mayHaveWritten = false
 	}
