@@ -54,6 +54,8 @@ type recording struct {
 	KeyValues map[string]string
 	// ReplacedKeys name the keys that a crash has left beside their successors. They must be deleted.
 	ReplacedKeys []string `json:",omitempty"`
+	// DeletedEarly name the keys that were deleted just before a crash. Each must get a placeholder.
+	DeletedEarly []string `json:",omitempty"`
 	// Namespace is the only one that the objects fit, since the handles of secrets and the names of
 	// certificates have a hash of it. If it is empty, the objects have recordedNamespace, and fit any.
 	Namespace string
@@ -75,6 +77,16 @@ type recordedKey struct {
 	Parent, Name, ExternalRefID, Issuer, CreatedBy string
 	CreatedAt                                      time.Time
 	ExpiresAt                                      *time.Time
+}
+
+// isPlaceholder does not use the provider's parser, so that a change of the format fails the test.
+func (k recordedKey) isPlaceholder() bool { return strings.HasPrefix(k.ExternalRefID, "crossplane:0:") }
+
+func (r recording) placeholders() (names []string) {
+	for _, k := range selected(r.Keys, recordedKey.isPlaceholder) {
+		names = append(names, k.Name)
+	}
+	return names
 }
 
 type recordedCertificate struct {
@@ -234,6 +246,9 @@ func (w *world) fill(want recording, r *replay) {
 	}
 	for _, k := range want.Keys {
 		body := map[string]any{"name": k.Name, "apiKey": want.KeyValues[k.Name], "externalRefId": k.ExternalRefID, "issuer": k.Issuer, "expiresAt": k.ExpiresAt}
+		if k.isPlaceholder() {
+			body["apiKey"] = "a-value-that-nobody-knows-of-the-placeholder-" + k.Name
+		}
 		events = append(events, event{k.CreatedAt, "", do(http.MethodPost, k.Parent+"/api-keys", body)})
 	}
 	for _, a := range want.APIs {
@@ -271,7 +286,7 @@ func (w *world) fill(want recording, r *replay) {
 		}
 	}
 	r.set("", time.Time{})
-	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "Version", "At", "Namespace", "KeyValues", "ReplacedKeys")); diff != "" {
+	if diff := cmp.Diff(want, recordingOf(w.gw, want.Tokens), cmpopts.EquateEmpty(), cmpopts.IgnoreFields(recording{}, "Version", "At", "Namespace", "KeyValues", "ReplacedKeys", "DeletedEarly")); diff != "" {
 		w.t.Fatalf("the gateway has not what it had: -recorded, +filled:\n%s", diff)
 	}
 	w.gw.ResetJournal()

@@ -101,8 +101,10 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	plan, subscription := w.takeoversToRecord()
 	all = append(all, plan)
 	leakedToken, leakedKey := w.leaksToRecord()
-	all = append(all, leakedKey)
-	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken)
+	former := w.gateway(emulator.Options{Generation: g, Version: version, GatewayID: "former-gateway"}, emulator.Listen{})
+	movedToken, movedKey := w.movesToRecord(former)
+	all = append(all, leakedKey, movedKey, w.placeholderToRecord())
+	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken, movedToken)
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
@@ -134,7 +136,7 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	}
 	r := recordingOf(w.gw, tokens)
 	r.Version, r.At, r.Namespace, r.KeyValues = version, time.Now(), w.ns, w.keyValues()
-	w.write(dir, r)
+	w.write(dir, r, former.URL())
 }
 
 func (w *world) useClusterConfig(o resource.ModernManaged) {
@@ -379,9 +381,9 @@ func (w *world) replacementToRecord() *gatewayv1alpha1.Subscription {
 
 // write what is stored, and what the gateway has, into files. It writes nothing if earlier releases
 // have it all.
-func (w *world) write(dir string, r recording) {
+func (w *world) write(dir string, r recording, formerURL string) {
 	w.t.Helper()
-	texts := []string{w.gw.URL(), recordedURL}
+	texts := []string{w.gw.URL(), recordedURL, formerURL, "http://former-gateway.example.org:9090"}
 	versions := map[string]string{}
 	var objects []*unstructured.Unstructured
 	for _, gvk := range storedKinds {

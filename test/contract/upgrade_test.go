@@ -62,8 +62,9 @@ const (
 	recordedExclusive = "exclusive"
 
 	// Annotations whose names are as permanent as the recordings.
-	recordedTokenMemory = "gateway.apiplatform.crossplane.io/token-memory"
-	recordedAttempt     = "gateway.apiplatform.crossplane.io/create-attempt"
+	recordedTokenMemory    = "gateway.apiplatform.crossplane.io/token-memory"
+	recordedAttempt        = "gateway.apiplatform.crossplane.io/create-attempt"
+	recordedFormerGateways = "gateway.apiplatform.crossplane.io/former-gateways"
 )
 
 // A correction is an object that today's build updates once when it takes it over from a release.
@@ -81,8 +82,8 @@ func corrections() map[string][]correction {
 
 // Today's build takes over what every release stored: all objects become ready, no spec
 // changes, and nothing but the corrections is written at the gateway. A replacement in
-// progress finishes, and a suspended key resumes with its value. Deleting the objects then
-// leaves nothing that they owned.
+// progress finishes, a placeholder stays until its time, and a suspended key resumes with its
+// value. Deleting the objects then leaves nothing that they owned.
 //
 // One write is allowed, which changes nothing at the gateway: a Subscription is sent once if
 // nothing that was kept says which token the gateway has (see mayPut). In a recording that
@@ -90,7 +91,8 @@ func corrections() map[string][]correction {
 //
 // A release's recording has only the resources whose stored form no earlier recording has: see pruned.
 // A folder whose name ends in -by-hand holds states that a recording cannot catch, such as a
-// pending create, the subscription of an interrupted token check, or a key beside its trial key.
+// pending create, the subscription of an interrupted token check, a key beside its trial key, or
+// a deleted key that has no placeholder yet.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
 func TestUpgrade(t *testing.T) {
@@ -210,6 +212,10 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		w.hastenTokenCheck(clock)
 	}
 
+	if keepStatus && len(recorded.DeletedEarly) > 0 {
+		w.placeholdersAre(recorded.DeletedEarly...)
+		before.Keys = append(before.Keys, selected(recordingOf(w.gw, nil).Keys, recordedKey.isPlaceholder)...)
+	}
 	all, replacing, observed := w.takenOver(objects)
 	w.eventually("the replaced keys are deleted", func() error {
 		if slices.ContainsFunc(w.gw.APIKeys(), func(k emulator.APIKey) bool { return slices.Contains(recorded.ReplacedKeys, k.Name) }) {
@@ -217,7 +223,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		}
 		return nil
 	})
-	w.onlyWrote(corrected, mayDelete, maps.Clone(mayPut), mayProbe(objects, keepStatus))
+	w.onlyWrote(corrected, mayDelete, maps.Clone(mayPut), mayProbe(objects, keepStatus), len(recorded.DeletedEarly))
 	for id, token := range recorded.Tokens {
 		if !w.gw.HoldsToken(id, token) {
 			t.Errorf("subscription %q has another token", id)
@@ -232,6 +238,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	for _, s := range replacing {
 		w.finishReplacement(s)
 	}
+	w.endPlaceholders(clock, all)
 	for _, mg := range all {
 		if k, ok := mg.(*gatewayv1alpha1.ApiKey); ok && k.Spec.Suspended {
 			w.resumeKey(k, objects)
@@ -337,6 +344,9 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		if id := w.idToKeep(&o); externalName(now) != id {
 			w.t.Errorf("%s %s: external-name %q, was %q", o.GetKind(), o.GetName(), externalName(now), id)
 		}
+		if was, is := o.GetAnnotations()[recordedFormerGateways], now.GetAnnotations()[gatewayv1alpha1.AnnotationFormerGateways]; is != was {
+			w.t.Errorf("%s %s: the former gateways are %q, and were %q", o.GetKind(), o.GetName(), is, was)
+		}
 		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
 			// The API server adds the default of a field that the release did not have.
 			spec["replacementPolicy"] = string(gatewayv1alpha1.ReplaceNever)
@@ -367,8 +377,8 @@ func (w *world) readsOf(kind, id string) emulator.Match {
 }
 
 // onlyWrote checks that the gateway got each correction once, and no other write but the deletion of the
-// leftovers, and those that mayPut and mayProbe allow.
-func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map[string]int, probes int) {
+// leftovers, the missing placeholders, and those that mayPut and mayProbe allow.
+func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map[string]int, probes, placeholders int) {
 	w.t.Helper()
 	asked, missing := false, slices.Clone(corrected)
 	for _, req := range w.gw.Requests(emulator.Match{Writes: true}) {
@@ -377,6 +387,10 @@ func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map
 			continue
 		}
 		if req.Method == http.MethodDelete && slices.Contains(leftovers, req.ID) {
+			continue
+		}
+		if placeholders > 0 && req.Method == http.MethodPost && req.Kind == emulator.APIKeys {
+			placeholders--
 			continue
 		}
 		if probes > 0 && req.Method == http.MethodPost && req.Kind == emulator.Subscriptions && req.Status == http.StatusConflict {
@@ -416,6 +430,29 @@ func (w *world) finishReplacement(s *gatewayv1alpha1.Subscription) {
 	if creates := w.gw.Count(emulator.Match{Method: http.MethodPost}); creates > 0 || w.connection(s)["token"] != next {
 		w.t.Errorf("Subscription %s: %d creates; want none, and the new token published", s.Name, creates)
 	}
+}
+
+func (w *world) placeholdersAre(names ...string) {
+	w.t.Helper()
+	w.eventually(fmt.Sprintf("the placeholders are %q", names), func() error {
+		if got := recordingOf(w.gw, nil).placeholders(); !slices.Equal(got, names) {
+			return fmt.Errorf("they are %q", got)
+		}
+		return nil
+	})
+}
+
+// endPlaceholders skips the time for which placeholders are kept. The provider must then delete them.
+func (w *world) endPlaceholders(clock *steppedClock, all []resource.Managed) {
+	w.t.Helper()
+	if len(recordingOf(w.gw, nil).placeholders()) == 0 {
+		return
+	}
+	// Otherwise the deletion of the resumed key would wait for another slow placeholder.
+	edit(w, w.clusterConfig(w.ns, nil), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Gateway.EventPollInterval.Duration = shortestEventPoll })
+	clock.step(15 * time.Minute)
+	w.prodded(all...)
+	w.placeholdersAre()
 }
 
 // resumeKey ends a recorded suspension. The gateway must then get the value that the release published.
