@@ -18,7 +18,7 @@ CHART   := cluster/charts/provider-apiplatform
 
 # What make generate writes, for git.
 GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md docs/reference $(CHART)/files \
-  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml environments/base/references.yaml gitops/argocd.yaml)
+  $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml environments/base/references.yaml)
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
 FUZZTIME ?= 30s

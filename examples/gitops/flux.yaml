@@ -27,14 +27,14 @@ spec:
   prune: false
   wait: true
   healthCheckExprs:
-  # Without a rule, a new APIProduct counts as healthy until Crossplane has given it a status.
+  # Without a rule, a new APIProduct counts as healthy until Crossplane has given it a status,
+  # and so does one that Crossplane cannot compose.
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIProduct
     failed: status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')
     current: >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True') &&
-      !status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' ||
-      c.type in ['Synced', 'Accepted', 'Applied', 'ApisReady', 'PlansReady', 'ModelReady'] && c.status != 'True')
+      !status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' || c.type == 'Synced' && c.status != 'True')
 ---
 apiVersion: kustomize.toolkit.fluxcd.io/v1
 kind: Kustomization
@@ -78,18 +78,15 @@ spec:
       metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
       ['', status.?atProvider.?handledRotation.orValue('')])
   # Without a rule, a new APIAccess counts as healthy until Crossplane has given it a status.
-  # For claims, repeat this with the group legacy.apiplatform.crossplane.io.
+  # For claims, repeat this with the group legacy.apiplatform.crossplane.io. A claim has no
+  # status.observedGeneration, so the rule reads the generation in Ready, and waits for a suspension.
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
     kind: APIAccess
     failed: >-
       status.conditions.exists(c, c.type == 'Ready' && c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True') &&
-      status.conditions.exists(c, c.type in ['Accepted', 'Applied'] && c.status == 'False' &&
-      !c.reason.endsWith('Missing') && !(c.reason in ['PlanPending', 'ApprovalPending', 'Replacing', 'Deleting',
-      'NotAccepted', 'ProductNotReady', 'ApiUnknown', 'PlanUnknown', 'GatewayUnavailable']))
+      status.conditions.exists(c, c.type == 'Stalled' && c.status == 'True')
     current: >-
       status.conditions.exists(c, c.type == 'Ready' && c.status == 'True' &&
       c.?observedGeneration.orValue(metadata.generation) == metadata.generation) &&
-      !status.conditions.exists(c, c.type in ['Reconciling', 'Stalled'] && c.status == 'True') &&
-      !status.conditions.exists(c, c.type in ['Synced', 'Accepted', 'Applied'] && c.status != 'True') &&
+      !status.conditions.exists(c, c.type == 'Reconciling' && c.status == 'True' || c.type == 'Synced' && c.status != 'True') &&
       !(spec.?suspended.orValue(false) && status.?state.orValue('') == 'ACTIVE')

@@ -37,27 +37,22 @@ type list struct {
 	names []string
 }
 
-func examples(n names) []example {
+func examples(plurals []string) []example {
 	const (
 		rule     = "- apiGroups: [" + group + "]\n  resources:\n"
 		resource = "- NAME." + group + "\n"
 	)
 	return []example{
 		{"examples/cluster/rbac.yaml", []list{
-			{rule, "  - NAME\n", n.plurals},
-			{rule, "  - NAME/status\n", n.plurals},
-			{rule, "  - NAME/finalizers\n", n.plurals},
+			{rule, "  - NAME\n", plurals},
+			{rule, "  - NAME/status\n", plurals},
+			{rule, "  - NAME/finalizers\n", plurals},
 		}},
 		{"examples/cluster/crossplane/activation.yaml", []list{
-			{"# The other kinds:\n", "  # " + resource, without(n.plurals, "restapis", "subscriptionplans")},
+			{"# The other kinds:\n", "  # " + resource, without(plurals, "restapis", "subscriptionplans")},
 		}},
 		{"examples/backup/velero.yaml", []list{
-			{"- providerconfigs.apiplatform.crossplane.io\n", "    " + resource, n.plurals},
-		}},
-		{"examples/gitops/argocd.yaml", []list{
-			// Argo CD gives a script no functions for strings, so it cannot test the suffix.
-			// AuthMissing needs an edit of the resource.
-			{"-- A missing object may still come.\n", "            NAME = true,\n", without(n.missingReasons, "AuthMissing")},
+			{"- providerconfigs.apiplatform.crossplane.io\n", "    " + resource, plurals},
 		}},
 	}
 }

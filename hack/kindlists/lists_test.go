@@ -27,11 +27,11 @@ import (
 
 func TestExamplesAreCurrent(t *testing.T) {
 	root := os.DirFS("../..")
-	n, err := readNames(root)
+	plurals, err := readPlurals(root)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range examples(n) {
+	for _, e := range examples(plurals) {
 		want, err := e.rewrite(root)
 		if err != nil {
 			t.Fatal(err)

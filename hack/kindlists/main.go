@@ -22,20 +22,12 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
-	"regexp"
 	"slices"
 
 	"sigs.k8s.io/yaml"
 )
 
 const group = "gateway.apiplatform.crossplane.io"
-
-// names are what the lists are made of. Each field is sorted.
-type names struct {
-	plurals []string
-	// missingReasons are the condition reasons that end in Missing.
-	missingReasons []string
-}
 
 func main() {
 	if err := run(); err != nil {
@@ -46,11 +38,11 @@ func main() {
 
 func run() error {
 	root := os.DirFS(".")
-	n, err := readNames(root)
+	plurals, err := readPlurals(root)
 	if err != nil {
 		return err
 	}
-	for _, e := range examples(n) {
+	for _, e := range examples(plurals) {
 		text, err := e.rewrite(root)
 		if err != nil {
 			return err
@@ -62,34 +54,23 @@ func run() error {
 	return nil
 }
 
-var missingReason = regexp.MustCompile(`ConditionReason = "(\w+Missing)"`)
-
-func readNames(root fs.FS) (n names, _ error) {
+// readPlurals returns the sorted plural names of the managed kinds.
+func readPlurals(root fs.FS) (plurals []string, _ error) {
 	crds, err := readAll(root, "package/crds/"+group+"_*.yaml")
 	if err != nil {
-		return n, err
+		return nil, err
 	}
 	for _, text := range crds {
 		var crd struct {
 			Spec struct{ Names struct{ Plural string } }
 		}
 		if err := yaml.Unmarshal(text, &crd); err != nil {
-			return n, fmt.Errorf("cannot parse a CRD: %w", err)
+			return nil, fmt.Errorf("cannot parse a CRD: %w", err)
 		}
-		n.plurals = append(n.plurals, crd.Spec.Names.Plural)
+		plurals = append(plurals, crd.Spec.Names.Plural)
 	}
-	sources, err := readAll(root, "apis/gateway/v1alpha1/*_types.go")
-	if err != nil {
-		return n, err
-	}
-	for _, text := range sources {
-		for _, match := range missingReason.FindAllSubmatch(text, -1) {
-			n.missingReasons = append(n.missingReasons, string(match[1]))
-		}
-	}
-	slices.Sort(n.plurals)
-	slices.Sort(n.missingReasons)
-	return n, nil
+	slices.Sort(plurals)
+	return plurals, nil
 }
 
 func readAll(root fs.FS, pattern string) (texts [][]byte, _ error) {

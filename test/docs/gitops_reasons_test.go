@@ -33,6 +33,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
+const composites = "access.apiplatform.crossplane.io"
+
 // health is the verdict of Argo CD, and of Flux.
 type health struct{ argo, flux string }
 
@@ -125,10 +127,20 @@ func reporting(apiGroup, kind string, r report, atProvider map[string]any) map[s
 	if atProvider != nil {
 		status["atProvider"] = atProvider
 	}
+	spec := map[string]any{}
+	if apiGroup == group {
+		spec["forProvider"] = map[string]any{}
+	}
 	return map[string]any{
 		"apiVersion": apiGroup + "/" + version, "kind": kind, "metadata": map[string]any{"name": "any", "generation": 2},
-		"spec": map[string]any{"forProvider": map[string]any{}}, "status": status,
+		"spec": spec, "status": status,
 	}
+}
+
+func addCondition(o map[string]any, r report) {
+	status, _ := o["status"].(map[string]any)
+	others, _ := status["conditions"].([]any)
+	status["conditions"] = append(others, map[string]any{"type": r.condition, "status": r.status, "reason": r.reason, "message": "why"})
 }
 
 // conclude gives the made-up states of managed resources the fields that the provider derives from them.
@@ -197,7 +209,6 @@ func accessReports(t *testing.T) (all []report) {
 
 // The health checks for Argo CD and Flux agree with their table for every kind and reason.
 func TestHealthOfEveryReason(t *testing.T) {
-	const composites = "access.apiplatform.crossplane.io"
 	documented := documentedHealth(t)
 	var objects []map[string]any
 	var names []string
@@ -205,6 +216,10 @@ func TestHealthOfEveryReason(t *testing.T) {
 	add := func(apiGroup, kind string, r report, atProvider map[string]any, as string) {
 		objects, names = append(objects, reporting(apiGroup, kind, r, atProvider)), append(names, kind+" "+r.condition+" "+r.reason)
 		want = append(want, documented(as))
+		// The function's own tests cover its choice between these two conditions.
+		if c := map[string]string{"InProgress": "Reconciling", "Failed": "Stalled"}[documented(as).flux]; c != "" && apiGroup == composites {
+			addCondition(objects[len(objects)-1], report{c, "True", r.reason})
+		}
 	}
 	walk := func(apiGroup, kind string, r report) {
 		as := r.reason
@@ -238,9 +253,6 @@ func TestHealthOfEveryReason(t *testing.T) {
 
 	// A renamed access waits for the old access's Secret.
 	add(composites, "APIAccess", report{"Accepted", "False", "SecretNameTaken"}, nil, "Pending")
-	renamed, _ := objects[len(objects)-1]["status"].(map[string]any)
-	conditions, _ := renamed["conditions"].([]any)
-	renamed["conditions"] = append(conditions, map[string]any{"type": "Reconciling", "status": "True", "reason": "SecretNameTaken"})
 
 	// A key that is still at the gateway has ended only if the gateway has expired it.
 	const created, past, future = "2030-01-01T00:00:00.000000Z", "2030-01-01T00:00:00Z", "2030-01-03T00:00:00Z"
@@ -252,9 +264,7 @@ func TestHealthOfEveryReason(t *testing.T) {
 		// The router may accept a key that the gateway lacks.
 		for _, stale := range []string{"Repairing", "RestartNeeded"} {
 			add(group, "ApiKey", applied("ApiKey", reason), nil, stale)
-			status, _ := objects[len(objects)-1]["status"].(map[string]any)
-			others, _ := status["conditions"].([]any)
-			status["conditions"] = append(others, map[string]any{"type": "StaleAtRouter", "status": "True", "reason": stale, "message": "why"})
+			addCondition(objects[len(objects)-1], report{"StaleAtRouter", "True", stale})
 		}
 	}
 
@@ -266,4 +276,53 @@ func TestHealthOfEveryReason(t *testing.T) {
 		}
 	}
 	t.Logf("%d states", len(names))
+}
+
+// The health checks take their verdict from the fields of kstatus, whatever the other conditions say.
+func TestHealthFollowsKstatus(t *testing.T) {
+	healthy, waits, failed := health{"Healthy", "Current"}, health{"Progressing", "InProgress"}, health{"Degraded", "Failed"}
+	both, ofComposites := []string{group, composites}, []string{composites}
+	kinds := map[string][]string{group: managedKinds(), composites: {"APIProduct", "APIAccess"}, configGroup: {"ProviderConfig", "ClusterProviderConfig"}}
+	var objects []map[string]any
+	var names []string
+	var want []health
+	for _, c := range []struct {
+		reason   string
+		groups   []string
+		added    report
+		observed int64
+		want     health
+	}{
+		{"A denied token may still pass.", both, report{"Reconciling", "True", "NotApplied"}, 2, waits},
+		{"A withdrawal is stuck.", both, report{"Stalled", "True", "NotApplied"}, 2, failed},
+		{"The failure is that of the former spec.", both, report{"Stalled", "True", "Refused"}, 1, waits},
+		{"The success is that of the former spec.", []string{group, composites, configGroup}, report{"Applied", "True", "Applied"}, 1, waits},
+		{"An observer only reports a shared route.", []string{group}, report{"Applied", "False", "RouteConflict"}, 2, healthy},
+		{"A function cannot remove Reconciling.", ofComposites, report{"Reconciling", "False", "Nothing"}, 2, healthy},
+		{"A function cannot remove Stalled.", ofComposites, report{"Stalled", "False", "Nothing"}, 2, healthy},
+		{"As an exception, Crossplane's own error counts.", ofComposites, report{"Synced", "False", "ReconcileError"}, 2, health{"Degraded", "InProgress"}},
+	} {
+		for _, apiGroup := range c.groups {
+			for _, kind := range kinds[apiGroup] {
+				o := reporting(apiGroup, kind, report{"Ready", "True", "Available"}, nil)
+				addCondition(o, c.added)
+				if err := unstructured.SetNestedField(o, c.observed, "status", "observedGeneration"); err != nil {
+					t.Fatal(err)
+				}
+				objects, names, want = append(objects, o), append(names, kind+": "+c.reason), append(want, c.want)
+			}
+		}
+	}
+	for _, kind := range kinds[composites] {
+		o := reporting(composites, kind, report{}, nil)
+		delete(o, "status")
+		// Flux waits for an object that its rule cannot evaluate.
+		objects, names, want = append(objects, o), append(names, kind+": As an exception, a new resource waits."), append(want, health{"Progressing", "Unknown"})
+	}
+	argo, flux := verdicts(t, "argocd.yaml", objects), verdicts(t, "flux.yaml", objects)
+	for i, name := range names {
+		if got := (health{argo[i].Status, flux[i].Status}); got != want[i] {
+			t.Errorf("%s Got %v (%s), want %v", name, got, flux[i].Message, want[i])
+		}
+	}
 }

@@ -241,7 +241,7 @@ func TestHealth(t *testing.T) {
 
 	// There is no Crossplane here. An access stays Ready while its gateway cannot be reached.
 	access := func(suspended bool, state, applied, reason string) map[string]any {
-		return map[string]any{
+		o := map[string]any{
 			"apiVersion": "access.apiplatform.crossplane.io/v1alpha1", "kind": "APIAccess",
 			"metadata": map[string]any{"name": "web-shop", "generation": int64(2)},
 			"spec":     map[string]any{"suspended": suspended},
@@ -251,6 +251,10 @@ func TestHealth(t *testing.T) {
 				map[string]any{"type": "Applied", "status": applied, "reason": reason, "message": "", "observedGeneration": int64(2)},
 			}},
 		}
+		if applied != "True" {
+			addCondition(o, report{"Reconciling", "True", reason})
+		}
+		return o
 	}
 	all = append(all,
 		want{"An access", access(false, "ACTIVE", "True", "Applied"), "Healthy", "Current", ""},
@@ -263,7 +267,10 @@ func TestHealth(t *testing.T) {
 
 	all = append(all, want{"Wrong credentials", patched(config, `{"spec":{"credentials":{"basic":{"username":"nobody"}}}}`, func(c map[string]map[string]any) bool { return c["Ready"]["status"] == "False" }), "Degraded", "InProgress", ""})
 	all = append(all, want{"In force, and unreadable", must(w.until(ctx, subscription, says("Synced", "False", "ReconcileError"))), "Degraded", "InProgress", ""})
-	all = append(all, want{"Revoked, and unreadable", patched(subscription, `{"spec":{"forProvider":{"status":"REVOKED"}}}`, says("Synced", "False", "ReconcileError")), "Degraded", "InProgress", ""})
+	all = append(all, want{"Revoked, and unreadable", patched(subscription, `{"spec":{"forProvider":{"status":"REVOKED"}}}`, func(c map[string]map[string]any) bool {
+		message, _ := c["Reconciling"]["message"].(string)
+		return strings.Contains(message, "REVOKED")
+	}), "Degraded", "InProgress", ""})
 	patched(config, `{"spec":{"credentials":{"basic":{"username":"admin"}}}}`, func(c map[string]map[string]any) bool { return c["Ready"]["status"] == "True" })
 
 	objects := make([]map[string]any, 0, len(all))
