@@ -40,6 +40,7 @@ func parse[T any](t *testing.T, texts ...string) *T {
 	return o
 }
 
+// contract: A17
 func TestJudge(t *testing.T) {
 	const (
 		owns      = `status: {deployed: true, atProvider: {id: a}}`

@@ -37,6 +37,9 @@ const (
 	subscription = "internal/controller/subscription"
 	template     = "internal/controller/llmprovidertemplate"
 	identity     = "internal/reconciler/gatewayidentity"
+	grant        = "internal/grant"
+	progress     = "internal/progress"
+	withdrawal   = "internal/withdrawal"
 )
 
 // mutants disable the guards whose loss would cost a user access or ownership. Each is named for
@@ -53,6 +56,87 @@ var mutants = []mutant{
 		name: "backlog-is-ignored", promise: "S37",
 		pkg: subscription + "/replacement", fn: "Replacer.routerBacklog", edit: returns("nil"),
 		test: "TestReplacementWaitsForBacklog", testPkg: subscription,
+	},
+
+	// A withdrawal is pending until the gateway has shown that it has arrived.
+	{
+		name: "stale-key-counts-as-ended", promise: "A17",
+		pkg: withdrawal, fn: "isStale", edit: returns("false"),
+		test: "TestJudge",
+	},
+	{
+		name: "restored-api-counts-as-gone", promise: "A17",
+		pkg: withdrawal, fn: "mayOwn", edit: forces("MayOwn", false),
+		test: "TestJudge",
+	},
+	{
+		name: "restored-deletion-counts-as-done", promise: "A17",
+		pkg: withdrawal, fn: "isGone", edit: forces("WasDeleted", true),
+		test: "TestJudge",
+	},
+	{
+		name: "undeploy-is-never-pending", promise: "A17",
+		pkg: withdrawal, fn: "ofArtifact", edit: forces("UndeployPending", false),
+		test: "TestJudge",
+	},
+	{
+		name: "veto-is-no-withdrawal", promise: "A17",
+		pkg: withdrawal, fn: "vetoed", edit: returns("End{}"),
+		test: "TestJudge",
+	},
+
+	// A product grants only what its owner allows.
+	{
+		name: "approval-beats-denial", promise: "R7",
+		pkg: grant, fn: "Rules.Denial", edit: returns("Denial{}", "false"),
+		test: "TestPermit",
+	},
+	{
+		name: "approval-never-expires", promise: "R7",
+		pkg: grant, fn: "Rules.answer", edit: forces("HasPassed", false),
+		test: "TestPermit",
+	},
+	{
+		name: "sunset-ends-nothing", promise: "R7",
+		pkg: grant, fn: "Rules.Permit", edit: forces("HasPassed", false),
+		test: "TestPermit",
+	},
+	{
+		name: "closed-namespace-keeps-access", promise: "R10",
+		pkg: grant, fn: "Rules.Permit", edit: forces("Excluded", false),
+		test: "TestPermit",
+	},
+	{
+		name: "removed-plan-needs-no-approval", promise: "R10",
+		pkg: grant, fn: "Rules.Permit", edit: forces("Contains", false),
+		test: "TestPermit",
+	},
+
+	// kstatus reports neither a success nor a failure too early.
+	{
+		name: "former-spec-counts-as-applied", promise: "A17",
+		pkg: progress, fn: "current", edit: returns("$1.GetCondition($2)"),
+		test: "TestConclude",
+	},
+	{
+		name: "pause-hides-withdrawal", promise: "A17",
+		pkg: progress, fn: "decidePaused", edit: returns("nil"),
+		test: "TestConclude",
+	},
+	{
+		name: "pause-hides-rotation", promise: "A17",
+		pkg: progress, fn: "awaitsRotation", edit: returns("false"),
+		test: "TestConclude",
+	},
+	{
+		name: "problem-fails-at-once", promise: "A17",
+		pkg: progress, fn: "Conclude", edit: forces("Before", false),
+		test: "TestConclude",
+	},
+	{
+		name: "problem-never-fails", promise: "A17",
+		pkg: progress, fn: "IsWait", edit: returns("true"),
+		test: "TestConclude",
 	},
 
 	// An identity serves only the namespace that has its key.
