@@ -250,7 +250,7 @@ bench-accesses: $(OLD_PACKAGES) tools ## Fail if 250 accesses get Ready, or an a
 	@BASELINE=$(abspath $(OLD_PACKAGES)) ACCESSES=$(or $(ACCESSES),250x16) $(RUN) -count=1 -v -timeout 90m -run '^TestManyAccesses$$' $(TESTFLAGS) ./test/crossplane
 
 .PHONY: mutants
-mutants: ## Disable one guard at a time and check that a test fails (ARGS='status-first …' selects some; ARGS=--check only checks that they apply)
+mutants: ## Disable one guard at a time and check that a test fails (ARGS='status-first …' selects some; ARGS=--check only checks that they apply and compile)
 	go run ./test/mutants $(ARGS)
 
 .PHONY: conformance

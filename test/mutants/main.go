@@ -19,8 +19,9 @@ limitations under the License.
 //
 //	go run ./test/mutants [--check] [name…]
 //
-// It first checks that the functions and tests in mutants.go exist; --check stops there. The
-// working tree stays unchanged, because the compiler reads the mutated file from an overlay.
+// It first checks that the functions and tests in mutants.go exist, and that each mutant compiles;
+// --check stops there. The working tree stays unchanged, because the compiler reads the mutated
+// file from an overlay.
 package main
 
 import (
@@ -44,7 +45,7 @@ import (
 )
 
 func main() {
-	checkOnly := flag.Bool("check", false, "only check that the mutants still apply to the code")
+	checkOnly := flag.Bool("check", false, "only check that the mutants still apply to the code, and compile")
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt)
 	err := run(ctx, flag.Args(), *checkOnly)
@@ -63,8 +64,11 @@ func run(ctx context.Context, names []string, checkOnly bool) error {
 	if err := check(".", chosen); err != nil {
 		return err
 	}
+	if err := compile(ctx, ".", chosen); err != nil {
+		return err
+	}
 	if checkOnly {
-		fmt.Printf("%d mutants apply\n", len(chosen))
+		fmt.Printf("%d mutants apply and compile\n", len(chosen))
 		return nil
 	}
 	if err := passUnmutated(ctx, chosen); err != nil {

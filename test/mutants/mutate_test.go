@@ -39,6 +39,22 @@ func TestMutantsApply(t *testing.T) {
 	}
 }
 
+// An edit that renames what a mutant returns fails here.
+func TestMutantsCompile(t *testing.T) {
+	if err := compile(t.Context(), "../..", mutants); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestCompileNamesBrokenMutant(t *testing.T) {
+	for value, want := range map[string]string{"renamed": "undefined: renamed", "1": "cannot use 1", "(": "expected operand"} {
+		err := compile(t.Context(), "../..", []mutant{{name: "broken", pkg: "test/mutants", fn: "uses", edit: returns(value)}})
+		if got := fmt.Sprint(err); !strings.Contains(got, "mutant broken does not compile") || !strings.Contains(got, want) {
+			t.Errorf("a mutant that returns %s: want an error with %q, got %v", value, want, err)
+		}
+	}
+}
+
 func TestCheckNeedsTestThatNamesPromise(t *testing.T) {
 	otherPromise, otherTest := mutants[0], mutants[0]
 	otherPromise.name, otherPromise.promise = "other-promise", "Z1"
