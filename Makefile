@@ -245,6 +245,10 @@ test-cluster: tools $(OLD_PACKAGES) ## Install the packages as Pods by the manua
 bench: tools-integration ## Benchmark the provider with N=1000 subscriptions (ARGS=-quick uses small numbers; BENCH_STRICT=1 fails on a regression; see docs/performance.md)
 	go run ./test/bench -n $(N) $(ARGS)
 
+.PHONY: bench-problems
+bench-problems: $(OLD_PROGRAMS) tools-integration ## Fail if N=1000 resources with lasting problems cause over 10 % more requests than with the newest release, or FROM=v…
+	BENCH_STRICT=1 go run ./test/bench -n $(N) -only problems -baseline $(OLD_PROGRAMS)/provider $(ARGS)
+
 .PHONY: bench-accesses
 bench-accesses: $(OLD_PACKAGES) tools ## Fail if 250 accesses get Ready, or an approval arrives, over 10 % slower than with the newest release, or FROM=v…
 	@BASELINE=$(abspath $(OLD_PACKAGES)) ACCESSES=$(or $(ACCESSES),250x16) $(RUN) -count=1 -v -timeout 90m -run '^TestManyAccesses$$' $(TESTFLAGS) ./test/crossplane

@@ -73,6 +73,17 @@ func (e *environment) keyBacklog(ctx context.Context, n int) (backlog, error) {
 	}, nil
 }
 
+// apiKey returns an ApiKey whose value is in the Secret of the same name.
+func apiKey(namespace, name, api string) *gatewayv1alpha1.ApiKey {
+	return &gatewayv1alpha1.ApiKey{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Spec: gatewayv1alpha1.ApiKeySpec{
+		ManagedResourceSpec: managedSpec(),
+		ForProvider: gatewayv1alpha1.ApiKeyParameters{
+			Parent:          gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: &api},
+			APIKeySecretRef: &gatewayv1alpha1.APIKeySecretReference{Name: name},
+		},
+	}}
+}
+
 func valueOfKey(k *gatewayv1alpha1.ApiKey) string {
 	return "the-value-of-" + k.Namespace + "-" + k.Name
 }
@@ -89,13 +100,7 @@ func (e *environment) provisionKeys(ctx context.Context, n int) ([]*gatewayv1alp
 		}
 		name := fmt.Sprintf("key-%06d", i)
 		names[i] = t.namespace + "/" + name
-		all[i] = &gatewayv1alpha1.ApiKey{ObjectMeta: metav1.ObjectMeta{Namespace: t.namespace, Name: name}, Spec: gatewayv1alpha1.ApiKeySpec{
-			ManagedResourceSpec: managedSpec(),
-			ForProvider: gatewayv1alpha1.ApiKeyParameters{
-				Parent:          gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: new(t.apis[len(t.apis)-1])},
-				APIKeySecretRef: &gatewayv1alpha1.APIKeySecretReference{Name: name},
-			},
-		}}
+		all[i] = apiKey(t.namespace, name, t.apis[len(t.apis)-1])
 	}
 	if err := each(ctx, users, all, func(ctx context.Context, k *gatewayv1alpha1.ApiKey) error {
 		if err := e.kube.Create(ctx, secret(t.namespace, k.Name, gatewayv1alpha1.DefaultAPIKeyKey, valueOfKey(k))); err != nil {

@@ -236,6 +236,16 @@ func TestSelectScenarios(t *testing.T) {
 	}
 }
 
+func TestCompareRequests(t *testing.T) {
+	for _, tc := range []struct{ provider, baseline, regressions int }{{0, 0, 0}, {1, 0, 1}, {50, 100, 0}, {110, 100, 0}, {111, 100, 1}} {
+		var r result
+		r.compareRequests("gateway", breakdown{"GET": tc.provider}, breakdown{"PUT": tc.baseline})
+		if got := summarize(scenario{}, []result{r}).regressions(); got != tc.regressions {
+			t.Errorf("%d requests against %d: want %d regressions, got %d", tc.provider, tc.baseline, tc.regressions, got)
+		}
+	}
+}
+
 func runsOf(figures ...float64) []result {
 	var runs []result
 	for _, f := range figures {

@@ -50,7 +50,7 @@ type config struct {
 	// apiLists is the number of idle polls that restapis measures.
 	apiLists int
 
-	// poll is the provider's --poll in steady and hang, and apiPoll in restapis.
+	// poll is the provider's --poll in steady, hang and problems, and apiPoll in restapis.
 	poll, apiPoll time.Duration
 	idle          time.Duration
 	// quiet is the time without a write after which the provider counts as finished.
@@ -59,10 +59,14 @@ type config struct {
 	hangTimeout time.Duration
 	// eventPoll is the interval at which the gateway of router polls its events.
 	eventPoll time.Duration
+	// By default, problemsSettle outlasts the grace period and the back-off's short steps, and
+	// problemsWindow is the back-off's longest step, so that each refused write is repeated in it.
+	problemsSettle, problemsWindow time.Duration
 
 	gatewayURL, gatewayUser, gatewayPassword string
 
 	provider     string
+	baseline     string
 	providerArgs []string
 	configPatch  string
 
@@ -75,7 +79,7 @@ func defaults() config {
 		runs: 1, seed: 1, n: 1000, nBcrypt: 200, nLone: 30, nAPIs: 500, nGrowth: 1000, nRouter: 100, nWarmUp: 10,
 		edits: 500, drifted: 20, gateways: 10, hangEdits: 400, apiLists: 8,
 		poll: defaultPoll, apiPoll: 2 * time.Second, idle: time.Minute, quiet: 2 * time.Second, hangTimeout: 5 * time.Second,
-		eventPoll: 3 * time.Second, log: io.Discard,
+		eventPoll: 3 * time.Second, problemsSettle: 2 * time.Minute, problemsWindow: 10 * time.Minute, log: io.Discard,
 	}
 }
 
@@ -85,12 +89,13 @@ func (c *config) shrink() {
 	c.poll, c.idle = min(c.poll, 3*time.Second), min(c.idle, 6*time.Second)
 	c.nLone, c.nWarmUp, c.edits, c.drifted, c.gateways, c.hangEdits, c.apiLists = 10, 4, 50, 5, 3, 30, 4
 	c.nGrowth, c.nRouter, c.eventPoll = min(c.nGrowth, 50), 20, time.Second
+	c.problemsSettle, c.problemsWindow = 50*time.Second, min(c.problemsWindow, 5*c.poll)
 	c.apiPoll, c.quiet, c.hangTimeout, c.reuseCluster = time.Second, time.Second, time.Second, true
 }
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, growth; * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, growth, problems (needs -baseline); * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
@@ -101,11 +106,13 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.BoolVar(&c.noFloor, "no-floor", false, "do not measure the floor")
 	f.Uint64Var(&c.seed, "seed", c.seed, "seed for the choice of subscriptions to edit")
 	f.DurationVar(&c.idle, "idle", c.idle, "time over which the idle cost is measured")
-	f.DurationVar(&c.poll, "drift", c.poll, "the provider's poll interval in steady and hang")
+	f.DurationVar(&c.poll, "drift", c.poll, "the provider's poll interval in steady, hang and problems")
 	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst, lone and growth against this real gateway")
 	f.StringVar(&c.gatewayUser, "gateway-user", "", "admin user of the real gateway (default $GATEWAY_USER)")
 	f.StringVar(&c.gatewayPassword, "gateway-password", "", "password of that user (default $GATEWAY_PASSWORD)")
 	f.StringVar(&c.provider, "provider", "", "measure this binary instead of building cmd/provider")
+	f.StringVar(&c.baseline, "baseline", "", "the provider binary that problems compares with")
+	f.DurationVar(&c.problemsWindow, "problems-window", c.problemsWindow, "time over which problems counts requests")
 	f.StringVar(&c.configPatch, "config", "", "JSON object to merge into the spec of each ProviderConfig")
 	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, hang and growth into this folder")
 	f.StringVar(&c.outDir, "out", filepath.Join("docs", "benchmarks"), "folder of "+csvName+"; empty saves no figures")
@@ -144,6 +151,8 @@ func (c *config) validate() error {
 		return errors.New("-runs and -n-bcrypt must be 1 or more")
 	case c.poll < time.Second:
 		return errors.New("-drift must be 1s or more")
+	case c.baseline != "" && c.problemsWindow < c.poll:
+		return errors.New("-problems-window must be at least one poll interval, which -drift sets")
 	case c.gatewayURL != "" && (c.gatewayUser == "" || c.gatewayPassword == ""):
 		return errors.New("-gateway-url needs -gateway-user and -gateway-password, or GATEWAY_USER and GATEWAY_PASSWORD")
 	case c.configPatch != "":

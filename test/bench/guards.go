@@ -50,6 +50,8 @@ const (
 	guardTenfoldFrom = 300
 	// guardBeforeWithdrawal is how many gateway requests may precede a withdrawal during a backlog of edits.
 	guardBeforeWithdrawal = 50
+	// guardAboveBaseline is how many percent more requests than the baseline lasting problems may cause.
+	guardAboveBaseline = 10
 	// guardDriftSlack is the time allowed for a correction beyond the poll interval.
 	guardDriftSlack = 5 * time.Second
 )

@@ -58,6 +58,8 @@ limitations under the License.
 //   - restapis: creation and idle cost per RestApi of 100 operations, at two sizes.
 //   - growth: the bytes and CPU time of RestApis with 20 operations and a backend Secret, at two
 //     sizes and without polls: create, edit, the Secret's rotation, recovery and delete.
+//   - problems: the requests for N resources with ten kinds of lasting problem, beside those of the
+//     binary in -baseline. It runs only with that flag, which make bench-problems sets.
 //
 // With -gateway-url the scenarios are burst/real, lone/real and growth/real, which has at most 50
 // APIs. They create their own APIs, plans and secrets, and delete them afterwards. The rate's guard

@@ -54,7 +54,7 @@ func allScenarios(c config) []scenario {
 		return []scenario{{"burst/real", c.n, g, runBurst}, {"lone/real", c.nLone, g, runLone}, {"growth/real", min(c.nGrowth, maxRealAPIs), g, runGrowth}}
 	}
 	legacyBcrypt, inPlace := gatewayOptions{generation: emulator.Legacy, bcrypt: true}, gatewayOptions{generation: emulator.InPlace}
-	return []scenario{
+	all := []scenario{
 		{"burst/legacy/plain", c.n, gatewayOptions{generation: emulator.Legacy}, runBurst},
 		{"burst/legacy/bcrypt", c.nBcrypt, legacyBcrypt, runBurst},
 		{"burst/in-place/plain", c.n, inPlace, runBurst},
@@ -71,6 +71,10 @@ func allScenarios(c config) []scenario {
 		{"restapis", c.nAPIs, inPlace, runRestAPIs},
 		{"growth", c.nGrowth, inPlace, runGrowth},
 	}
+	if c.baseline != "" {
+		all = append(all, scenario{"problems", c.n, inPlace, runProblems})
+	}
+	return all
 }
 
 // matches reports whether a pattern matches the scenario's name or its leading parts.

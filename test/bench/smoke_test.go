@@ -47,6 +47,7 @@ func TestSmoke(t *testing.T) {
 	if c.provider, err = controlplane.BuildProgram(t.Context(), "provider"); err != nil {
 		t.Fatal(err)
 	}
+	c.baseline, c.problemsSettle, c.problemsWindow = c.provider, 0, time.Second
 	if err := run(t.Context(), c, t.Output()); err != nil {
 		t.Fatal(err)
 	}

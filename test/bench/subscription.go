@@ -79,8 +79,8 @@ func managedSpec() xpv2.ManagedResourceSpec {
 	return xpv2.ManagedResourceSpec{ProviderConfigReference: &xpv2.ProviderConfigReference{Kind: v1alpha1.ProviderConfigKind, Name: configName}}
 }
 
-func (e *environment) apply(ctx context.Context, s *subscription) error {
-	s.resource = &gatewayv1alpha1.Subscription{ObjectMeta: s.objectMeta(), Spec: gatewayv1alpha1.SubscriptionSpec{
+func (s *subscription) manifest() *gatewayv1alpha1.Subscription {
+	return &gatewayv1alpha1.Subscription{ObjectMeta: s.objectMeta(), Spec: gatewayv1alpha1.SubscriptionSpec{
 		ManagedResourceSpec: managedSpec(),
 		ForProvider: gatewayv1alpha1.SubscriptionParameters{
 			APIID: new(s.api), ApplicationID: new(s.application()), SubscriptionPlanID: new(s.tenant.plans[s.plan]),
@@ -88,6 +88,10 @@ func (e *environment) apply(ctx context.Context, s *subscription) error {
 			SubscriptionTokenSecretRef: &gatewayv1alpha1.TokenSecretReference{Name: s.name},
 		},
 	}}
+}
+
+func (e *environment) apply(ctx context.Context, s *subscription) error {
+	s.resource = s.manifest()
 	return errors.Wrapf(e.kube.Create(ctx, s.resource), "cannot create %s", s.key())
 }
 

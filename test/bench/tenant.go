@@ -99,7 +99,10 @@ func (t *tenant) emulate(ctx context.Context, o gatewayOptions) error {
 	}
 	// Set-up has its own user, which spares it the hash.
 	admin := emulator.User{Name: "admin", Password: t.password, Roles: roles}
-	t.emulator = emulator.New(emulator.Options{Generation: o.generation, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100, RouterPoll: o.eventPoll})
+	t.emulator = emulator.New(emulator.Options{
+		Generation: o.generation, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100, RouterPoll: o.eventPoll,
+		MissingPolicies: []string{absent},
+	})
 	t.relay.next = t.emulator
 	direct, err := t.serve(ctx, t.emulator)
 	if err != nil {

@@ -57,6 +57,8 @@ type tracker struct {
 	first map[objectState]time.Time
 	// conditions explain a timeout.
 	conditions map[string]string
+	// reasons are those of the latest condition Applied.
+	reasons map[string]xpv2.ConditionReason
 }
 
 // newTracker watches until the context ends.
@@ -65,7 +67,7 @@ func newTracker(ctx context.Context, cfg *rest.Config, scheme *runtime.Scheme) (
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot create a cache")
 	}
-	t := &tracker{first: map[objectState]time.Time{}, conditions: map[string]string{}}
+	t := &tracker{first: map[objectState]time.Time{}, conditions: map[string]string{}, reasons: map[string]xpv2.ConditionReason{}}
 	for _, kind := range []client.Object{&v1alpha1.Subscription{}, &v1alpha1.ApiKey{}, &v1alpha1.RestApi{}} {
 		informer, err := c.GetInformer(ctx, kind)
 		if err == nil {
@@ -110,6 +112,7 @@ func (t *tracker) changed(o any) {
 	}
 	t.mu.Lock()
 	defer t.mu.Unlock()
+	t.reasons[key] = mg.GetCondition(v1alpha1.TypeApplied).Reason
 	t.conditions[key] = "Ready: " + string(ready.Reason) + " " + ready.Message + "; Synced: " + string(synced.Reason) + " " + synced.Message
 }
 
@@ -139,6 +142,18 @@ func (t *tracker) reached(key string, s state) time.Time {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	return t.first[objectState{key, s}]
+}
+
+// checkReasons returns an error if an object's condition Applied has another reason now.
+func (t *tracker) checkReasons(want map[string]xpv2.ConditionReason) error {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for key, reason := range want {
+		if t.reasons[key] != reason {
+			return errors.Errorf("%s reports %q, not %s (%s)", key, t.reasons[key], reason, t.conditions[key])
+		}
+	}
+	return nil
 }
 
 func (t *tracker) conditionsOf(key string) string {
