@@ -48,7 +48,7 @@ func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed 
 	}
 	api := apiOf(observed)
 	if undeploys(mg) {
-		return artifact.Undeploy(a.Env, api, put), nil
+		return artifact.Undeploy(a.Env, mg, api, put), nil
 	}
 	if !mutualtls.AdmitsByCertificate(api) {
 		return nil, nil

@@ -20,6 +20,7 @@ import (
 	"context"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -38,17 +39,17 @@ func (a Adapter[M, P, S]) Withdrawal(_ context.Context, mg M, observed *gateway.
 	if !a.MayWithdraw(mg) {
 		return nil, nil
 	}
-	return Undeploy(a.Env, observed, func(ctx context.Context, w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
+	return Undeploy(a.Env, mg, observed, func(ctx context.Context, w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
 		return a.put(ctx, w, observed)
 	}), nil
 }
 
 // Undeploy returns the update that undeploys the gateway's own copy of an artifact, or nil if the artifact is
-// not deployed. The update moves the artifact to a private host, so put needs no route guard.
-func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, observed *gateway.Artifact[S],
+// known to be undeployed. The update moves the artifact to a private host, so put needs no route guard.
+func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, mg resource.Managed, observed *gateway.Artifact[S],
 	put func(context.Context, gateway.ArtifactWrite[S]) (*O, error),
 ) *lifecycle.Withdrawal[O] {
-	if !observed.Routed().Deployed {
+	if !observed.Routed().Deployed && !lifecycle.UndeployIsUnanswered(mg) {
 		return nil
 	}
 	send := func(spec S) func(context.Context) (*O, error) {

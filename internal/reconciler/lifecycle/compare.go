@@ -60,6 +60,9 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 	if err != nil {
 		return step[M, O, D]{}, err
 	}
+	if len(differences) == 0 && e.resendsUndeploy(mg, o) {
+		differences = []string{"spec.deploymentState"}
+	}
 	s := step[M, O, D]{observation: o, desired: desired, differences: differences, origin: origin}
 	status := e.def.Status(mg).Conditions
 
@@ -117,7 +120,7 @@ func (e *external[M, O, D]) provenance(o observation[M, O], origin v1alpha1.Orig
 
 // showObject fills status from the observed object.
 func (e *external[M, O, D]) showObject(mg M, o observation[M, O], origin v1alpha1.Origin) {
-	e.adapter.SetAtProvider(mg, o.object, e.provenance(o, origin))
+	e.showRead(mg, o, origin)
 	status := e.def.Status(mg)
 	if status.RefusedID != nil {
 		*status.RefusedID = ""

@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -124,7 +125,7 @@ func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[
 	due, origin := w != nil && w.Send != nil, e.scheme.origin(mg, o.attempt)
 	if due || isUndeployPending(mg) {
 		// Status decides whether a withdrawal is pending, and Observe may have failed before it filled status.
-		e.adapter.SetAtProvider(mg, o.object, e.provenance(o, origin))
+		e.showRead(mg, o, origin)
 	}
 	switch {
 	case !due:
@@ -139,6 +140,28 @@ func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[
 func isUndeployPending(mg resource.Managed) bool {
 	ours, ok := mg.(v1alpha1.Managed)
 	return ok && ours.CommonStatus().UndeployPending
+}
+
+// UndeployIsUnanswered reports whether the spec undeploys an artifact that status shows as deployed. Only the
+// response to an update ends that. A read proves nothing, because a replica of the gateway can die after it has
+// stored an update, and before it has told the routers.
+func UndeployIsUnanswered(mg resource.Managed) bool {
+	ours, ok := mg.(v1alpha1.Managed)
+	// The runtime stores no status while it postpones a deletion, which stays a pending withdrawal anyway.
+	return ok && !meta.WasDeleted(mg) && isUndeployPending(mg) && ours.CommonStatus().ID != "" && *ours.CommonStatus().Deployed
+}
+
+// resendsUndeploy reports whether a read shows an undeploy that no response has confirmed.
+func (e *external[M, O, D]) resendsUndeploy(mg M, o observation[M, O]) bool {
+	artifact, ok := any(o.object).(interface{ Routed() gateway.Routed })
+	return ok && o.action == manage && e.Policies.ShouldUpdate() && UndeployIsUnanswered(mg) && !artifact.Routed().Deployed
+}
+
+// showRead fills status.atProvider from a read, unless that would call an unanswered undeploy done.
+func (e *external[M, O, D]) showRead(mg M, o observation[M, O], origin v1alpha1.Origin) {
+	if !e.resendsUndeploy(mg, o) {
+		e.adapter.SetAtProvider(mg, o.object, e.provenance(o, origin))
+	}
 }
 
 // planWithdrawal also returns a withdrawal that is postponed, or whose effect lasts.

@@ -91,6 +91,8 @@ func (f *Fixture[T]) RunUndeploy(t *testing.T, paths ArtifactFields) {
 	run("RemovedAuth", paths.Auth != "", state.removedAuth)
 	run("LostRequest", true, func(s state) { s.failsOnce(emulator.Cut().Before()) })
 	run("LostAnswer", true, func(s state) { s.failsOnce(emulator.Cut().After()) })
+	run("ReplicaDies", true, state.replicaDies)
+	run("ReplicaDiesDuringAWait", true, func(s state) { s.deleteSecret(); s.replicaDies() })
 	run("DeployedAgainDuringARefusal", true, func(s state) { s.setPolicy("v9"); s.wantKeptUndeployed() })
 	run("DeployedAgainDuringAWait", true, func(s state) { s.deleteSecret(); s.wantKeptUndeployed() })
 	run("NoUpdatePolicy", true, func(s state) { s.Edit(s.mg, f.Policies(observe, create, remove)); s.wantLeftAlone() })
@@ -192,6 +194,23 @@ func (s undeployScenario[T]) failsOnce(fault emulator.Fault) {
 	s.ReconcileTimes(1, s.mg)
 	s.wantCall(http.StatusNotFound)
 	s.wantPending(false)
+}
+
+// replicaDies stores the undeploy, and tells neither the provider nor the router.
+func (s undeployScenario[T]) replicaDies() {
+	stop := s.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodPut, Kind: s.f.Collection}, emulator.ReplicaDies()))
+	s.undeploy()
+	s.Restart()
+	s.ReconcileTimes(1, s.mg)
+	s.wantCall(http.StatusOK)
+	s.wantPending(true)
+
+	stop()
+	s.Advance(time.Minute)
+	s.ReconcileTimes(1, s.mg)
+	s.wantCall(http.StatusNotFound)
+	s.wantPending(false)
+	s.wantQuiet()
 }
 
 // impossible has the gateway lose a secret that the backend's URL needs, so that it refuses every copy.

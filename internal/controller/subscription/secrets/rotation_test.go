@@ -17,17 +17,11 @@ limitations under the License.
 package secrets
 
 import (
-	"fmt"
 	"maps"
 	"slices"
 	"testing"
 	"time"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/types"
-
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
 
@@ -37,9 +31,7 @@ func TestRotationsAreSpread(t *testing.T) {
 	start := time.Unix(1e9, 0)
 	k := &Keeper{pacer: timing.NewPacer()}
 	perSecond := map[int64]int{}
-	for i := range n {
-		cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{UID: types.UID(fmt.Sprint(i))}}
-		k.Env = &remote.Env{CR: cr}
+	for range n {
 		k.memory = &Memory{}
 		now, turn := k.mayRotateNow(t.Context(), start), k.memory.turn.Take(k.pacer, start)
 		if now != turn.Equal(start) || !k.mayRotateNow(t.Context(), turn) {
