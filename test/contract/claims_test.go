@@ -201,7 +201,7 @@ func TestImportWaitsAndTells(t *testing.T) {
 }
 
 // leftAlone refuses an object so often that it is left alone for longer than any test
-// waits: what happens to it from then on is the guard's doing. The other one is polled
+// waits: from then on, only a change can cause a retry. The other one is polled
 // meanwhile.
 func (w *world) leftAlone(clock *steppedClock, o resource.Managed, told string, other resource.Managed) {
 	w.t.Helper()
@@ -211,6 +211,8 @@ func (w *world) leftAlone(clock *steppedClock, o resource.Managed, told string, 
 			// Also while it is being refused, from when on it is left alone.
 			clock.step(601 * time.Second)
 			if w.told(o, told) == before {
+				// The work queue is on the real clock. A label enqueues the object, and does not reset its back-off.
+				edit(w, o, func(o resource.Managed) { o.SetLabels(map[string]string{"try": o.GetResourceVersion()}) })
 				return errNotYet
 			}
 			return nil

@@ -15,11 +15,12 @@ limitations under the License.
 */
 
 // Package life is a model test of a credential's life. A seeded state machine does to a Subscription or an
-// ApiKey what users and outages do, and calls to the emulator's router judge the result.
+// ApiKey what users and outages do, and calls to the emulator's router judge the result. The provider's own
+// scheduler decides when a resource is reconciled.
 //
 // steps_test.go has the steps of users, gateway_test.go those of a gateway that fails or has other clients,
-// api_test.go the edits of the API, and judge_test.go the invariants. A fault that needs a combination of events
-// belongs here, as a new step or invariant. To try more lives, or other ones:
+// api_test.go the edits of the API, and judge_test.go and time_test.go the invariants. A fault that needs a combination
+// of events belongs here, as a new step or invariant. To try more lives, or other ones:
 //
 //	RAPID_SEED=7 go test ./test/life -rapid.checks=2000 -timeout 1h
 package life

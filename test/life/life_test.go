@@ -31,7 +31,7 @@ import (
 
 // TestLife runs its lives in batches, so that a slice of the nightly tier can select some.
 //
-// contract: S27, S47, S50, S53, Y7, Y13
+// contract: A3, S27, S47, S50, S53, Y7, Y13
 func TestLife(t *testing.T) {
 	spectest.Runs(t, nightly.Else(200, 50))
 	for batch := range nightly.Else[uint64](10, 1) {
@@ -76,7 +76,7 @@ func live(t *rapid.T) {
 // TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each
 // runs several times, with other choices within its steps.
 //
-// contract: S27, S47, S50, S53, Y7, Y13
+// contract: A3, S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
 	const report, unrelated = "report the latest value", "report an unrelated value"
 	editOfAPI := []string{"edit the API in vain", "rotate", "lose the API's status", "rebuild from Git", "apply the API's edit"}

@@ -646,6 +646,23 @@ var mutants = []mutant{
 		test: "TestShortLives", testPkg: life,
 	},
 
+	// A resource with a problem still ends access.
+	{
+		name: "change-leaves-write-waiting", promise: "A3",
+		pkg: scheduling, fn: "memories.noteChange", edit: returns(),
+		test: "TestRepeat", testPkg: scheduling,
+	},
+	{
+		name: "undeploy-waits-for-spec", promise: "O6",
+		pkg: "internal/reconciler/artifact", fn: "Undeploy", edit: returns("nil"),
+		test: "TestUndeployTravelsAlone", testPkg: restAPI,
+	},
+	{
+		name: "read-proves-undeploy", promise: "O6",
+		pkg: "internal/reconciler/lifecycle", fn: "UndeployIsUnanswered", edit: returns("false"),
+		test: "TestUndeployTravelsAlone", testPkg: restAPI,
+	},
+
 	// A product's withdrawal needs only the provider.
 	{
 		name: "veto-spares-key", promise: "R10",

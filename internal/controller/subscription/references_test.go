@@ -28,7 +28,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -274,23 +273,6 @@ func TestNamedPlansCostNothing(t *testing.T) {
 		w.settle(name)
 	}
 	lists()
-}
-
-// A refused resource is retried once its plan name means another plan.
-//
-// contract: S25, A3
-func TestRefusedPlanIsReplaced(t *testing.T) {
-	w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken))
-	old, _ := w.AddPlan("Gold")
-	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"status": "INACTIVE"})
-	w.add(subscription("s", tokenIn("tok"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = new("Gold") }))
-	if _, err := w.reconcile("s"); !scheduling.IsBlocked(err) {
-		t.Fatalf("want a refusal, got %v", err)
-	}
-
-	w.Do(http.MethodPut, "/subscription-plans/"+old.ID, map[string]any{"planName": "Old"})
-	w.addPlan("Gold")
-	w.wait(time.Minute)
 }
 
 // Status does not give the applied plan a name that is another plan's by now.

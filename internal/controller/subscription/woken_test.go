@@ -60,6 +60,7 @@ func TestWokenDespiteAProblem(t *testing.T) {
 	}
 	deleteTheirs := func(w *world) { w.deleteByHand("theirs") }
 	activate := func(w *world) { w.SetSubscriptionStatus("uid-s", "ACTIVE") }
+	var restore func()
 	revoke := status(v1alpha1.SubscriptionRevoked)
 
 	for name, tc := range map[string]struct{ problem, change, want func(*world) }{
@@ -76,15 +77,12 @@ func TestWokenDespiteAProblem(t *testing.T) {
 			w.Do(http.MethodPut, "/subscription-plans/"+w.Plans()[0].ID, map[string]string{"planName": "Old"})
 			w.addPlan("Gold")
 		}, applied},
-		"ReferenceResolves": {func(w *world) {
-			w.addManagedPlan("gold", "")
-			create(w, planRef("gold"))
-		}, func(w *world) { w.deployPlan("gold", w.addPlan("Gold").ID) }, applied},
-		"SecretIsAdded":    {func(w *world) { create(w, tokenIn("later")) }, func(w *world) { w.add(tokenSecret("later", otherToken)) }, applied},
-		"SecretIsEdited":   {besideTheirs(secretToken, "stranger"), func(w *world) { w.setToken("tok", otherToken) }, applied},
-		"TokenIsFreed":     {besideTheirs(secretToken, "stranger"), deleteTheirs, applied},
-		"IDIsFreed":        {besideTheirs(otherToken, "stranger", externalRef("theirs")), deleteTheirs, applied},
-		"NoLongerMistyped": {besideTheirs(otherToken, "app", externalName("Theirs")), deleteTheirs, applied},
+		"ReferenceResolves": {func(w *world) { create(w, planRef("gold")) }, func(w *world) { w.addManagedPlan("gold", w.addPlan("Gold").ID) }, applied},
+		"SecretIsAdded":     {func(w *world) { create(w, tokenIn("later")) }, func(w *world) { w.add(tokenSecret("later", otherToken)) }, applied},
+		"SecretIsEdited":    {besideTheirs(secretToken, "stranger"), func(w *world) { w.setToken("tok", otherToken) }, applied},
+		"TokenIsFreed":      {besideTheirs(secretToken, "stranger"), deleteTheirs, applied},
+		"IDIsFreed":         {besideTheirs(otherToken, "stranger", externalRef("theirs")), deleteTheirs, applied},
+		"NoLongerMistyped":  {besideTheirs(otherToken, "app", externalName("Theirs")), deleteTheirs, applied},
 		"IDIsFreedOnAnotherAPI": {func(w *world) {
 			w.addAPI("films")
 			w.byHand(map[string]any{"apiId": "films", "subscriptionToken": otherToken, "externalRefId": "theirs"})
@@ -107,6 +105,13 @@ func TestWokenDespiteAProblem(t *testing.T) {
 				w.t.Fatal(err)
 			}
 		}, applied},
+		"FirstGatewayIsBack": {func(w *world) {
+			createAndEdit()(w)
+			restore = w.BackUpCredentials()
+			w.deleteByHand("uid-s")
+			w.SetGatewayID("another")
+			w.addPlan("Identifying")
+		}, func(w *world) { w.SetGatewayID(w.stored("s").Status.AtProvider.GatewayID); restore() }, applied},
 		"ActivatedBesideARefusedPlan":     {createAndEdit(revoke, planID("none")), activate, revoked},
 		"ActivatedBesideAnImmutableField": {createAndEdit(revoke, application("other")), activate, revoked},
 		"ActivatedBesideAnotherName":      {createAndEdit(revoke, externalName("moved")), activate, revoked},
