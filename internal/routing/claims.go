@@ -85,7 +85,9 @@ func (t *Table[W]) endReservations(changed changes, ends func(*reservation) bool
 			return false
 		}
 		id := IDOf(r.Routed)
-		changed.add(id, r.Routes, t.artifacts[id].Routes)
+		// Only the routes that the write would have added become free. Those that it would have removed never were.
+		kept := t.artifacts[id].Routes
+		changed.add(id, slices.Concat(r.Routes, kept), kept)
 		return true
 	})
 }

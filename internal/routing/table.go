@@ -163,7 +163,8 @@ func (t *Table[W]) change(do func(changes)) {
 		byOther := func(r gateway.Route) bool {
 			return slices.ContainsFunc(changed[r], func(id ID) bool { return id != w.id })
 		}
-		if slices.ContainsFunc(w.added, byOther) || slices.ContainsFunc(t.artifacts[w.id].Routes, byOther) {
+		// A write that waits for no route gains nothing. Two that the gateway refuses would wake each other by their reservations.
+		if w.against != "" && slices.ContainsFunc(w.added, byOther) || slices.ContainsFunc(t.artifacts[w.id].Routes, byOther) {
 			affected = append(affected, watcher)
 		}
 	}

@@ -35,7 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
-// blocked waits until an object is refused and has reached a blocked back-off that is longer
+// blocked waits until an object is refused and has reached a back-off that is longer
 // than any test waits.
 func (w *world) blocked(clock *steppedClock, o resource.Managed) {
 	w.t.Helper()

@@ -72,7 +72,7 @@ func (w *world) firstChange(what string, after int, due time.Time) {
 }
 
 // A subscription expires by its own timer: in a running provider, after a restart, and during a
-// blocked back-off.
+// back-off.
 //
 // contract: S42
 func TestExpiry(t *testing.T) {
@@ -88,7 +88,7 @@ func TestExpiry(t *testing.T) {
 			}
 			return s
 		}
-		// A label causes a reconcile, and does not end a blocked back-off.
+		// A label causes a reconcile, and does not end a back-off.
 		reconcile := func(s *gatewayv1alpha1.Subscription) {
 			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.SetLabels(map[string]string{"try": s.GetResourceVersion()}) })
 		}

@@ -52,7 +52,7 @@ func (e *external) deleteKey(ctx context.Context, s step, name string) error {
 	// An edit during the request would make the reconcile's own write of status fail.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
 	defer cancel()
-	_ = persist.RecordKey(ctx, e.Kube, e.cr) // That write is the second chance.
+	_ = persist.RecordKey(ctx, e.Kube, e.cr) // If this fails, the reconcile's update of status stores it.
 	return err
 }
 

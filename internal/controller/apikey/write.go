@@ -41,6 +41,9 @@ import (
 // Create creates the key. Crossplane stores the annotations whatever happens next.
 func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreation, error) {
 	s := e.next
+	if e.cr.Status.Deployed {
+		scheduling.RetryAtEachPoll(ctx)
+	}
 	unknown, err := e.create(ctx, s)
 	if p := (*rules.Problem)(nil); errors.As(err, &p) {
 		p.Creating = true

@@ -109,7 +109,7 @@ func desiredBackends(user v1alpha1.SecretUser) []string {
 }
 
 // retryWithUsers retries a ManagedSecret that awaitBackends has refused as soon as a resource in its
-// namespace that can use secrets is applied. Until that retry, the new upstream receives the old value.
+// namespace that can use secrets gets a new status. Until that retry, the new upstream receives the old value.
 func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
 	for _, kind := range userKinds {
 		k.Needs = append(k.Needs, kind.GroupVersionKind)

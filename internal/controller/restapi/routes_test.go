@@ -232,3 +232,13 @@ func TestWokenByWhatAnotherClientFrees(t *testing.T) {
 		})
 	}
 }
+
+// Each refused write reserves the route and releases it, which is no news for the other API.
+//
+// contract: A3
+func TestRefusedAPIsOfOneRouteDoNotWakeEachOther(t *testing.T) {
+	first := routed("first", "/pay")
+	s, m := fixture.StartScheduled(t, first, routed("second", "/pay"))
+	s.Gateway.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.Status(http.StatusBadRequest, "refused")))
+	m.WantLongBackoff(first)
+}

@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"context"
+	"errors"
 	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -56,6 +57,9 @@ func (e *external) closeAll(ctx context.Context) error {
 		if r.SecondStatus, secondErr = e.closeOne(ctx, r.SecondID, r.SecondCreationStamp); err == nil {
 			err = secondErr
 		}
+	}
+	if err == nil && e.CR.Status.UnansweredWrite {
+		return scheduling.Blocked(errors.New("the subscription is gone, but a router may have missed a write that got no response; allow the namespace again until access has ended"))
 	}
 	if err == nil && mayOwnMore(e.CR) {
 		return scheduling.Unproven()

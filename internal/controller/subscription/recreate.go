@@ -61,6 +61,9 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 		return false, nil, rules.Contested(conditions.RepeatedlyDeleted())
 	}
 	if !e.Policies.ShouldCreate() {
+		if e.CR.Status.UnansweredWrite {
+			e.Found.Gone += " after a write that got no response, so a router may still have its token"
+		}
 		// atProvider stays, so that a later recreate grants no more access than there was.
 		return false, e.reportAbsent(v1alpha1.ReasonRefused, e.Found.Gone+", and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription"), nil
 	}

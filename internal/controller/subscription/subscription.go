@@ -108,6 +108,9 @@ func (e *external) create(ctx context.Context, c creation) error {
 	if c.recovered != nil {
 		return e.recordRecovered(c, c.recovered)
 	}
+	if c.Baseline != nil {
+		scheduling.RetryAtEachPoll(ctx)
+	}
 	t, fingerprint, err := e.beforePost(ctx, c)
 	if err != nil {
 		// Nothing was sent, so no result can turn up later.

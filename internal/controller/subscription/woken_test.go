@@ -152,3 +152,26 @@ func TestRefusedWriteBacksOff(t *testing.T) {
 		t.Errorf("the create is sent after %v seconds, want %v; %d observations, want one every ten seconds", sent, want, observed)
 	}
 }
+
+// A customer is locked out while these writes are refused, and nothing announces the end of the refusal.
+//
+// contract: A3
+func TestRefusedReturnOfAccessIsRetriedAtEachPoll(t *testing.T) {
+	for name, lockOut := range map[string]func(*world){
+		"Recreate":   func(w *world) { w.deleteByHand("uid-s") },
+		"Activation": func(w *world) { w.SetSubscriptionStatus("uid-s", "INACTIVE") },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true}, tokenSecret("tok", secretToken), subscription("s"))
+			w.settle("s")
+			lockOut(w)
+			accept := w.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.Status(http.StatusBadRequest, "refused")))
+			m := w.h.Schedule(scenario.Scheduled(Kind))
+			m.Run(7 * time.Minute)
+			accept()
+			if m.RunOnePoll(); !w.LetThrough("books", secretToken) {
+				t.Error("the token is still refused")
+			}
+		})
+	}
+}

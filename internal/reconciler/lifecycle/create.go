@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -116,6 +117,9 @@ func (e *external[M, O, D]) Create(ctx context.Context, mg M) (managed.ExternalC
 }
 
 func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) error {
+	if s.baseline != nil {
+		scheduling.RetryAtEachPoll(ctx)
+	}
 	if err := e.scheme.reserveName(mg, s.observation); err != nil {
 		e.closeUnlessKept(mg, s)
 		return err

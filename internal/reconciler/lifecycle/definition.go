@@ -96,9 +96,7 @@ type Status struct {
 }
 
 // Env holds the clients and settings that an adapter uses during one reconcile.
-type Env struct {
-	rules.Env
-}
+type Env = rules.Env
 
 // memory is shared by all reconciles of a kind, and lost on a restart.
 type memory struct {
@@ -180,7 +178,7 @@ func newKind[M resource.ModernManaged, O, D any](
 		if err != nil {
 			return nil, err
 		}
-		e := &external[M, O, D]{scope: scope[M]{Env: Env{Env: shared}, def: def, memory: m}, orStatus: orStatus}
+		e := &external[M, O, D]{scope: scope[M]{Env: shared, def: def, memory: m}, orStatus: orStatus}
 		e.adapter, e.scheme = build(e.scope)
 		return e, nil
 	}

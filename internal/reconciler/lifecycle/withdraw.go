@@ -154,7 +154,11 @@ func UndeployIsUnanswered(mg resource.Managed) bool {
 // resendsUndeploy reports whether a read shows an undeploy that no response has confirmed.
 func (e *external[M, O, D]) resendsUndeploy(mg M, o observation[M, O]) bool {
 	artifact, ok := any(o.object).(interface{ Routed() gateway.Routed })
-	return ok && o.action == manage && e.Policies.ShouldUpdate() && UndeployIsUnanswered(mg) && !artifact.Routed().Deployed
+	if !ok || o.action != manage || !UndeployIsUnanswered(mg) || artifact.Routed().Deployed {
+		return false
+	}
+	// If the provider may not write, another client has undeployed the artifact, and got the answer.
+	return e.Policies.ShouldUpdate() && e.checkErasure(mg, o, e.scheme.origin(mg, o.attempt)) == nil
 }
 
 // showRead fills status.atProvider from a read, unless that would call an unanswered undeploy done.

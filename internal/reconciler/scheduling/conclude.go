@@ -56,7 +56,9 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 		w.PendingWithdrawal = withdrawing
 	}
 	cause, retryAt := progress.Conclude(mg, withdrawing, state.outlook(), c.options.Clock.Now())
-	state.withdrawing = state.withdrawing || withdrawing != ""
+	if withdrawing != "" {
+		RetryAtEachPoll(ctx)
+	}
 	// Only a retry can show that the problem has outlasted its grace period.
 	ReconcileAt(ctx, retryAt)
 	if cause != nil && !strings.HasSuffix(cause.Message, withdrawing) {

@@ -59,20 +59,17 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	c.prepare(ctx, mg)
 	external, policies, err := c.connect(ctx, mg)
 	if end := c.endingDespite(ctx, mg, err); end != nil {
-		err = c.closeExcluded(ctx, mg, *end, err)
-		recordError(ctx, err)
-		return nil, err
+		return nil, reportUnlessHeld(ctx, mg, c.closeExcluded(ctx, mg, *end, err))
 	}
 	if problem := connection.ProblemOf(err); problem == connection.ProblemReferenceDenied {
 		err = BlockedAtMost(err, secretaccess.RetryInterval)
 	} else if problem != "" {
 		err = Blocked(err)
 	}
-	recordError(ctx, err)
 	if err != nil {
 		// Without a connection, the state at the gateway is unknown.
 		conditions.Set(mg, conditions.Unknown(err))
-		return nil, err
+		return nil, reportUnlessHeld(ctx, mg, err)
 	}
 	return &recordingClient[T]{
 		TypedExternalClient: external, policies: policies, recorder: c.recorder, log: c.logFor(mg), shown: c.kind.Shown, freshClient: c.freshClient,

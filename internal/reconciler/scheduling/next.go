@@ -45,6 +45,10 @@ func ReconcileAt(ctx context.Context, due time.Time) {
 // something whose change might not enqueue the resource.
 func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
 
+// RetryAtEachPoll limits the back-off to a poll, should the reconcile end in a Blocked error. It is for a write that
+// ends access, or that gives access back to callers who are locked out.
+func RetryAtEachPoll(ctx context.Context) { stateFrom(ctx).retryAtEachPoll = true }
+
 // Await has a refused write repeated as soon as an obstacle at the gateway changes. It has no effect unless the
 // reconcile ends in a Blocked error.
 func Await(ctx context.Context, o connection.Obstacle) {
@@ -70,9 +74,8 @@ func (r *reconciler[T]) afterProblem(mg T, b *backoff, state *reconcileState) re
 	if blocked, ok := errors.AsType[*blockedError](state.err); ok {
 		step := p.nextStep(state)
 		wait := min(step, blocked.atMost)
-		if state.withdrawing {
-			// Nothing announces that the gateway would accept the withdrawal now.
-			wait = min(wait, r.pollOf(mg))
+		if state.retryAtEachPoll {
+			wait = min(wait, r.options.PollInterval)
 		}
 		b.requeue, *p = 0, lastProblem{message: state.err.Error(), finding: state.finding, step: step, retryAt: now.Add(wait)}
 		r.options.Metrics.Blocked(gateway.Kind(r.kind.GroupVersionKind.Kind))
@@ -111,7 +114,7 @@ func (r *reconciler[T]) afterResult(mg T, b *backoff, res reconcile.Result, stat
 func (r *reconciler[T]) pollOf(mg T) time.Duration {
 	d := r.options.PollInterval
 	if own, ok := meta.GetPollInterval(mg); ok {
-		d = min(d, max(own, r.options.MinPollInterval))
+		d = max(own, r.options.MinPollInterval)
 	}
 	return r.options.Jitter.vary(d, 0.1)
 }

@@ -143,7 +143,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 		state.obstacles = append(state.obstacles, gw.AsObstacle())
 	}
 	// A write that was held back still has the obstacles of its last refusal.
-	if !state.repeated {
+	if !state.heldBack {
 		r.options.Gateways.Await(r.kind.subscriber(req.NamespacedName), state.obstacles...)
 	}
 	return r.next(latest(mg, state), &memory.backoff, res, state), nil

@@ -209,7 +209,7 @@ func TestNext(t *testing.T) {
 		"ReconcileAt":       {&reconcileState{due: []time.Time{start.Add(45 * time.Second)}}, 45 * time.Second, 45 * time.Second},
 		"OverdueWork":       {&reconcileState{due: []time.Time{start.Add(-time.Second)}}, maxBlocked, maxBlocked},
 		"KeepPolling":       {&reconcileState{keepPolling: true}, time.Minute, maxBlocked},
-		"PendingWithdrawal": {&reconcileState{withdrawing: true}, time.Minute, time.Minute},
+		"PendingWithdrawal": {&reconcileState{retryAtEachPoll: true}, time.Minute, time.Minute},
 	} {
 		t.Run(name+"DuringTheLongestBackOff", func(t *testing.T) {
 			tc.state.err, tc.state.began = Blocked(errors.New("no")), start

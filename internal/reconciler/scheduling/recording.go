@@ -67,7 +67,7 @@ func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.Externa
 	state.reconciled = mg
 	o, err := n.TypedExternalClient.Observe(ctx, mg)
 	writes := err == nil && !o.ResourceUpToDate && !o.ResourceLateInitialized
-	if writes && state.held != "" && state.repeats(findingOf(n.planOf(mg)), mg) {
+	if writes && state.held != "" && state.holdBack(findingOf(n.planOf(mg)), mg) {
 		return o, shims.EndQuietly()
 	}
 	if writes && o.ResourceExists {
@@ -76,12 +76,7 @@ func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.Externa
 	if err != nil || isDeletionPostponed(mg) {
 		err = n.withdrawDespite(ctx, mg, err)
 	}
-	if IsBlocked(err) {
-		if state.finding = finding(err.Error()); state.repeats(state.finding, mg) {
-			return o, shims.EndQuietly()
-		}
-	}
-	recordError(ctx, err)
+	err = reportUnlessHeld(ctx, mg, err)
 	state.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
 	state.Creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && n.policies.ShouldCreate()
 	return o, err

@@ -17,6 +17,7 @@ limitations under the License.
 package scheduling
 
 import (
+	"context"
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
@@ -51,8 +52,19 @@ func (p lastProblem) heldFinding(state *reconcileState) finding {
 	return p.finding
 }
 
-// repeats reports whether Observe has made the held finding again, and has nothing new for status.
-func (s *reconcileState) repeats(f finding, mg resource.Managed) bool {
-	s.repeated = s.held != "" && f == s.held && shims.SameStatus(s.stored, mg)
-	return s.repeated
+// holdBack decides to end the reconcile if Observe has made the held finding again, and has nothing new for status.
+func (s *reconcileState) holdBack(f finding, mg resource.Managed) bool {
+	s.heldBack = s.held != "" && f == s.held && shims.SameStatus(s.stored, mg)
+	return s.heldBack
+}
+
+// reportUnlessHeld records the error of Connect or Observe, and returns the error for the runtime.
+func reportUnlessHeld(ctx context.Context, mg resource.Managed, err error) error {
+	if state := stateFrom(ctx); IsBlocked(err) {
+		if state.finding = finding(err.Error()); state.holdBack(state.finding, mg) {
+			return shims.EndQuietly()
+		}
+	}
+	recordError(ctx, err)
+	return err
 }

@@ -56,17 +56,17 @@ type reconcileState struct {
 	// userWaits is the result of userIsWaiting. inputChanged is true if a watch has seen a change since the last reconcile began.
 	userWaits, inputChanged bool
 
-	// finding is that of this reconcile, and held the one that waits for its back-off. repeated is true if the
+	// finding is that of this reconcile, and held the one that waits for its back-off. heldBack is true if the
 	// reconcile has ended after Observe, because they are the same.
 	finding, held finding
-	repeated      bool
+	heldBack      bool
 
 	// due and obstacles are those given to ReconcileAt and Await.
 	due       []time.Time
 	obstacles []connection.Obstacle
 
-	// withdrawing is true if access has to end, and the gateway may still allow it.
-	withdrawing bool
+	// retryAtEachPoll is set by RetryAtEachPoll.
+	retryAtEachPoll bool
 	// settled is true if Observe found nothing to do.
 	settled bool
 	// keepPolling is set by KeepPolling.
@@ -92,7 +92,7 @@ func stateFrom(ctx context.Context) *reconcileState {
 // isBlocked reports whether the reconcile has ended in a problem that only a change can fix. A deletion is
 // retried like a transient failure.
 func (s *reconcileState) isBlocked(mg resource.Managed) bool {
-	return s.repeated || IsBlocked(s.err) && !meta.WasDeleted(mg)
+	return s.heldBack || IsBlocked(s.err) && !meta.WasDeleted(mg)
 }
 
 // Deleted is for a Delete that leaves nothing at the gateway, for certain. The managed resource

@@ -266,12 +266,19 @@ func ReferenceChanged() predicate.Predicate {
 	}}
 }
 
-// withoutAttempt returns a copy without status.createAttempt, which each refused create sets and clears. Two
-// refused resources that watch each other would otherwise retry in a loop.
+// withoutAttempt returns a copy without the parts of status that each refused write can change: createAttempt, and
+// messages that quote the gateway. Two refused resources that watch each other would otherwise retry in a loop.
 func withoutAttempt(o client.Object) runtime.Object {
-	copied := o.DeepCopyObject()
-	if mg, ok := copied.(gatewayv1alpha1.Managed); ok && mg.CommonStatus().CreateAttempt != nil {
-		*mg.CommonStatus().CreateAttempt = nil
+	mg, ok := o.DeepCopyObject().(gatewayv1alpha1.Managed)
+	if !ok {
+		return o.DeepCopyObject()
 	}
-	return copied
+	status := mg.CommonStatus()
+	if status.CreateAttempt != nil {
+		*status.CreateAttempt = nil
+	}
+	for i := range status.Conditions.Conditions {
+		status.Conditions.Conditions[i].Message = ""
+	}
+	return mg
 }

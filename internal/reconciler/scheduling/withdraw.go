@@ -45,7 +45,7 @@ func (n *recordingClient[T]) withdrawDespite(ctx context.Context, mg T, obstacle
 	case obstacle == nil:
 		return err
 	default:
-		stateFrom(ctx).withdrawing = true
+		RetryAtEachPoll(ctx)
 		return fmt.Errorf("%w; %w", obstacle, err)
 	}
 }

@@ -21,7 +21,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 )
 
-// EndQuietly returns the error with which Observe ends a reconcile without a write, an event or a new status.
+// EndQuietly returns the error with which Connect or Observe ends a reconcile without a write, an event or a new status.
 // The runtime does that only for a conflict.
 //
 // https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go

@@ -56,6 +56,8 @@ func (f *Fixture[T]) RunCommon(t *testing.T) {
 	t.Run("EndpointChanged", f.endpointChanged)
 	t.Run("DeletedViaAlias", f.deletedViaAlias)
 	t.Run("WokenByFreeName", f.wokenByFreeName)
+	t.Run("RefusedRecreate", f.refusedRecreate)
+	t.Run("WaitsForConfig", f.waitsForConfig)
 	t.Run("WokenDuringRefusal", f.wokenDuringRefusal)
 	t.Run("ManagementPolicies", f.managementPolicies)
 	t.Run("PolicySets", f.policySets)

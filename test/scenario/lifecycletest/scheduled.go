@@ -19,6 +19,7 @@ package lifecycletest
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -56,6 +57,29 @@ func (f *Fixture[T]) wokenDuringRefusal(t *testing.T) {
 	accept()
 	s.deleteByHand(f.Name)
 	m.RunOnePoll()
+	s.WantReady(s.Get(mg))
+}
+
+// Callers are locked out while a recreate is refused, so it is repeated at each poll.
+func (f *Fixture[T]) refusedRecreate(t *testing.T) {
+	mg := f.Resource()
+	s, m := f.StartScheduled(t, mg)
+	m.RunOnePoll()
+	s.deleteByHand(f.Name)
+	accept := s.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodPost, Kind: f.Collection}, emulator.Status(http.StatusBadRequest, "refused")))
+	m.Run(8 * time.Minute)
+	accept()
+	m.RunOnePoll()
+	s.WantReady(s.Get(mg))
+}
+
+func (f *Fixture[T]) waitsForConfig(t *testing.T) {
+	mg := f.Resource()
+	s, m := f.StartScheduled(t, mg)
+	s.AllowNamespace(team, false)
+	m.WantLongBackoff(mg)
+	s.AllowNamespace(team, true)
+	m.Run(time.Second)
 	s.WantReady(s.Get(mg))
 }
 

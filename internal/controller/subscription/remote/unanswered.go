@@ -46,7 +46,7 @@ func (e *Env) NoteWrite(ctx context.Context, err error) {
 		// An edit during the request would make the reconcile's own write of status fail.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storePatience)
 		defer cancel()
-		_ = persist.StoreUnansweredWrite(ctx, e.Kube, e.CR) // That write is the second chance.
+		_ = persist.StoreUnansweredWrite(ctx, e.Kube, e.CR) // If this fails, the reconcile's update of status stores it.
 	}
 }
 

@@ -134,6 +134,7 @@ func (u *Updater) PutStatus(ctx context.Context, c Change, cause error) (gateway
 	}
 	switch {
 	case remote.Rejected(err):
+		scheduling.RetryAtEachPoll(ctx)
 		return live, cause
 	case err != nil:
 		return live, err
