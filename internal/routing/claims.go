@@ -50,7 +50,7 @@ type Verdict struct {
 	Swap bool
 }
 
-// Check judges a write, and has the watcher notified when the verdict may have changed. Added is the
+// Check judges a write, and has the watcher notified when a conflict may have ended. Added is the
 // result of Added.
 func (t *Table[W]) Check(watcher W, desired gateway.Routed, added []gateway.Route) Verdict {
 	t.mu.Lock()

@@ -45,7 +45,7 @@ func TestTableFollowsRoutes(t *testing.T) {
 	table.Store(now(), holder)
 	want(false, false)
 	table.Store(now(), api("other", "/a"))
-	want(true, false, "claimant")
+	want(true, false) // The claimant did not wait for a route, and its next write is checked anyway.
 	table.Store(now(), api("other", "/b"))
 	want(false, true, "claimant", "holder")
 	table.StoreList(gateway.KindRestAPI, now(), []gateway.Routed{holder})

@@ -131,6 +131,7 @@ func TestShortLives(t *testing.T) {
 		"AdoptionWithRestoredSecret":          {setup{Legacy: true, Own: true}, []string{"rotate", "back up", "delete at the gateway", "restore"}},
 		"RestoreAfterWipe":                    {setup{Keys: true}, []string{"wipe the gateway", "back up", report, "suspend or resume", "restore"}},
 		"LeakedKeyComesBackDuringAProblem":    {setup{Keys: true, Own: true}, []string{"report the first value", "idle", "restore the gateway"}},
+		"LeakedKeyComesBackWithoutDelete":     {setup{Keys: true, Own: true}, []string{report, "forbid Delete", "restore the gateway"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {

@@ -33,6 +33,15 @@ var endings = map[string]struct{ end, resume func(*world) bool }{
 	"Suspended": {(*world).suspend, (*world).suspend},
 	"Expired":   {(*world).expire, (*world).expire},
 	"Leaked":    {func(w *world) bool { return w.report(w.own()) }, (*world).rotate},
+	"LeakedWithoutSecret": {func(w *world) bool {
+		w.report(w.own())
+		w.catchUp()
+		w.must(w.Kube.Delete(w.t.Context(), w.secret(ownSecret)))
+		return true
+	}, func(w *world) bool {
+		w.Add(w.newOwnSecret(w.newValue()))
+		return true
+	}},
 }
 
 var ownValues = map[string]setup{"Token": {Own: true}, "LegacyToken": {Own: true, Legacy: true, Replacement: v1alpha1.ReplaceAllowDowntime}, "Key": {Keys: true, Own: true}}
@@ -75,7 +84,7 @@ func TestRestingResourceFollowsItsConfig(t *testing.T) {
 					move(w)
 					w.catchUp()
 					w.restart()
-					if w.catchUp(); w.get(c).GetCondition(v1alpha1.TypeApplied).Reason != before || w.passes(c, w.own()) {
+					if w.catchUp(); w.get(c).GetCondition(v1alpha1.TypeApplied).Reason != before || w.passes(c, w.values[0]) {
 						w.fail(c, "the resource does not rest at the new endpoint")
 					}
 				}
@@ -114,4 +123,22 @@ func TestExcludedResourceKeepsWatching(t *testing.T) {
 			}
 		})
 	}
+}
+
+// The connection Secret shows that a key which another client has posted again has the suspended value.
+//
+// contract: A3
+func TestSuspendedKeyIsPostedAgain(t *testing.T) {
+	liveOnce(t, "WithoutItsSecret", ownValues["Key"], func(w *world, c *consumer) {
+		value := w.own()
+		w.must(w.Kube.Delete(w.t.Context(), w.secret(ownSecret)))
+		w.suspend()
+		w.catchUp()
+		if w.Gateway.AddAPIKey("/rest-apis/"+c.api, c.git.GetName(), value); !w.passes(c, value) {
+			w.fail(c, "the key was not posted")
+		}
+		if w.Run(deadline); w.passes(c, value) {
+			w.fail(c, "the suspended value passes")
+		}
+	})
 }

@@ -166,6 +166,11 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 	// The policy Update allows replacing a key, as in a rotation. Deleting the last key for good also needs Delete.
 	closes := len(f.keys) == len(s.keys.all()) && (v.problem != nil || !e.Policies.ShouldCreate())
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {
+		if e.cr.Status.Deployed && l.action == manage {
+			// The key may have come back with a restore, while status says that there is none.
+			e.trackStale(s)
+			_ = e.show(ctx, s) // The leak matters more than another problem.
+		}
 		return step{}, rules.Problemf(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
 	}
 	if err := e.storeStale(ctx, s); err != nil {

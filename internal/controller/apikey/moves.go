@@ -33,10 +33,10 @@ import (
 // rests reports whether the resource has no key at its recorded gateway, because its access has ended.
 func (e *external) rests(l location) bool {
 	at := &e.cr.Status.AtProvider
-	ends := withdrawal.Judge(e.cr, e.Veto.Cause, e.Now()).End
-	// A deletion counts only after another end, because a create may have made a key that status lacks.
-	specEnds := e.suspended() || ends.Reason == v1alpha1.ReasonExpired
-	return at.CreationStamp == nil && !l.pending && (accessEnded(e.cr) || e.cr.Status.Deployed && specEnds)
+	expired := withdrawal.Judge(e.cr, e.Veto.Cause, e.Now()).End.Reason == v1alpha1.ReasonExpired
+	// Without its parent, a resource with an old leak may only be waiting to create its key.
+	leaked := len(e.cr.Status.Leaks) > 0 && !l.parentMissing
+	return at.CreationStamp == nil && !l.pending && (accessEnded(e.cr) || e.cr.Status.Deployed && (e.suspended() || expired || leaked))
 }
 
 // isElsewhere reports whether a gateway that lacks the resource's key is another one than the recorded gateway, and

@@ -127,7 +127,12 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	if err != nil {
 		return step{}, err
 	}
-	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !convert.EndsLikeAPIKey(v.secret, &l.keys[0])) {
+	known := v.secret
+	if known == "" && e.cr.Status.Deployed && e.suspends() {
+		// A suspension must not wait for the user's Secret, if another client has posted the published value again.
+		known = v.stored(keyValue)
+	}
+	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !convert.EndsLikeAPIKey(known, &l.keys[0])) {
 		return step{}, cmp.Or(v.problem, e.nameTaken(l.id, l.family))
 	}
 	return e.planFor(ctx, l, v)
