@@ -280,8 +280,8 @@ func (w *world) hasUnowned(c *consumer) bool {
 	})
 }
 
-// countUnowned fills status.unownedIds. In the manager, that takes the provider config's controller, which a
-// life does not run.
+// countUnowned fills status.unownedIds, and wakes the resource. In the manager, that takes the provider config's
+// controller, which a life does not run.
 func (w *world) countUnowned() {
 	for _, c := range w.consumers {
 		cr := asSubscription(w.get(c))
@@ -297,6 +297,8 @@ func (w *world) countUnowned() {
 		if !slices.Equal(ids, cr.Status.UnownedIDs) {
 			cr.Status.UnownedIDs = ids
 			w.must(w.Kube.Status().Update(w.t.Context(), cr))
+			w.wake(c)
+			w.catchUp()
 		}
 	}
 }

@@ -97,9 +97,8 @@ func (w *world) wantValidToRest(c *consumer) {
 	if !isReady(w.get(c)) {
 		w.fail(c, "a valid resource does not become Ready")
 	}
-	// A new label has the resource reconciled.
 	before := c.writes
-	w.patch(c, func(o object) { o.SetLabels(map[string]string{"label": w.newName("label")}) })
+	w.wake(c)
 	if w.step(); c.writes > before {
 		w.fail(c, "a valid resource goes on writing")
 	}

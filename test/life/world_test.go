@@ -347,6 +347,11 @@ func (w *world) catchUp() {
 	w.fail(w.consumers[0], "the provider does not stop writing")
 }
 
+// wake enqueues a consumer by a new label.
+func (w *world) wake(c *consumer) {
+	w.patch(c, func(o object) { o.SetLabels(map[string]string{"label": w.newName("label")}) })
+}
+
 // step reconciles the consumers that are due, once.
 func (w *world) step() { w.Step(w.kindName) }
 

@@ -175,3 +175,19 @@ func TestRefusedReturnOfAccessIsRetriedAtEachPoll(t *testing.T) {
 		})
 	}
 }
+
+// The create of a replacement sets the annotation create-attempt, and its refusal removes that annotation.
+//
+// contract: A3
+func TestRefusedReplacementBacksOff(t *testing.T) {
+	w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken),
+		subscription("s", func(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = v1alpha1.ReplaceAllowDowntime }))
+	w.settle("s")
+	w.edit("s", planID("none"))
+	m := w.h.Schedule(scenario.Scheduled(Kind))
+	m.Run(6 * time.Minute)
+	before := w.Writes()
+	if m.Run(5 * time.Minute); w.Writes() != before || w.count(http.MethodPost) < 2 {
+		t.Errorf("%d writes before the back-off, and %d during it", before, w.Writes()-before)
+	}
+}

@@ -79,7 +79,7 @@ func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder 
 func (r *reconciler[T]) handlers() []Handler {
 	all := []Handler{
 		{Object: r.kind.New(), EventHandler: &editHandler{memories: &r.kind.memories}, Predicates: []predicate.Predicate{desiredStateChanged()}},
-		{Object: r.kind.New(), EventHandler: enqueueEditedRecords(r.options.PollInterval)},
+		{Object: r.kind.New(), EventHandler: r.kind.memories.enqueueEditedRecords()},
 		{Object: r.kind.New(), EventHandler: r.enqueueWaiters()},
 	}
 	if r.kind.Composable != nil && r.options.Products != nil {

@@ -19,11 +19,9 @@ package scheduling
 import (
 	"context"
 	"maps"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
@@ -68,15 +66,29 @@ func (h *editHandler) Update(ctx context.Context, e event.UpdateEvent, q Queue) 
 	h.EnqueueRequestForObject.Update(ctx, e, q)
 }
 
-// enqueueEditedRecords wakes a failing resource whose records a user has removed or corrected, as some messages
-// advise. The provider's own writes look the same, so the delay of a poll rules out a loop.
-func enqueueEditedRecords(poll time.Duration) handler.EventHandler {
+// enqueueEditedRecords wakes a resource with a problem whose records a user has removed or corrected, as some
+// messages advise.
+func (all *memories) enqueueEditedRecords() handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(_ context.Context, e event.UpdateEvent, q Queue) {
-		was, is := e.ObjectOld.GetAnnotations(), e.ObjectNew.GetAnnotations()
+		was, is, name := e.ObjectOld.GetAnnotations(), e.ObjectNew.GetAnnotations(), client.ObjectKeyFromObject(e.ObjectNew)
 		baselineEdited := was[v1alpha1.AnnotationBaseline] != is[v1alpha1.AnnotationBaseline]
 		attemptRemoved := was[v1alpha1.AnnotationCreateAttempt] != "" && is[v1alpha1.AnnotationCreateAttempt] == ""
-		if mg, ok := e.ObjectNew.(resource.Managed); ok && (baselineEdited || attemptRemoved) && mg.GetCondition(xpv2.TypeSynced).Reason == xpv2.ReasonReconcileError {
-			q.AddAfter(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}, poll)
+		// A refused write can set and remove these annotations too, and must not cause its own repetition.
+		if (baselineEdited || attemptRemoved) && all.get(name).isAfterProblem(e.ObjectNew) {
+			q.Add(reconcile.Request{NamespacedName: name})
 		}
 	}}
+}
+
+// isAfterProblem reports whether a version of a resource was written after its last reconcile ended in a problem.
+func (m *Memory) isAfterProblem(o client.Object) bool {
+	if m == nil {
+		return false
+	}
+	last := m.blockedVersion.Load()
+	if last == nil {
+		return false
+	}
+	order, err := resourceversion.CompareResourceVersion(o.GetResourceVersion(), *last)
+	return err == nil && order > 0
 }

@@ -32,6 +32,8 @@ type Memory struct {
 
 	// inputChanged is set by the watches, at any time, and cleared when a reconcile begins.
 	inputChanged atomic.Bool
+	// blockedVersion is the resource version with which the last reconcile ended in a problem. It is nil during a reconcile.
+	blockedVersion atomic.Pointer[string]
 
 	backoff backoff
 

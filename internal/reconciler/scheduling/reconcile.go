@@ -128,6 +128,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 
 	memory := r.kind.memoryOf(mg, r.options)
 	state.inputChanged = memory.inputChanged.Swap(false)
+	memory.blockedVersion.Store(nil)
 	state.held = memory.backoff.problem.heldFinding(state)
 
 	r.options.Gateways.BeginRead(r.kind.subscriber(req.NamespacedName))
@@ -137,10 +138,13 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 		memory.backoff.problem.finding = ""
 		return reconcile.Result{}, err
 	}
-	if !state.isBlocked(mg) {
+	if state.isBlocked(mg) {
+		memory.blockedVersion.Store(new(latest(mg, state).GetResourceVersion()))
+		if gw, err := gatewayFor(ctx, r.options.Gateways, mg); err == nil {
+			state.obstacles = append(state.obstacles, gw.AsObstacle())
+		}
+	} else {
 		state.obstacles = nil
-	} else if gw, err := gatewayFor(ctx, r.options.Gateways, mg); err == nil {
-		state.obstacles = append(state.obstacles, gw.AsObstacle())
 	}
 	// A write that was held back still has the obstacles of its last refusal.
 	if !state.heldBack {
