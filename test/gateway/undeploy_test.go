@@ -71,10 +71,11 @@ func TestUndeployBesideMissingSecret(t *testing.T) {
 	for _, u := range closing {
 		w.awaitApplied(u, corev1.ConditionFalse)
 	}
-	r := w.settledRouter()
-	for _, u := range closing {
-		if got := u.call(r).Status; got != http.StatusNotFound {
-			t.Errorf("a call to the undeployed %T gets %d, want 404", u.mg, got)
+	for _, r := range w.settledRouters() {
+		for _, u := range closing {
+			if got := u.call(r).Status; got != http.StatusNotFound {
+				t.Errorf("a call to the undeployed %T gets %d, want 404", u.mg, got)
+			}
 		}
 	}
 
@@ -142,10 +143,11 @@ func (w *world) wantBackendKey(users []backendUser, want string) {
 	for _, u := range users {
 		w.awaitApplied(u, corev1.ConditionTrue)
 	}
-	r := w.settledRouter()
-	for _, u := range users {
-		if got := u.call(r); got.Status != http.StatusOK || got.UpstreamHeader.Get("X-Backend") != want {
-			w.t.Fatalf("a call to the %T gets %d and sends %v, want 200 and the key %q", u.mg, got.Status, got.UpstreamHeader, want)
+	for _, r := range w.settledRouters() {
+		for _, u := range users {
+			if got := u.call(r); got.Status != http.StatusOK || got.UpstreamHeader.Get("X-Backend") != want {
+				w.t.Fatalf("a call to the %T gets %d and sends %v, want 200 and the key %q", u.mg, got.Status, got.UpstreamHeader, want)
+			}
 		}
 	}
 }
