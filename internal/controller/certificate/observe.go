@@ -125,7 +125,7 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 
 // planWrites decides on the writes for a resource whose source is usable.
 func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bundles []gateway.Certificate) (_ managed.ExternalObservation, err error) {
-	if f, err = e.observeRetirement(ctx, mg, f); err != nil {
+	if f, err = e.observeRetirement(ctx, f); err != nil {
 		return managed.ExternalObservation{}, err
 	}
 	e.choose(f, f.decide(e.Policies.ShouldUpdate()))

@@ -110,7 +110,7 @@ func (r *retirement) end() { *r = retirement{} }
 func (f facts) isRetiring() bool { return f.mayBeNamed && len(f.superseded()) > 0 }
 
 // observeRetirement sets f.retired if the superseded bundles may be deleted now.
-func (e *external) observeRetirement(ctx context.Context, mg certificate, f facts) (facts, error) {
+func (e *external) observeRetirement(ctx context.Context, f facts) (facts, error) {
 	former := f.superseded()
 	if len(former) == 0 || !e.Policies.ShouldUpdate() {
 		e.retirement.end()

@@ -172,7 +172,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, e.DeleteAll(ctx, o.strays.leftovers)
 	}
 	d := e.observation.remove
-	err := e.DeleteSubscription(ctx, d.id)
+	err := e.records.DeleteSubscription(ctx, d.id)
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
 	}

@@ -91,6 +91,6 @@ func (e *external) checkRandomToken(ctx context.Context, in spec.Inputs) (err er
 		e.Recorder.Event(e.CR, event.Warning("StaleAtRouter", errors.Errorf(
 			"a router may still accept the token of the deleted subscription %q, because a request got no response, and spec.managementPolicies or the gateway forbids a token check; change any subscription or plan of that gateway", q.SubscriptionID)))
 	}
-	e.NoteWrite(ctx, nil)
+	e.records.NoteWrite(ctx, nil)
 	return err
 }

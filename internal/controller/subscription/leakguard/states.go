@@ -191,7 +191,7 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 // DeleteRevived deletes the subscriptions that FindRevived has found.
 func (g *Guard) DeleteRevived(ctx context.Context) error {
 	for _, id := range g.found.Revived {
-		if err := g.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
+		if err := g.records.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
 			return err
 		}
 		g.Recorder.Event(g.CR, event.Warning("Replaced", errors.Errorf("deleted the replaced subscription %q again: it was back at the gateway, and may have had a leaked token", id)))

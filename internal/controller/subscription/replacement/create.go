@@ -198,7 +198,7 @@ func (r *Replacer) deleteAndCreate(ctx context.Context, step Step) error {
 	if err := r.records.StoreCreate(ctx, step.Inputs); err != nil {
 		return err
 	}
-	if err := r.DeleteSubscription(ctx, step.Baseline.ID); err != nil && !gateway.IsNotFound(err) {
+	if err := r.records.DeleteSubscription(ctx, step.Baseline.ID); err != nil && !gateway.IsNotFound(err) {
 		if gateway.MayHaveBeenApplied(err) {
 			r.tokens.NoteInDoubt(err)
 			return err

@@ -210,7 +210,7 @@ func (r *Replacer) deleteSecond(ctx context.Context, step Step) error {
 	if second == nil {
 		return nil
 	}
-	if err := r.DeleteSubscription(ctx, second.ID); err != nil && !gateway.IsNotFound(err) {
+	if err := r.records.DeleteSubscription(ctx, second.ID); err != nil && !gateway.IsNotFound(err) {
 		return err
 	}
 	if r.CR.Status.Replacement.Phase == v1alpha1.ReplacementRetiring {

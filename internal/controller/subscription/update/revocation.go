@@ -93,7 +93,7 @@ func (u *Updater) Put(ctx context.Context, id string, body gateway.SubscriptionU
 	u.beforeStatus(id, body.Status)
 	u.memory.statuses.noteSent(body.Status)
 	after, err := u.Gateway.UpdateSubscription(ctx, id, body)
-	u.NoteWrite(ctx, err)
+	u.records.NoteWrite(ctx, err)
 	if err == nil && activates && id == u.memory.withdrawal.id {
 		u.memory.withdrawal = withdrawalMemory{}
 	}

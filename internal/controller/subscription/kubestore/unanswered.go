@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package remote
+package kubestore
 
 import (
 	"context"
@@ -36,23 +36,23 @@ const (
 // an unanswered one, because its event has each replica load all subscriptions from the database again.
 //
 // https://github.com/wso2/api-platform/blob/gateway/v1.2.0/gateway/gateway-controller/pkg/eventlistener/subscription_processor.go
-func (e *Env) NoteWrite(ctx context.Context, err error) {
-	switch status := &e.CR.Status; {
+func (w Writer) NoteWrite(ctx context.Context, err error) {
+	switch status := &w.CR.Status; {
 	case err == nil && status.UnansweredWrite:
 		status.UnansweredWrite = false
-		scheduling.ReconcileAt(ctx, e.Now().Add(answeredPause))
+		scheduling.ReconcileAt(ctx, w.Now().Add(answeredPause))
 	case gateway.MayLackEvent(err) && !status.UnansweredWrite:
 		status.UnansweredWrite = true
 		// An edit during the request would make the reconcile's own write of status fail.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storePatience)
 		defer cancel()
-		_ = persist.StoreUnansweredWrite(ctx, e.Kube, e.CR) // If this fails, the reconcile's update of status stores it.
+		_ = persist.StoreUnansweredWrite(ctx, w.Kube, w.CR) // If this fails, the reconcile's update of status stores it.
 	}
 }
 
-// DeleteSubscription deletes a subscription that may grant access.
-func (e *Env) DeleteSubscription(ctx context.Context, id string) error {
-	err := e.Gateway.DeleteSubscription(ctx, id)
-	e.NoteWrite(ctx, err)
+// DeleteSubscription deletes a subscription that may grant access, and notes the result.
+func (w Writer) DeleteSubscription(ctx context.Context, id string) error {
+	err := w.Gateway.DeleteSubscription(ctx, id)
+	w.NoteWrite(ctx, err)
 	return err
 }
