@@ -132,6 +132,7 @@ func TestShortLives(t *testing.T) {
 		"RestoreAfterWipe":                    {setup{Keys: true}, []string{"wipe the gateway", "back up", report, "suspend or resume", "restore"}},
 		"LeakedKeyComesBackDuringAProblem":    {setup{Keys: true, Own: true}, []string{"report the first value", "idle", "restore the gateway"}},
 		"LeakedKeyComesBackWithoutDelete":     {setup{Keys: true, Own: true}, []string{report, "forbid Delete", "restore the gateway"}},
+		"ReportWithTheOldTokenRestored":       {setup{Overlap: true}, []string{"rotate", "restore the Secrets", "suspend or resume", unrelated}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {

@@ -128,6 +128,13 @@ func (f facts) mayServe(c secrets.Candidate) bool {
 	return c.Owned != verdict.Lacks
 }
 
+// canSendSpec reports whether the spec's token can go to the subscription that should have the published token.
+func (f facts) canSendSpec() bool {
+	// A restored Secret may have the old token of an overlap. The gateway refuses one token in two subscriptions.
+	taken := f.Generated && token.PublishedInSecond(f.Phase) && f.Spec.Owned == verdict.Has
+	return f.Spec.Value != "" && !f.leaked(f.Spec) && !taken
+}
+
 // decide closes the subscriptions that have a leaked token.
 func decide(f facts) (r Response) {
 	inSecond := token.PublishedInSecond(f.Phase)

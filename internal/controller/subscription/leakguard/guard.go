@@ -150,8 +150,8 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 		// The spec's token may count as applied since a takeover, and has to be sent after all.
 		g.tokens.CheckAgain()
 	}
-	// Generate a token only if the Secret's token has leaked or is missing. A good token is sent again instead.
-	in.RotationDue = s.Replaces && (in.TokenLeaked || f.Spec.Value == "")
+	// A good token is sent again, instead of generating another.
+	in.RotationDue = s.Replaces && !f.canSendSpec()
 	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
 
 	in = g.resumeImport(ctx, in, o.Owned)
