@@ -44,7 +44,9 @@ func (u *Updater) ReportDrift(c Change) {
 func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
 	last := u.CR.Status.AtProvider.Token
 	restored := c.Token.State == token.Unknown && (last == nil || last.UID != c.Token.Version.UID)
-	unsure := restored || u.HistoryOf(&c.Live).Changed()
+	// A subscription that was taken over keeps its own token until the spec has a token to send.
+	neverSent := c.Token.State == token.Missing && u.tokens.LastApplied(c.Inputs, &c.Live) == nil
+	unsure := restored || neverSent || u.HistoryOf(&c.Live).Changed()
 	changed := c.Token.State == token.Changed
 	if u.Gateway.UpdatesOnlyStatus() || connectionsecret.Name(u.CR) == "" || !unsure && !changed {
 		return nil
