@@ -42,6 +42,7 @@ type Command struct {
 	connect.Flags `embed:""`
 
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
+	Strict bool     `help:"Exit with 1 for notes too."`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
 	Skip   []string `enum:"resources,access,owners,policies,contexts,startup,capacity,expiry,plans,fields,permissions,approvals" help:"Checks to leave out: resources, access, owners, policies, contexts, startup, capacity, expiry, plans, fields, permissions or approvals." placeholder:"CHECK"`
 }
@@ -50,7 +51,7 @@ type Command struct {
 func (*Command) Help() string {
 	return `The report begins with the resources that fail, grouped by cause. That part needs no gateway login. It covers the namespace of -n. Without -n, it covers all namespaces, or that of the context if you may not list all.
 
-The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. Checks that need a cluster or a role that you lack are listed, and do not change the exit code. A run without --provider-config and --endpoint can pass without a gateway login, so name the gateway in CI.
+The exit code is 0 without findings, 1 with findings, and 2 if the gateway cannot be read. A note is about something that may be intended, and counts only with --strict. Checks that need a cluster or a role that you lack are listed, and do not change the exit code. A run without --provider-config and --endpoint can pass without a gateway login, so name the gateway in CI.
 
 Examples:
 
@@ -90,7 +91,7 @@ type facts struct {
 
 // Run checks the cluster's resources, and then the gateway.
 func (c *Command) Run(ctx context.Context, env *command.Env) error {
-	r := &Report{Findings: []Finding{}, NotChecked: []Gap{}}
+	r := &Report{Findings: []Finding{}, Notes: []Finding{}, NotChecked: []Gap{}}
 	gw, noGateway := c.Gateway(ctx, env)
 	readCluster := c.checkCluster(ctx, env, gw, r)
 	// A run that names a gateway must check it. Otherwise a CI gate would pass once it loses the login.
@@ -115,7 +116,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		return err
 	case r.failed:
 		return command.ErrReported
-	case len(r.Findings) > 0:
+	case len(r.Findings) > 0, c.Strict && len(r.Notes) > 0:
 		return command.ErrFindings
 	}
 	return nil

@@ -20,6 +20,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -75,7 +76,7 @@ func (f *fixture) addAPI(handle, context string, more fields) {
 	f.do(http.MethodPost, "/rest-apis", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi", "metadata": fields{"name": handle}, "spec": spec})
 }
 
-// check runs doctor, and returns one line for each finding and gap.
+// check runs doctor, and returns one line for each finding, note and gap.
 func (f *fixture) check(code int, args ...string) (about Gateway, lines []string) {
 	f.Helper()
 	f.gw.ResetJournal()
@@ -90,7 +91,7 @@ func (f *fixture) check(code int, args ...string) (about Gateway, lines []string
 		}
 		return text
 	}
-	for _, finding := range r.Findings {
+	for _, finding := range slices.Concat(r.Findings, r.Notes) {
 		if lines = append(lines, finding.Check+" "+string(finding.Severity)+names(finding.Objects)); finding.Remedy == "" {
 			f.Errorf("%+v has no remedy", finding)
 		}

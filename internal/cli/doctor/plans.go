@@ -50,6 +50,6 @@ func checkPlans(out findings, f *facts) {
 		}
 		stranded = append(stranded, o)
 	}
-	out.group(Warning, "active subscriptions whose plan takes no new subscriptions",
+	out.group(Note, "active subscriptions whose plan takes no new subscriptions",
 		"Move them to another plan, or open their plan again. Until then, "+convert.ClosedPlanEffects+".", stranded)
 }

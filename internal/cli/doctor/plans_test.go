@@ -18,8 +18,10 @@ package doctor
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -38,7 +40,13 @@ func TestClosedPlans(t *testing.T) {
 		}
 	}
 	f.gw.AddSubscription(emulator.Subscription{APIID: "books"}, "SECRET-without-plan")
-	_, lines := f.check(1, "--skip", "policies,owners,expiry")
-	f.want(lines, "plans warning books-Inactive books-Unlisted music-Inactive")
-	f.check(0, "--skip", "policies,owners,expiry,plans")
+	_, lines := f.check(0, "--skip", "policies,owners,expiry")
+	f.want(lines, "plans note books-Inactive books-Unlisted music-Inactive")
+	f.check(1, "--skip", "policies,owners,expiry", "--strict")
+	f.check(0, "--skip", "policies,owners,expiry,plans", "--strict")
+
+	text := clitest.Run[Command](t, f.Options, "--endpoint", f.gw.URL()).Stdout
+	if finding := strings.LastIndex(text, "Error ["); finding < 0 || strings.Index(text, "Note [plans]: ") < finding {
+		t.Errorf("the note does not follow the findings:\n%s", text)
+	}
 }

@@ -32,8 +32,10 @@ import (
 
 // A Report is the output of -o json.
 type Report struct {
-	Gateway    Gateway   `json:"gateway"`
-	Findings   []Finding `json:"findings"`
+	Gateway  Gateway   `json:"gateway"`
+	Findings []Finding `json:"findings"`
+	// Notes have a list of their own, because scripts count the findings.
+	Notes      []Finding `json:"notes"`
 	NotChecked []Gap     `json:"notChecked"`
 
 	// failed is true if the gateway did not respond to a request that the user may send.
@@ -57,6 +59,8 @@ type Severity string
 const (
 	Error   Severity = "error"
 	Warning Severity = "warning"
+	// Note is for something that may be intended. It changes the exit code only with --strict.
+	Note Severity = "note"
 )
 
 // A Finding is one sort of problem, with all objects that have it.
@@ -95,7 +99,11 @@ type findings struct {
 }
 
 func (f findings) add(s Severity, problem, remedy string, objects []Object) {
-	f.report.Findings = append(f.report.Findings, Finding{Check: f.check, Severity: s, Problem: problem, Remedy: remedy, Objects: objects})
+	list := &f.report.Findings
+	if s == Note {
+		list = &f.report.Notes
+	}
+	*list = append(*list, Finding{Check: f.check, Severity: s, Problem: problem, Remedy: remedy, Objects: objects})
 }
 
 // group adds a finding unless no object has the problem.
@@ -158,11 +166,9 @@ func (r *Report) writeText(w io.Writer, colors terminal.Colors) {
 	if len(r.Findings) == 0 {
 		fmt.Fprintln(w, "\n"+colors.Green("No findings."))
 	}
-	for _, f := range r.Findings {
-		label, count := colors.Yellow("Warning"), ""
-		if f.Severity == Error {
-			label = colors.Red("Error")
-		}
+	labels := map[Severity]string{Error: colors.Red("Error"), Warning: colors.Yellow("Warning"), Note: colors.Bold("Note")}
+	for _, f := range slices.Concat(r.Findings, r.Notes) {
+		label, count := labels[f.Severity], ""
 		if len(f.Objects) > 0 {
 			count = fmt.Sprintf(" (%d)", len(f.Objects))
 		}
