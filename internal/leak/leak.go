@@ -136,6 +136,16 @@ func (r Record) Revive() {
 	}
 }
 
+// ReopenUnlocated reopens the leaks whose values may have been another subscription's. They stay confirmed, so
+// that they end no value of the resource.
+func (r Record) ReopenUnlocated() {
+	for i, l := range r {
+		if l.State == v1alpha1.LeakRemoved && l.Confirmed && !l.Located {
+			r[i].State, r[i].RemovedBefore = v1alpha1.LeakReported, true
+		}
+	}
+}
+
 // ReopenUnconfirmed reopens the leaks whose state Removed is to be proved again. The release 072bba6 stored
 // that state without proof.
 func (r Record) ReopenUnconfirmed() {

@@ -133,6 +133,7 @@ func TestShortLives(t *testing.T) {
 		"LeakedKeyComesBackDuringAProblem":    {setup{Keys: true, Own: true}, []string{"report the first value", "idle", "restore the gateway"}},
 		"LeakedKeyComesBackWithoutDelete":     {setup{Keys: true, Own: true}, []string{report, "forbid Delete", "restore the gateway"}},
 		"ReportWithTheOldTokenRestored":       {setup{Overlap: true}, []string{"rotate", "restore the Secrets", "suspend or resume", unrelated}},
+		"UnownedHolderComesBack":              {setup{Own: true}, []string{"add an unowned subscription", "choose a taken value", "back up", report, "restore the gateway while the provider is down"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {

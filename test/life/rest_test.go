@@ -17,13 +17,17 @@ limitations under the License.
 package life
 
 import (
+	"fmt"
 	"slices"
 	"strings"
+	"testing"
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -122,4 +126,19 @@ func (w *world) deleteTokenChecks(c *consumer) {
 			w.Gateway.DeleteSubscription(s.ID)
 		}
 	}
+}
+
+// The provider must know its own update. If it blamed another client, it would hold back the next repair for ten minutes.
+func TestPlanChangeInASecondOverlap(t *testing.T) {
+	spectest.Runs(t, 3)
+	rapid.Check(t, func(t *rapid.T) {
+		w := newWorld(t, setup{Overlap: true})
+		for _, step := range []string{"rotate", "rotate", "change plan"} {
+			steps[step](w)
+			w.judge()
+		}
+		if events := fmt.Sprint(w.Events.All()); strings.Contains(events, "Rewritten") {
+			t.Errorf("another client is blamed: %s", events)
+		}
+	})
 }

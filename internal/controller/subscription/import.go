@@ -66,6 +66,8 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 	case err != nil:
 		return nil, err
 	case !exists:
+		// Status may describe this subscription, from the time when the resource only observed it.
+		kubestore.ReportMissing(e.CR, e.CR.Status.AtProvider.ID == id)
 		return nil, e.refuseMistyped(ctx, in, id)
 	case pending && in.Attempt.RequestedID == id && mayCreate:
 		return nil, nil

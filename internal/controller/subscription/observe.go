@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // loadInputs loads the records, and drops the state that an earlier reconcile has outdated.
@@ -156,7 +157,10 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 
 // observeExisting runs the phases for an owned subscription that exists.
 func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (o *observation, err error) {
-	e.owners.ReportUnowned(live)
+	if e.owners.ReportUnowned(live) {
+		// A restore of the gateway may have brought back a subscription that a user had deleted to end a leak.
+		leak.Record(e.CR.Status.Leaks).ReopenUnlocated()
+	}
 	in.Immutable = checkImmutable(e.CR, in.Baseline, in.Desired, live)
 	e.memory.hadSubscription = true
 	e.updater.NoteStatus(in.Desired, live)

@@ -148,13 +148,14 @@ func shownID(g *connection.Gateway, id string) string {
 	return fmt.Sprintf("%.*s", min(8, len(id)/2), id) + ellipsis
 }
 
-// ReportUnowned updates status.unownedIds, and warns of an ID that is new there.
-func (j *Judge) ReportUnowned(live *gateway.Subscription) {
+// ReportUnowned updates status.unownedIds, and warns of an ID that is new there. It reports whether there is one.
+func (j *Judge) ReportUnowned(live *gateway.Subscription) (isNew bool) {
 	was, of := j.CR.Status.UnownedIDs, connection.ConsumerOf(live)
 	j.CR.Status.UnownedIDs = unownedBeside(j.Gateway, j.CR, of, live.ID)
-	if slices.ContainsFunc(j.CR.Status.UnownedIDs, func(id string) bool { return !slices.Contains(was, id) }) {
+	if isNew = slices.ContainsFunc(j.CR.Status.UnownedIDs, func(id string) bool { return !slices.Contains(was, id) }); isNew {
 		j.Recorder.Event(j.CR, event.Warning("UnownedSubscription", errors.New(describeUnowned(of.ApplicationID, j.CR.Status.UnownedIDs))))
 	}
+	return isNew
 }
 
 // ReportLeftBehind warns that the application keeps its access although this resource is deleted.

@@ -103,6 +103,9 @@ func (r *Replacer) putPlans(ctx context.Context, step Step) error {
 			continue
 		}
 		after, err := r.updater.Put(ctx, s.ID, gateway.SubscriptionUpdate{Plan: gateway.SetPlan(step.Desired.Plan.ID)})
+		if s.ID == step.Live.ID {
+			r.updater.ExpectUpdatedAt(s, err)
+		}
 		if err != nil {
 			return err
 		}
