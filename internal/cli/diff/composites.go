@@ -46,8 +46,8 @@ type composite struct {
 	object, stored fields
 	// indirect is true for a composite that the files neither have nor remove.
 	indirect bool
-	// unknown has a note for each value that a deployment tool has yet to replace.
-	unknown []string
+	// unknowns are the values that a deployment tool has yet to replace.
+	unknowns unknowns
 	// keepsGrant is true if the files remove something that gives access, and another field manager keeps it.
 	keepsGrant bool
 	// parts are the composed resources by their names in the composition.
@@ -219,8 +219,8 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 		stored = &unstructured.Unstructured{Object: c.stored}
 	}
 	c.object = m.doc.Object()
-	unknown, open := resolveFields(m, c.object, stored)
-	if c.unknown = unknown.notes; stored != nil {
+	unknown, open := resolveFields(ctx, schema.OfComposite(c.name.group, c.Kind), m, c.object, stored)
+	if c.unknowns = unknown; stored != nil {
 		if applyKeepsFields(stored, c.object, func(o fields) { schema.OfComposite(c.name.group, c.Kind).Admit(ctx, o) }) {
 			p.env.Log.Warnf(keptByApply, c.name)
 		}
@@ -240,8 +240,10 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 			p.env.Log.Errorf("%s", m.doc.Errorf(problem.Field, "%s would not be admitted: %s", c.name, problem))
 		}
 	}
-	if unknown.open || c.Action == Unknown {
-		c.Action, c.Notes = Unknown, append(c.unknown, errOpaque.Error())
+	// The function only hands forProvider on. Any other field can decide which resources it composes.
+	decidesParts := func(path string) bool { return affectsGateway(path) && !strings.Contains(path, ".forProvider.") }
+	if slices.ContainsFunc(open, decidesParts) || c.Action == Unknown {
+		c.Action, c.Notes = Unknown, append(unknown.notes, errOpaque.Error())
 	}
 	return admitted
 }

@@ -27,7 +27,8 @@ limitations under the License.
 //   - deletions.go predicts the pruned resources' deletes, and hide.go shows them to the others.
 //   - overlay.go is the cluster in memory, and snapshot.go the gateway with each response read once.
 //   - groups.go tells our objects from others.
-//   - placeholders.go finds the values that a deployment tool replaces, and pending.go keeps them unknown.
+//   - placeholders.go finds the values that a deployment tool replaces, madeup.go stands in for them, and
+//     pending.go keeps them unknown.
 //   - configs.go connects the controllers to their gateways, and sites.go has what is known of each.
 //   - preview.go calls the controllers of kinds.go until no further write succeeds, and outcome.go reads their plans.
 //   - vetoes.go gives the controllers the products, and leaks.go shows how a leak ends.

@@ -189,9 +189,13 @@ func TestUnknownValues(t *testing.T) {
 			"InANumber":    {edits: []string{"Count: 9", `Count: "${LIMIT}"`}, want: want{"SubscriptionPlan/gold": "unknown: throttleLimitCount"}},
 			"InALabel":     {edits: []string{"{name: gold}", `{name: gold, labels: {env: "${ENV}"}}`}},
 			"BesideAnEdit": {edits: []string{"books.example.org", "${HOST}", "/items", "/all"}, want: want{"RestApi/books": "update operations[0].path: unknown"}},
+			"InAChoice": {
+				more: resourceYAML("SubscriptionPlan", "new", "", `forProvider: {planName: New, status: "${STATUS}"}`),
+				want: want{"SubscriptionPlan/new": "create: status"},
+			},
 			"NotAdmitted": {
-				more: resourceYAML("SubscriptionPlan", "new", "", `forProvider: {planName: New, status: "${STATUS}"}`) + subscriptionYAML("apiId: books, subscriptionPlanIdRef: {name: new}"),
-				want: want{"SubscriptionPlan/new": "unknown: status", "Subscription/new": "unknown"},
+				more: resourceYAML("SubscriptionPlan", "new", "", `forProvider: {planName: New, throttleLimitCount: 1, throttleLimitUnit: "${UNIT}"}`) + subscriptionYAML("apiId: books, subscriptionPlanIdRef: {name: new}"),
+				want: want{"SubscriptionPlan/new": "unknown: throttleLimitUnit", "Subscription/new": "unknown"},
 			},
 		})
 	}

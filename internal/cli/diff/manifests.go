@@ -220,7 +220,7 @@ func (p *preview) readsUnknown(mg managedResource) bool {
 func (p *preview) applyResource(ctx context.Context, m manifest) {
 	object := m.doc.Object()
 	stored := p.storedResource(fullName{v1alpha1.Group, m.objectName})
-	unknown, open := resolveFields(m, object, stored)
+	unknown, open := resolveFields(ctx, schema.Of(m.kind), m, object, stored)
 	if stored != nil {
 		if applyKeepsFields(stored, object, func(o fields) { schema.Admit(ctx, o) }) {
 			p.env.Log.Warnf(keptByApply, m.kind+" "+m.key.String())

@@ -130,7 +130,9 @@ func (p *preview) addPart(c *composite, part *part) {
 		r.note("the name belongs to " + part.taken + "; rename one of the two")
 		p.others = append(p.others, r)
 	case part.desired != nil && len(part.problems) > 0:
-		r.Action = Refused
+		if r.Action = Refused; c.unknowns.open {
+			r.Action = Unknown
+		}
 		r.note("it would not be admitted: " + strings.Join(part.problems, "; "))
 		p.others = append(p.others, r)
 	case part.mg == nil && part.stored != nil:
@@ -138,7 +140,10 @@ func (p *preview) addPart(c *composite, part *part) {
 		it.Pruned, it.ComposedBy = true, r.ComposedBy
 	case part.mg != nil && (!c.indirect || part.isEdited()):
 		p.overlay.put(part.mg)
-		p.add(part.name.objectName, part.mg, part.stored).ComposedBy = r.ComposedBy
+		it := p.add(part.name.objectName, part.mg, part.stored)
+		if it.ComposedBy = r.ComposedBy; c.unknowns.open && part.isEdited() {
+			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, open: true, madeUp: c.unknowns.madeUp}
+		}
 	}
 }
 

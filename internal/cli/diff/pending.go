@@ -54,6 +54,7 @@ type unknowns struct {
 	standIn bool
 	// open is true if the spec still has placeholders, and opaque if it cannot be admitted with them.
 	open, opaque bool
+	madeUp       madeUpValues
 }
 
 // applySource records a Secret or ConfigMap that a controller makes of another object. The target of a
@@ -190,7 +191,7 @@ func (p *preview) lacksValue(ctx context.Context, ref valueRef, stays bool) bool
 
 // resolveFields gives a resource's placeholders their values in the cluster, where they have any. It
 // returns the paths of the others.
-func resolveFields(m manifest, object fields, stored client.Object) (u unknowns, open []string) {
+func resolveFields(ctx context.Context, kind *schema.Kind, m manifest, object fields, stored client.Object) (u unknowns, open []string) {
 	delete(object, "sops")
 	r := resolver{pattern: placeholdersOf(m.doc)}
 	if r.resolve("", object, nil); len(r.open) > 0 && stored != nil {
@@ -205,13 +206,18 @@ func resolveFields(m manifest, object fields, stored client.Object) (u unknowns,
 		if label, ok := strings.CutPrefix(path, "metadata.labels."); ok && slices.Contains(r.open, path) {
 			unstructured.RemoveNestedField(object, "metadata", "labels", label)
 		}
-		// Labels and other tools' annotations do not reach the gateway.
-		if strings.HasPrefix(path, "spec.") || strings.HasPrefix(path, "metadata.name") || strings.Contains(path, "crossplane.io/") {
+		if affectsGateway(path) {
 			u.notes = append(u.notes, path+" "+notReplaced+", so its value is unknown")
 			u.open = u.open || slices.Contains(r.open, path)
 		}
 	}
+	u.madeUp = makeUpValues(ctx, kind, object, r.pattern, r.open)
 	return u, r.open
+}
+
+// affectsGateway is false for labels and other tools' annotations.
+func affectsGateway(path string) bool {
+	return strings.HasPrefix(path, "spec.") || strings.HasPrefix(path, "metadata.name") || strings.Contains(path, "crossplane.io/")
 }
 
 // isAboutAny reports whether a problem is at one of the paths, or in a rule above one.
@@ -235,7 +241,7 @@ func (p *preview) admitUnknowns(it *item) {
 	if len(u.notes) == 0 {
 		return
 	}
-	if u.standIn {
+	if u.madeUp.restore(it.Changes); u.standIn {
 		it.Changes = slices.DeleteFunc(it.Changes, func(c Change) bool { return c.secret })
 	}
 	_, isCertificate := it.mg.(*v1alpha1.Certificate)

@@ -108,7 +108,7 @@ func (c *composite) decide(parts []*Result) {
 			c.note(now.message)
 		}
 	}
-	if c.Notes = slices.Concat(c.unknown, c.Notes); len(c.unknown) > 0 && c.Action == Unchanged {
+	if c.Notes = slices.Concat(c.unknowns.notes, c.Notes); len(c.unknowns.notes) > 0 && c.Action == Unchanged {
 		c.Action = Unknown
 	}
 }
