@@ -22,6 +22,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // An APIKeyCall says how to call a parent with a key. A field is empty if it is unknown, and Header also
@@ -66,7 +67,9 @@ func readKeyParent(spec []byte) (_ APIKeyCall, asksForKey bool) {
 	for _, o := range slices.Concat(s.Operations, s.A2A.OperationConfigs.Operations) {
 		policies = append(policies, o.Policies...)
 	}
-	c := APIKeyCall{Path: literalOnly("/" + strings.TrimPrefix(strings.ReplaceAll(s.Context, "$version", s.Version), "/"))}
+	// An undeployed GraphQL API has a secret prefix in its context, which its summary leaves out.
+	path := gateway.GraphQLAPISpec{Context: s.Context, Version: s.Version}.Summary().ResolvedContext()
+	c := APIKeyCall{Path: literalOnly("/" + strings.TrimPrefix(path, "/"))}
 	i := slices.IndexFunc(policies, func(p keyPolicy) bool { return p.Name == "api-key-auth" })
 	if i < 0 {
 		return c, false
