@@ -53,7 +53,7 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	switch {
 	case done && !failed:
 		return nil
-	case applied.Status == corev1.ConditionFalse && !IsWait(applied.Reason) && (mustEndAccess || mayWrite(mg)):
+	case applied.Status == corev1.ConditionFalse && !IsWait(applied.Reason):
 		return stalled(applied.Reason, applied.Message)
 	case ended && !failed && withdrawal != "":
 		return decideEndingKey(mg, applied)

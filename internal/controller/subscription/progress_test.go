@@ -346,3 +346,24 @@ func TestStatusShowsPlanAndIssueTime(t *testing.T) {
 		t.Errorf("the token was issued at %s, and status says %s", created.TokenIssuedAt, got)
 	}
 }
+
+// contract: A17
+func TestObserverOfAnUnknownIDFails(t *testing.T) {
+	w := newUnrecordedWorld(t, policies(xpv2.ManagementActionObserve), annotated(meta.AnnotationKeyExternalName, "mistyped"))
+	w.h.WantKStatus(w.h.Run(clientKey("a")).Stored, kstatus.InProgressStatus)
+	w.h.Advance(progress.GracePeriod)
+	w.h.WantKStatus(w.h.Run(clientKey("a")).Stored, kstatus.FailedStatus)
+}
+
+func TestObservedSubscriptionIsGoneBeforeItsImport(t *testing.T) {
+	w := newUnrecordedWorld(t, application("app"), policies(xpv2.ManagementActionObserve))
+	id := w.byHand(byHandLike(secretToken, "app", ""))
+	w.edit("a", annotated(meta.AnnotationKeyExternalName, id))
+	w.h.Run(clientKey("a"))
+	w.Gateway.DeleteSubscription(id)
+	// The missing plan keeps the subscription from being created.
+	w.edit("a", policies(xpv2.ManagementActionAll), planName("Tin"))
+	if at := w.h.Run(clientKey("a")).Stored.Status.AtProvider; at.ID != id || !at.Missing {
+		t.Errorf("status does not say that the subscription is gone: %+v", at)
+	}
+}
