@@ -60,13 +60,43 @@ const NoPolicyVersion = "no version"
 func ChecksSubscriptions(s gateway.RestAPISpec) (everyOperation, everyCall bool) {
 	everyCall = true
 	for _, o := range s.Served() {
-		o.Policies = slices.DeleteFunc(slices.Clone(o.Policies), func(p gateway.Policy) bool { return p.Name != subscriptionPolicy })
-		if len(o.Policies) == 0 {
+		g := subscriptionGuardOf(o)
+		if len(g) == 0 {
 			return false, false
 		}
-		everyCall = everyCall && slices.Contains(guardOf(o), always)
+		everyCall = everyCall && slices.Contains(g, always)
 	}
 	return true, everyCall
+}
+
+// PublicOperations names the operations that need no subscription, if that looks intended: the API has
+// other operations, and each of them needs a subscription for every call.
+func PublicOperations(s gateway.RestAPISpec) (names []string) {
+	for _, o := range s.Served() {
+		if g := subscriptionGuardOf(o); len(g) == 0 {
+			names = append(names, o.Method+" "+o.Path)
+		} else if !slices.Contains(g, always) {
+			return nil
+		}
+	}
+	if len(names) == len(s.Operations) {
+		return nil
+	}
+	return names
+}
+
+// ListOperations names the first operations in a message.
+func ListOperations(names []string) string {
+	const shown = 5
+	if len(names) > shown {
+		return strings.Join(names[:shown], ", ") + " and more"
+	}
+	return strings.Join(names, ", ")
+}
+
+func subscriptionGuardOf(o gateway.ServedOperation) guard {
+	o.Policies = slices.DeleteFunc(slices.Clone(o.Policies), func(p gateway.Policy) bool { return p.Name != subscriptionPolicy })
+	return guardOf(o)
 }
 
 // gatewayDefault stands for the gateway's default host.

@@ -192,6 +192,10 @@ func (c productFacts) ignoredSuspension(api string) string {
 	if restAPI == nil {
 		return ""
 	}
+	if public, _, _ := unstructured.NestedStringSlice(restAPI.Object.Object, "status", "atProvider", "publicOperations"); len(public) > 0 {
+		// The suspension keeps the team out of all operations that need a token. A warning would fail access deny.
+		return ""
+	}
 	switch v1alpha1.SubscriptionValidation(text(restAPI.Object.Object, "status", "atProvider", "subscriptionValidation")) {
 	case v1alpha1.SubscriptionValidationConditional:
 		return fmt.Sprintf("calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; ask the administrator to remove the condition", api)

@@ -114,15 +114,12 @@ func TestRoster(t *testing.T) {
 // contract: R12
 func TestRosterWarnsOfAnOpenAPI(t *testing.T) {
 	holder := composedBy(t, teamCase{}, `status: {atProvider: {status: INACTIVE}}`)
-	for validation, want := range map[v1alpha1.SubscriptionValidation]string{
-		v1alpha1.SubscriptionValidationEnforced:    "",
-		v1alpha1.SubscriptionValidationConditional: `calls to API "v1" still pass if`,
-		v1alpha1.SubscriptionValidationMissing:     `calls to API "v1" still pass, because`,
+	for status, want := range map[string]string{
+		"{subscriptionValidation: Enforced}":                                 "",
+		"{subscriptionValidation: Conditional}":                              `calls to API "v1" still pass if`,
+		"{subscriptionValidation: Missing}":                                  `calls to API "v1" still pass, because`,
+		"{subscriptionValidation: Missing, publicOperations: [GET /health]}": "",
 	} {
-		status, err := json.Marshal(v1alpha1.RestApiObservation{SubscriptionValidation: validation})
-		if err != nil {
-			t.Fatal(err)
-		}
 		api := testObject{Is: "apiV1", Change: changes(t, fmt.Sprintf(`status: {atProvider: %s}`, status))}
 		rsp := runArgs(t, testArgs{
 			XR: "openProduct", Change: changes(t, denied("bronze")), Observed: map[string]testObserved{prefixAPI + "v1": {testObject: api}},
@@ -130,7 +127,7 @@ func TestRosterWarnsOfAnOpenAPI(t *testing.T) {
 		})
 		got := rosterIn(t, rsp).Accesses[0]
 		if got.State != grant.Inactive || !strings.HasPrefix(got.Warning, want) || (got.Warning == "") != (want == "") {
-			t.Errorf("%s: want the warning %q, got %+v", validation, want, got)
+			t.Errorf("%s: want the warning %q, got %+v", status, want, got)
 		}
 	}
 }

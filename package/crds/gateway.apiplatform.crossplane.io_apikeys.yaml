@@ -667,6 +667,12 @@ spec:
                         resource's own subscriptions or keys has the value. Without
                         this field, the next reconcile checks the state Removed again.
                       type: boolean
+                    issuedAt:
+                      description: When the provider generated the value. Set only
+                        after a move to another gateway, because a former gateway
+                        cannot have a value that is newer than the move.
+                      format: date-time
+                      type: string
                     located:
                       description: True if the resource's own subscription had the
                         token. A token is unique on its API, so no other subscription

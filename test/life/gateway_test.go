@@ -27,6 +27,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -280,25 +281,19 @@ func (w *world) hasUnowned(c *consumer) bool {
 	})
 }
 
-// countUnowned fills status.unownedIds, and wakes the resource. In the manager, that takes the provider config's
-// controller, which a life does not run.
+// countUnowned has status.unownedIds filled. In the manager, that takes the provider config's controller, which
+// a life does not run.
 func (w *world) countUnowned() {
+	if w.Keys {
+		return
+	}
+	var all []*v1alpha1.Subscription
 	for _, c := range w.consumers {
-		cr := asSubscription(w.get(c))
-		if cr == nil || !cr.Status.Deployed || cr.Status.AtProvider.Missing {
-			continue
-		}
-		var ids []string
-		for _, s := range w.unowned(c) {
-			if s.Status == string(v1alpha1.SubscriptionActive) {
-				ids = append(ids, s.ID)
-			}
-		}
-		if !slices.Equal(ids, cr.Status.UnownedIDs) {
-			cr.Status.UnownedIDs = ids
-			w.must(w.Kube.Status().Update(w.t.Context(), cr))
-			w.wake(c)
-			w.catchUp()
-		}
+		all = append(all, asSubscription(w.get(c)))
+	}
+	survey := owner.Survey{Registry: &owner.Registry{}, Now: w.Clock.Now, Resources: slices.Values(all)}
+	w.Pool.SetSubscriptionOwners(survey)
+	if w.Pool.CountUnowned(w.t.Context(), w.Connection().Ref(), nil); len(survey.Outdated(w.Connection())) > 0 {
+		w.catchUp()
 	}
 }

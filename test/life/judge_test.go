@@ -50,6 +50,7 @@ func (w *world) judge() {
 		w.wantTrueStates(c)
 		if w.deleteUnowned(c) {
 			w.catchUp()
+			w.countUnowned()
 			w.wantTrueStates(c)
 		}
 		w.wantLeaksRefused(c)

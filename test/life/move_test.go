@@ -97,6 +97,46 @@ func TestMoves(t *testing.T) {
 			w.patch(c, func(o object) { meta.RemoveAnnotations(o, v1alpha1.AnnotationFormerGateways) })
 			w.wantLeak(c, value, v1alpha1.LeakRemoved)
 		},
+		"LeakOfALaterValue": func(w *world, c *consumer) {
+			w.moveTo(w.anotherGateway())
+			w.deployAPIs()
+			w.catchUp()
+			moved, want := w.reportAndReplace(c), v1alpha1.LeakRemoved
+			if w.Own {
+				want = v1alpha1.LeakReported // The user may have used the value before.
+			}
+			w.wantLeak(c, w.reportAndReplace(c), want)
+			w.wantLeak(c, moved, v1alpha1.LeakReported)
+		},
+		"LaterValueMovesToo": func(w *world, c *consumer) {
+			first := w.Gateway
+			w.moveTo(w.anotherGateway())
+			w.deployAPIs()
+			w.catchUp()
+			w.reportAndReplace(c)
+			w.moveTo(first)
+			w.wantLeak(c, w.reportAndReplace(c), v1alpha1.LeakReported)
+		},
+		"EndedBeforeTheMove": func(w *world, c *consumer) {
+			steps["suspend or resume"](w)
+			w.catchUp()
+			w.moveTo(w.anotherGateway())
+			w.deployAPIs()
+			if w.catchUp(); w.get(c).GetAnnotations()[v1alpha1.AnnotationFormerGateways] != "" {
+				w.fail(c, "a gateway that refuses the value is a former gateway")
+			}
+		},
+		"EndedDuringTheMove": func(w *world, c *consumer) {
+			w.applyAPI(c, obstacles["a pause"])
+			second := w.anotherGateway()
+			w.Use(second)
+			steps["suspend or resume"](w)
+			w.moveTo(second)
+			w.deployAPIs()
+			if w.catchUp(); w.get(c).GetAnnotations()[v1alpha1.AnnotationFormerGateways] == "" {
+				w.fail(c, "a gateway that accepts the value is no former gateway")
+			}
+		},
 		"LeakBeforeTheAPIArrives": func(w *world, c *consumer) {
 			first := w.Gateway
 			w.moveTo(w.anotherGateway())

@@ -404,7 +404,10 @@ func (w *world) fingerprint() string {
 			// The manager's client skips a write that changes only these times, which are from the real clock.
 			all += transitionTime.ReplaceAllString(w.describe(o), "")
 		}
-		all += fmt.Sprint(w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message)
+		v := w.kind.view(o)
+		leaks := v.leaks // fmt prints a time in an unexported field as its address.
+		v.leaks = nil
+		all += fmt.Sprint(v, leaks, o.GetCondition(v1alpha1.TypeApplied).Message)
 	}
 	return all
 }

@@ -36,6 +36,9 @@ const (
 	// AnnotationFormerGateways lists the gateways that a Subscription or ApiKey has left, and that
 	// may still accept its token or key. A user removes it once those gateways no longer do.
 	AnnotationFormerGateways = Group + "/former-gateways"
+	// AnnotationMovedAt records when a resource with former gateways first had its generated token
+	// or key at the present gateway. No former gateway has a value that was generated later.
+	AnnotationMovedAt = Group + "/moved-at"
 	// AnnotationSecrets lists the handles of the gateway secrets that the provider may have
 	// written for a managed resource, from before their creation until after their removal.
 	AnnotationSecrets = Group + "/secrets"

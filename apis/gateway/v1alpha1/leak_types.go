@@ -16,7 +16,10 @@ limitations under the License.
 
 package v1alpha1
 
-import xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+import (
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+)
 
 // AnnotationLeaked reports leaked tokens or keys, on a Subscription, an ApiKey or an APIAccess. It has
 // the SHA-256 of each value, in hex, separated by commas.
@@ -66,4 +69,9 @@ type Leak struct {
 	// has left since then does not have the value.
 	// +optional
 	RemovedBefore bool `json:"removedBefore,omitempty"`
+
+	// When the provider generated the value. Set only after a move to another gateway, because a
+	// former gateway cannot have a value that is newer than the move.
+	// +optional
+	IssuedAt *metav1.Time `json:"issuedAt,omitempty"`
 }

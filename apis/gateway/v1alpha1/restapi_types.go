@@ -534,10 +534,16 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// Which calls the policy subscription-validation checks at the gateway. Enforced means
 	// all calls. Conditional means only those that meet an executionCondition. Missing
 	// means that some or all operations lack the policy. Unless the value is Enforced,
-	// revoking a subscription does not keep its application out. Absent while the API is
-	// undeployed.
+	// revoking a subscription does not keep its application out of every operation. Absent
+	// while the API is undeployed.
 	// +optional
 	SubscriptionValidation SubscriptionValidation `json:"subscriptionValidation,omitempty"`
+
+	// Operations that need no subscription, such as GET /health, if all other operations need
+	// one for every call. At most ten are listed.
+	// +optional
+	// +listType=atomic
+	PublicOperations []string `json:"publicOperations,omitempty"`
 
 	// Header in which the API at the gateway takes a subscription's token. Empty if only the
 	// gateway can tell, as for a template expression.

@@ -251,7 +251,8 @@ type SubscriptionObservation struct {
 	Missing bool `json:"missing,omitempty"`
 
 	// True if the subscription is not ACTIVE, but its API lets some or all calls pass
-	// without a token. Known only for an API that has a RestApi.
+	// without a token. The RestApi's status.atProvider.publicOperations do not count. Known
+	// only for an API that has a RestApi.
 	// +optional
 	UnprotectedAPI bool `json:"unprotectedApi,omitempty"`
 

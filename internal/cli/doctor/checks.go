@@ -157,7 +157,7 @@ func checkPolicies(out findings, f *facts) {
 	for _, s := range f.Subscriptions {
 		subscriptions[s.API]++
 	}
-	var open, conditional, unlimited []Object
+	var open, partly, conditional, unlimited []Object
 	for _, api := range f.APIs {
 		if version := convert.UnknownSubscriptionPolicy(api.Spec); version != "" && isDeployed(api) {
 			unlimited = append(unlimited, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: version})
@@ -170,7 +170,11 @@ func checkPolicies(out findings, f *facts) {
 		if n > 0 {
 			o.Detail = fmt.Sprintf("subscriptions: %d", n)
 		}
+		public := convert.PublicOperations(api.Spec)
 		switch everyOperation, everyCall := convert.ChecksSubscriptions(api.Spec); {
+		case len(public) > 0:
+			o.Detail = convert.ListOperations(public)
+			partly = append(partly, o)
 		case !everyOperation:
 			open = append(open, o)
 		case !everyCall:
@@ -179,6 +183,8 @@ func checkPolicies(out findings, f *facts) {
 	}
 	out.group(Error, "APIs that have subscriptions or plans, and check no token or limit on some or all operations",
 		"Add {name: subscription-validation, version: v1} to the policies of each API. Calls without a valid token then fail.", open)
+	out.group(Note, "APIs that have subscriptions or plans, and some operations that need no token",
+		"Unless an operation is meant to be public, add {name: subscription-validation, version: v1} to its policies.", partly)
 	out.group(Warning, "APIs that have subscriptions or plans, and check tokens and limits only under a condition",
 		"Remove the executionCondition of subscription-validation, unless the calls that do not meet it are meant to be public.", conditional)
 	out.group(Warning, "APIs whose subscription-validation has no version, or a version that is not known to enforce the limits of plans",

@@ -177,6 +177,23 @@ func TestConditionalSubscriptionPolicy(t *testing.T) {
 	f.want(lines, "policies warning sometimes")
 }
 
+func TestPublicOperation(t *testing.T) {
+	f := newFixture(t, emulator.Options{})
+	add := func(handle, condition string) {
+		policy := fields{"name": "subscription-validation", "version": "v1", "executionCondition": condition}
+		f.addAPI(handle, "/"+handle, fields{"subscriptionPlans": []string{"Gold"}, "operations": []fields{
+			{"method": "GET", "path": "/health"}, {"method": "GET", "path": "/items", "policies": []fields{policy}},
+		}})
+	}
+	add("books", "")
+	if run := clitest.Run[Command](t, f.Options, "--endpoint", f.gw.URL()); run.Code != 0 || !strings.Contains(run.Stdout, "RestApi/books (GET /health)") {
+		t.Errorf("got %+v", run)
+	}
+	add("never", "false")
+	_, lines := f.check(1)
+	f.want(lines, "policies error never", "policies note books")
+}
+
 func TestIdentityExpiry(t *testing.T) {
 	f := newFixture(t, emulator.Options{Version: emulator.Version2026100})
 	soon := time.Now().Add(72 * time.Hour)

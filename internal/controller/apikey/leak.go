@@ -234,7 +234,8 @@ func (e *external) closeLeaks(ctx context.Context, l location, f leakFinding) er
 	return nil
 }
 
-// knownValues returns the values in the resource's Secrets, whether or not it may use them.
+// knownValues returns the values in the resource's Secrets, whether or not it may use them. It also notes when a
+// leaked value was issued.
 func (e *external) knownValues(ctx context.Context) (known []gateway.Secret, err error) {
 	var v value
 	if connectionsecret.Name(e.cr) != "" {
@@ -242,6 +243,7 @@ func (e *external) knownValues(ctx context.Context) (known []gateway.Secret, err
 			return nil, err
 		}
 	}
+	rules.NoteIssue(e.cr, e.cr.Status.Leaks, v.stored(keyValue), v.annotatedTime(v1alpha1.AnnotationTokenIssuedAt))
 	known = []gateway.Secret{v.stored(keyValue), v.stored(keyNext), v.stored(keyPrevious)}
 	if ref := e.cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 		s := &corev1.Secret{}

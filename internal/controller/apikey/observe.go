@@ -336,6 +336,7 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	if err != nil {
 		return s, err
 	}
+	e.StoreArrival(ctx, e.cr, e.cr.Spec.ForProvider.APIKeySecretRef == nil)
 	if s.keys.unpublished && len(s.keys.old) > 0 {
 		e.Options.Metrics.Rotated()
 		e.Recorder.Event(e.cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key, and the old value until the overlap ends"))

@@ -108,10 +108,13 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 // may not enforce limits.
 func openToAll(s gateway.RestAPISpec) string {
 	everyOperation, everyCall := convert.ChecksSubscriptions(s)
+	offersPlans, public := len(s.SubscriptionPlans) > 0, convert.PublicOperations(s)
 	switch version := convert.UnknownSubscriptionPolicy(s); {
-	case len(s.SubscriptionPlans) > 0 && !everyOperation:
+	case offersPlans && len(public) > 0:
+		return "these operations need no subscription, because they lack the policy subscription-validation: " + convert.ListOperations(public)
+	case offersPlans && !everyOperation:
 		return "the gateway lets everybody call the API, or some of its operations, without a subscription, because the policy subscription-validation is missing; add that policy to spec.forProvider.policies"
-	case len(s.SubscriptionPlans) > 0 && !everyCall:
+	case offersPlans && !everyCall:
 		return "calls that do not meet the executionCondition of the policy subscription-validation need no subscription; remove the condition to check every call"
 	case version == convert.NoPolicyVersion:
 		return "the policy subscription-validation has no version, so an upgrade of the gateway can switch to a version that enforces no limits of plans; set version: v1"
@@ -120,6 +123,8 @@ func openToAll(s gateway.RestAPISpec) string {
 	}
 	return ""
 }
+
+const maxPublicOperations = 10
 
 // subscriptionValidation is for status, where Subscriptions read it. They warn even if the API offers no plans.
 func subscriptionValidation(s gateway.RestAPISpec) v1alpha1.SubscriptionValidation {

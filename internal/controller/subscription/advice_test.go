@@ -26,6 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -51,8 +52,8 @@ func TestEndedAccessToAnUnprotectedAPI(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			restAPI := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "other-tenant", Name: "their-name"}}
 			w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s"), restAPI)
-			report := func(endpoint string, v v1alpha1.SubscriptionValidation) *v1alpha1.Subscription {
-				restAPI.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: endpoint, SubscriptionValidation: v}
+			report := func(endpoint string, v v1alpha1.SubscriptionValidation, public ...string) *v1alpha1.Subscription {
+				restAPI.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: endpoint, SubscriptionValidation: v, PublicOperations: public}
 				if err := w.kube.Status().Update(t.Context(), restAPI); err != nil {
 					t.Fatal(err)
 				}
@@ -71,6 +72,10 @@ func TestEndedAccessToAnUnprotectedAPI(t *testing.T) {
 				t.Errorf("another tenant is named: %s", m)
 			}
 			wantNote(t, report(w.Endpoint(), v1alpha1.SubscriptionValidationConditional), "executionCondition")
+			cr = report(w.Endpoint(), v1alpha1.SubscriptionValidationMissing, "GET /health")
+			if wantNote(t, cr, "need no subscription: GET /health"); withdrawal.IsIgnored(cr) {
+				t.Error("a public operation tells doctor that access has not ended")
+			}
 
 			for _, cr := range []*v1alpha1.Subscription{
 				report(w.Endpoint(), v1alpha1.SubscriptionValidationEnforced),

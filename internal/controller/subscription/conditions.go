@@ -64,7 +64,7 @@ func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	}
 	err = e.setError(ctx, err, creating)
 	e.setLeak(ctx)
-	e.CR.Status.AtProvider.UnprotectedAPI = e.references.ExplainUnprotectedAPI(ctx) != ""
+	e.CR.Status.AtProvider.UnprotectedAPI = e.references.IsAPIUnprotected(ctx)
 	return err
 }
 

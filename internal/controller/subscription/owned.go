@@ -126,6 +126,7 @@ func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gatewa
 	}
 	// The resource may be back from a move that created nothing. If this write fails, a later reconcile repeats it.
 	_ = e.StoreMove(ctx, e.CR, nil, e.Target.WithID(live.GatewayID))
+	e.StoreArrival(ctx, e.CR, spec.GeneratesToken(e.CR))
 	e.owners.NoteOwner(b)
 	if !e.Confirming {
 		e.owners.ReleaseRecorded(in.Baseline)

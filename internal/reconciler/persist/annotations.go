@@ -45,6 +45,7 @@ func OwnAnnotations() []string {
 		gatewayv1alpha1.AnnotationBaseline,
 		gatewayv1alpha1.AnnotationTokenMemory,
 		gatewayv1alpha1.AnnotationFormerGateways,
+		gatewayv1alpha1.AnnotationMovedAt,
 	}
 }
 

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -40,13 +41,23 @@ const (
 	indexEndedOn = "references.endedOn"
 )
 
-// weakValidation returns the validation of a RestApi that lets some calls pass without a subscription, or "".
-func weakValidation(o client.Object) v1alpha1.SubscriptionValidation {
+// openCalls says which calls of a RestApi need no subscription, and how to change that. It returns "" if there are none.
+func openCalls(o client.Object) string {
 	api, ok := o.(*v1alpha1.RestApi)
-	if !ok || api.Status.AtProvider.SubscriptionValidation == v1alpha1.SubscriptionValidationEnforced {
+	if !ok {
 		return ""
 	}
-	return api.Status.AtProvider.SubscriptionValidation
+	switch at := &api.Status.AtProvider; {
+	case len(at.PublicOperations) > 0:
+		return fmt.Sprintf("these operations of API %q need no subscription: %s", at.ID, convert.ListOperations(at.PublicOperations))
+	case at.SubscriptionValidation == v1alpha1.SubscriptionValidationConditional:
+		return fmt.Sprintf("calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; "+
+			"remove the condition from the API's RestApi", at.ID)
+	case at.SubscriptionValidation == v1alpha1.SubscriptionValidationMissing:
+		return fmt.Sprintf("calls to API %q still pass, because some or all of its operations lack the policy subscription-validation; "+
+			"add that policy to spec.forProvider.policies of the API's RestApi", at.ID)
+	}
+	return ""
 }
 
 func keyOfAPI(o client.Object) string {
@@ -64,7 +75,7 @@ func deniesAccess(cr *v1alpha1.Subscription) bool {
 // IndexUnprotectedAPIs adds the index that ExplainUnprotectedAPI reads.
 func IndexUnprotectedAPIs(ctx context.Context, indexer client.FieldIndexer) error {
 	return errors.Wrap(indexer.IndexField(ctx, &v1alpha1.RestApi{}, indexUnprotectedAPI, func(o client.Object) []string {
-		if weakValidation(o) == "" {
+		if openCalls(o) == "" {
 			return nil
 		}
 		return []string{keyOfAPI(o)}
@@ -83,28 +94,38 @@ func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube clien
 	k.AddWatch(&v1alpha1.RestApi{}, func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
 	}, predicate.Funcs{
-		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && weakValidation(e.Object) != "" },
-		UpdateFunc: func(e event.UpdateEvent) bool { return weakValidation(e.ObjectOld) != weakValidation(e.ObjectNew) },
-		DeleteFunc: func(e event.DeleteEvent) bool { return weakValidation(e.Object) != "" },
+		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && openCalls(e.Object) != "" },
+		UpdateFunc: func(e event.UpdateEvent) bool { return openCalls(e.ObjectOld) != openCalls(e.ObjectNew) },
+		DeleteFunc: func(e event.DeleteEvent) bool { return openCalls(e.Object) != "" },
 	})
 }
 
 // ExplainUnprotectedAPI returns a warning if the subscription denies access, but its API lets calls pass without
-// a subscription. It reads the cached status of RestApis, so it costs no request, and knows nothing of an API
-// that has no RestApi. It does not name the RestApi, which may be another tenant's.
+// a subscription. It does not name the RestApi, which may be another tenant's.
 func (r Resolver) ExplainUnprotectedAPI(ctx context.Context) string {
-	if !deniesAccess(r.CR) {
+	api := r.findUnprotectedAPI(ctx)
+	if api == nil {
 		return ""
+	}
+	return fmt.Sprintf("the subscription is %s, but %s", r.CR.Status.AtProvider.Status, openCalls(api))
+}
+
+// IsAPIUnprotected reports whether that warning is about more than the API's public operations.
+func (r Resolver) IsAPIUnprotected(ctx context.Context) bool {
+	api := r.findUnprotectedAPI(ctx)
+	return api != nil && len(api.Status.AtProvider.PublicOperations) == 0
+}
+
+// findUnprotectedAPI reads the cached status of RestApis, so it costs no request, and knows nothing of an API that has
+// no RestApi.
+func (r Resolver) findUnprotectedAPI(ctx context.Context) *v1alpha1.RestApi {
+	if !deniesAccess(r.CR) {
+		return nil
 	}
 	at, open := &r.CR.Status.AtProvider, &v1alpha1.RestApiList{}
 	// A failed read must not hold up a revocation.
 	if err := r.Kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: offerKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
-		return ""
+		return nil
 	}
-	if weakValidation(&open.Items[0]) == v1alpha1.SubscriptionValidationConditional {
-		return fmt.Sprintf("the subscription is %s, but calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; "+
-			"remove the condition from the API's RestApi", at.Status, at.APIID)
-	}
-	return fmt.Sprintf("the subscription is %s, but calls to API %q still pass, because some or all of its operations lack the policy subscription-validation; "+
-		"add that policy to spec.forProvider.policies of the API's RestApi", at.Status, at.APIID)
+	return &open.Items[0]
 }

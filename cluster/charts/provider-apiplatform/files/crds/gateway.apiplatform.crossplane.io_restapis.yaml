@@ -878,6 +878,14 @@ spec:
                       Adopted (under spec.adoptionPolicy) or Imported (by the crossplane.io/external-name
                       annotation).'
                     type: string
+                  publicOperations:
+                    description: Operations that need no subscription, such as GET
+                      /health, if all other operations need one for every call. At
+                      most ten are listed.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   state:
                     description: 'Deployment state that the gateway has stored: deployed
                       or undeployed. The gateway''s routers apply a change a few seconds
@@ -900,7 +908,7 @@ spec:
                       only those that meet an executionCondition. Missing means that
                       some or all operations lack the policy. Unless the value is
                       Enforced, revoking a subscription does not keep its application
-                      out. Absent while the API is undeployed.
+                      out of every operation. Absent while the API is undeployed.
                     type: string
                   unknownFields:
                     description: Paths of the fields on the gateway that this provider

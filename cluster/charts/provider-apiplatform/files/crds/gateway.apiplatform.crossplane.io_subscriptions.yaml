@@ -647,8 +647,8 @@ spec:
                     type: string
                   unprotectedApi:
                     description: True if the subscription is not ACTIVE, but its API
-                      lets some or all calls pass without a token. Known only for
-                      an API that has a RestApi.
+                      lets some or all calls pass without a token. The RestApi's status.atProvider.publicOperations
+                      do not count. Known only for an API that has a RestApi.
                     type: boolean
                   updatedAt:
                     description: Last update time of the subscription that the provider
@@ -806,6 +806,12 @@ spec:
                         resource's own subscriptions or keys has the value. Without
                         this field, the next reconcile checks the state Removed again.
                       type: boolean
+                    issuedAt:
+                      description: When the provider generated the value. Set only
+                        after a move to another gateway, because a former gateway
+                        cannot have a value that is newer than the move.
+                      format: date-time
+                      type: string
                     located:
                       description: True if the resource's own subscription had the
                         token. A token is unique on its API, so no other subscription
