@@ -159,10 +159,10 @@ func source(t *testing.T, kind, name string, data map[string]string) manifests {
 	return parse(t, content)
 }
 
-// defaultConfig returns the quickstart's provider config, which also allows Certificates.
+// defaultConfig returns the quickstart's provider config, which also allows Certificates and has URLs published.
 func defaultConfig(t *testing.T) manifests {
 	t.Helper()
-	return example(t, "quickstart/1-gateway.yaml").replace(t, "  endpoint:", "  certificates: Allow\n  endpoint:")
+	return example(t, "quickstart/1-gateway.yaml").replace(t, "  endpoint:", "  certificates: Allow\n  gateway: {invocationURL: \"https://api.example.org\"}\n  endpoint:")
 }
 
 // The values of the estate's two ApiKeys without rotation.

@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"maps"
 	"net/http"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -31,6 +32,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -112,7 +114,7 @@ func (p *pipeline) expect(err error) {
 func (p *pipeline) play(c commit) outcome {
 	p.legacy = c.legacy
 	for _, m := range c.history {
-		p.deploy(commit{content: m})
+		p.deploy(commit{content: m, offline: strings.Contains(m.yaml(p.t), "deploymentState: undeployed")})
 	}
 	former := map[string]credential{}
 	for _, o := range p.applied {
@@ -123,10 +125,9 @@ func (p *pipeline) play(c commit) outcome {
 	if c.atGateway != nil {
 		c.atGateway(p.site)
 	}
-	got := outcome{}
-	if _, compares := earlier(); compares {
-		code, _ := p.run(p.t, p.localize(c.content).yaml(p.t), p.build.plugin, "diff", "-n", p.namespace, "-f", "-")
-		got["diff"] = strconv.Itoa(code)
+	got, formerSecrets := p.diff(c), p.secrets()
+	if c.variables != nil {
+		c.content = c.content.replace(p.t, c.variables...)
 	}
 	if c.serverError != nil {
 		p.gateway().Inject(emulator.FailOnce(*c.serverError, emulator.Status(http.StatusInternalServerError, "Internal server error")))
@@ -151,7 +152,13 @@ func (p *pipeline) play(c commit) outcome {
 			p.expect(fmt.Errorf("the former credential of %s is refused", name))
 		}
 	}
-	maps.Copy(got, p.callArtifacts())
+	secrets := p.secrets()
+	if c.offline && !maps.Equal(secrets, formerSecrets) {
+		p.expect(fmt.Errorf("the Secrets had %q, and have %q", formerSecrets, secrets))
+	}
+	maps.Copy(got, secrets)
+	maps.Copy(got, p.callArtifacts(c))
+	maps.Copy(got, p.otherCommands())
 	got["doctor"] = strconv.Itoa(p.doctor(c))
 	return got
 }
@@ -283,7 +290,7 @@ func (p *pipeline) checkCalls(c commit) error {
 			continue
 		}
 		got := cred.call()
-		if want, stated := c.calls[o.GetName()]; stated && got != want || !stated && got == refused {
+		if want, stated := c.calls[o.GetName()]; stated && got != want || !stated && got == refused && !c.offline {
 			return fmt.Errorf("the call of %s: got %s, want %s", idOf(o), got, cmp.Or(want, "it to pass"))
 		}
 	}
@@ -291,13 +298,13 @@ func (p *pipeline) checkCalls(c commit) error {
 }
 
 // callArtifacts calls each artifact without a token or key, but with the certificate of a partner.
-func (p *pipeline) callArtifacts() outcome {
+func (p *pipeline) callArtifacts(c commit) outcome {
 	got, partner := outcome{}, emulator.WithCertificate(certtest.Issued("partners", "shop.example.org", farFuture))
 	for config, gw := range p.gateways {
 		for _, kind := range []emulator.Kind{emulator.RestAPIs, emulator.MCPProxies, emulator.LLMProviders, emulator.LLMProxies, emulator.Agents, emulator.GraphQLAPIs} {
 			for _, a := range gw.Artifacts(kind) {
 				code := gw.CallWith(kind, a.Handle, "", partner).Status
-				if code == http.StatusNotFound || code >= http.StatusInternalServerError {
+				if code == http.StatusNotFound && !c.offline || code >= http.StatusInternalServerError {
 					p.expect(fmt.Errorf("a call to %s gets %d", a.Handle, code))
 				}
 				got[fmt.Sprintf("call to %s at %s", a.Handle, strings.TrimPrefix(config, p.namespace+"-"))] = strconv.Itoa(code)
@@ -307,19 +314,22 @@ func (p *pipeline) callArtifacts() outcome {
 	return got
 }
 
-// doctor returns the worst exit code for the site's gateways.
-func (p *pipeline) doctor(c commit) (worst int) {
-	var reports string
-	for config := range p.gateways {
-		code, report := p.run(p.t, "", p.build.plugin, "doctor", "-n", p.namespace, "--provider-config", config)
-		worst, reports = max(worst, code), reports+report
+var uuid = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
+
+// secrets returns each entry of the connection Secrets, without the values that are random.
+func (p *pipeline) secrets() outcome {
+	got, all := outcome{}, &corev1.SecretList{}
+	must(p.t, p.kube.List(p.t.Context(), all, client.InNamespace(p.namespace)))
+	for _, s := range all.Items {
+		for key, value := range s.Data {
+			text := uuid.ReplaceAllString(string(value), "an ID")
+			if name := strings.ToLower(key); text != "" && (strings.HasSuffix(name, "token") || strings.HasSuffix(name, "apikey")) {
+				text = "a credential"
+			}
+			if s.Type == resource.SecretTypeConnection {
+				got[fmt.Sprintf("%s in Secret %s", key, s.Name)] = text
+			}
+		}
 	}
-	finding, want := cmp.Or(c.finding, c.fails, c.waits), 0
-	if finding != "" {
-		want = 1
-	}
-	if worst != want || !strings.Contains(reports, finding) {
-		p.expect(fmt.Errorf("doctor exits with %d, want %d and %q:\n%s", worst, want, finding, reports))
-	}
-	return worst
+	return got
 }

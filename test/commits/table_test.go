@@ -39,6 +39,8 @@ type commit struct {
 	serverError *emulator.Match
 	// oneByOne lets the provider reconcile each resource before the next is applied.
 	oneByOne bool
+	// variables are pairs of a text that diff sees, and the value that the deployment tool gives it.
+	variables []string
 
 	// fails names the resource that needs an edit.
 	fails string
@@ -50,6 +52,12 @@ type commit struct {
 	keepsCredentials bool
 	// finding is a part of doctor's warning about a commit that deploys.
 	finding string
+	// notes are the checks for which doctor has a note.
+	notes []string
+	// gate is an outcome for which diff --fail-on must fail.
+	gate string
+	// offline is true if the commit undeploys an artifact. No connection Secret may change then.
+	offline bool
 }
 
 func after(history ...manifests) []manifests { return history }
@@ -59,6 +67,7 @@ const (
 	noPolicies   = `spec: {managementPolicies: []}`
 	onlyObserved = `spec: {managementPolicies: [Observe]}`
 	revoked      = `spec: {forProvider: {status: REVOKED}}`
+	publicHealth = `spec: {forProvider: {policies: [], operations: [{method: GET, path: /, policies: [{name: subscription-validation, version: v1}]}, {method: GET, path: /health}]}}`
 )
 
 // unowned is doctor's warning that no resource can revoke a token or key, which is true of one that is only observed.
@@ -93,6 +102,12 @@ func table(t *testing.T) map[string]commit {
 			content: orders.patch(t, "legacy-orders", `spec: {managementPolicies: ["*"]}`),
 		},
 
+		"Close-plan": {history: after(books), content: books.patch(t, "the-plan", `spec: {forProvider: {status: INACTIVE}}`), notes: []string{"plans"}},
+		"Revoke-beside-a-public-operation": {
+			history: after(books.patch(t, "the-api", publicHealth)), content: revocation.patch(t, "the-api", publicHealth),
+			calls: isRefused, notes: []string{"policies"},
+		},
+
 		"Rename-client-ca": {history: after(mutualTLS), content: mutualTLS.replace(t, ": partners\n", ": customers\n")},
 		"Swap-two-keys": {
 			history: after(keys), content: keys.replace(t, botKey, travellerKey, travellerKey, botKey),
@@ -118,27 +133,7 @@ func table(t *testing.T) map[string]commit {
 		"Wrong-ca-name":   {history: after(mutualTLS), content: mutualTLS.replace(t, "ca: partners", "ca: partnres"), fails: "payments"},
 	}
 	maps.Copy(commits, forEachResource(t, all))
-	return commits
-}
-
-// forEachResource returns the commits that rename a resource, and those whose create gets a 500.
-func forEachResource(t *testing.T, all manifests) map[string]commit {
-	t.Helper()
-	commits := map[string]commit{}
-	for _, o := range all.only(isManaged) {
-		name := o.GetName()
-		part := all.around(t, name)
-		generatesKey := o.GetKind() == "ApiKey" && field(o, "spec.forProvider.apiKeySecretRef.name") == ""
-		needed := part[:slices.Index(part, o)]
-		for prefix, c := range map[string]commit{
-			"Rename-":      {history: after(part), content: part.replace(t, name, name+"-2"), keepsCredentials: !generatesKey},
-			"ServerError-": {history: after(needed), content: needed.with(manifests{o}), serverError: &emulator.Match{Method: http.MethodPost}},
-		} {
-			commits[prefix+name] = c
-			if c.legacy = o.GetKind() == "Subscription"; c.legacy {
-				commits[prefix+name+"-on-legacy"] = c
-			}
-		}
-	}
+	maps.Copy(commits, forEachArtifact(t, all))
+	maps.Copy(commits, forEachObserver(t, all))
 	return commits
 }

@@ -1,0 +1,119 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package commits
+
+import (
+	"cmp"
+	"encoding/json"
+	"fmt"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+)
+
+func (p *pipeline) plugin(stdin string, args ...string) (code int, output string) {
+	return p.run(p.t, stdin, p.build.plugin, append(args, "-n", p.namespace)...)
+}
+
+// diff previews a commit. Each value of --fail-on follows from the JSON, which saves a run for each.
+func (p *pipeline) diff(c commit) outcome {
+	got, content := outcome{}, p.localize(c.content).yaml(p.t)
+	if c.gate != "" {
+		code, report := p.plugin(content, "diff", "-f", "-", "--fail-on", c.gate)
+		if got["diff --fail-on "+c.gate] = strconv.Itoa(code); code != 1 {
+			p.expect(fmt.Errorf("diff --fail-on %s exits with %d:\n%s", c.gate, code, report))
+		}
+	}
+	if _, compares := earlier(); !compares {
+		return got
+	}
+	code, output := p.plugin(content, "diff", "-f", "-", "-o", "json")
+	got["diff"] = strconv.Itoa(code)
+	var report struct {
+		Resources []struct {
+			Kind    string `json:"kind"`
+			Name    string `json:"name"`
+			Action  string `json:"action"`
+			Opens   bool   `json:"opens"`
+			Resumes bool   `json:"resumes"`
+		} `json:"resources"`
+	}
+	// Warnings can stand before the JSON.
+	if start := strings.Index(output, "{\n"); start >= 0 {
+		must(p.t, json.NewDecoder(strings.NewReader(output[start:])).Decode(&report))
+	}
+	for _, r := range report.Resources {
+		if r.Opens {
+			r.Action += ", open"
+		}
+		if r.Resumes {
+			r.Action += ", resume"
+		}
+		got["diff of "+r.Kind+"/"+r.Name] = r.Action
+	}
+	return got
+}
+
+// otherCommands returns the exit codes of the remaining commands that only read, for a comparison with a release.
+func (p *pipeline) otherCommands() outcome {
+	got := outcome{}
+	if _, compares := earlier(); !compares || p.gateway() == nil {
+		return got
+	}
+	run := func(stdin string, args ...string) {
+		code, _ := p.plugin(stdin, args...)
+		got[args[0]] = strconv.Itoa(code)
+	}
+	config, secrets := "--provider-config="+p.namespace+"-default", p.secrets()
+	run("", "export", config)
+	for _, o := range slices.Backward(p.applied) {
+		url := secrets["apiUrl in Secret "+field(o, "spec.writeConnectionSecretToRef.name")]
+		if cred, ok := p.credentialOf(o); ok && url != "" {
+			run(cred.value, "whose")
+			run(cred.value, "why", "GET", url, "--credential-stdin", config)
+			break
+		}
+	}
+	return got
+}
+
+var noteOfDoctor = regexp.MustCompile(`(?m)^Note \[(\w+)\]`)
+
+// doctor returns the worst exit code for the site's gateways.
+func (p *pipeline) doctor(c commit) (worst int) {
+	var reports string
+	for config := range p.gateways {
+		code, report := p.plugin("", "doctor", "--provider-config", config)
+		worst, reports = max(worst, code), reports+report
+	}
+	finding, want := cmp.Or(c.finding, c.fails, c.waits), 0
+	if finding != "" {
+		want = 1
+	}
+	if worst != want || !strings.Contains(reports, finding) {
+		p.expect(fmt.Errorf("doctor exits with %d, want %d and %q:\n%s", worst, want, finding, reports))
+	}
+	var notes []string
+	for _, match := range noteOfDoctor.FindAllStringSubmatch(reports, -1) {
+		notes = append(notes, match[1])
+	}
+	if !slices.Equal(slices.Compact(notes), c.notes) {
+		p.expect(fmt.Errorf("doctor has notes for %q, want %q:\n%s", notes, c.notes, reports))
+	}
+	return worst
+}
