@@ -18,6 +18,8 @@ spec:
     displayName: OpenAI
     version: v1.0
     context: /openai
+    # By default, the gateway ends a long answer after 60 seconds.
+    resilience: {timeout: 10m, idleTimeout: 10m}
     template: openai  # Built into the gateway.
     upstream:
       url: https://api.openai.com/v1

@@ -24,6 +24,8 @@ spec:
     displayName: Chat
     version: v1.0
     context: /chat
+    # A proxy does not inherit its provider's timeouts.
+    resilience: {timeout: 10m, idleTimeout: 10m}
     provider:
       idRef: {name: openai}
       auth:

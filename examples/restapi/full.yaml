@@ -70,7 +70,7 @@ spec:
       policies:
       - name: set-headers
         version: v1
-        executionCondition: request.metadata[authenticated] != true
+        executionCondition: '!("authorization" in request.Headers)'
         params:
           response:
             headers:
@@ -79,7 +79,7 @@ spec:
     - match:
         method: POST
         path:
-          value: /books
+          value: /books/*
           type: PathPrefix
         headers:
         - name: x-client

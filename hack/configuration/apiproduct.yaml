@@ -225,6 +225,14 @@ spec:
                     x-kubernetes-validations:
                     - rule: self.matches('^(/[A-Za-z0-9][-A-Za-z0-9_.]*)+$')
                       message: context must be a path such as /llm, of letters, digits, hyphens, underscores and dots, and without a final slash
+                  resilience:
+                    $schemaOf:
+                      kind: LlmProxy
+                      path: [spec, forProvider, resilience]
+                      merge:
+                        description: >-
+                          Timeouts of the proxies, which inherit none from the LlmProvider. If unset, the
+                          gateway's defaults apply: 60s for a call, and 300s without traffic.
               plans:
                 description: >-
                   Plans that an APIAccess can choose, for any API of the product. A plan that

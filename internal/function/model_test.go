@@ -350,3 +350,16 @@ func TestProxyKeepsHeaderUntilProviderHasTheNewOne(t *testing.T) {
 		}
 	}
 }
+
+func TestProxyTimeouts(t *testing.T) {
+	for given, want := range map[string]map[string]any{
+		`{timeout: 10m, idleTimeout: 0s}`: {"timeout": "10m", "idleTimeout": "0s"},
+		`{timeout: 90s}`:                  {"timeout": "90s"},
+		`{}`:                              nil,
+	} {
+		rsp := modelProduct(t, settledProduct(t), []string{`spec: {llm: {resilience: ` + given + `}}`})
+		if diff := cmp.Diff(want, fields(composedIn(rsp, theProxy), "spec", "forProvider", "resilience")); diff != "" {
+			t.Errorf("%s: -want, +got:\n%s", given, diff)
+		}
+	}
+}

@@ -124,7 +124,7 @@ func (c productFacts) proxy(r grant.Request, key string, observed *resource) map
 	}
 
 	name, spec := proxyName(c.Namespace, c.Name, r), c.managed("")
-	spec["forProvider"] = map[string]any{
+	forProvider := map[string]any{
 		// The gateway keeps its rate limit counters by display name, so each proxy needs a unique name.
 		"displayName": name,
 		"version":     "v1.0",
@@ -135,6 +135,10 @@ func (c productFacts) proxy(r grant.Request, key string, observed *resource) map
 		},
 		"globalPolicies": uncompressed(policies),
 	}
+	if timeouts := c.Spec.LLM.Resilience; len(timeouts) > 0 {
+		forProvider["resilience"] = nonEmpty(timeouts)
+	}
+	spec["forProvider"] = forProvider
 	proxy := c.object(v1alpha1.LlmProxyKind, name, spec)
 	annotate(proxy, grant.AnnotationPlan, r.Plan)
 	return proxy

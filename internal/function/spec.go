@@ -139,6 +139,8 @@ type productPlan struct {
 type productLLM struct {
 	ProviderRef named  `json:"providerRef"`
 	Context     string `json:"context"`
+	// Resilience has the timeouts of each LlmProxy.
+	Resilience map[string]string `json:"resilience,omitempty"`
 }
 
 // A budget limits the use of a model. Requests and Tokens have counts, and USD has amounts.

@@ -165,10 +165,10 @@ spec:
                                     the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
-                                      description: Expression that selects the requests
-                                        the policy applies to, for example request.metadata[authenticated]
-                                        != true. If unset, the policy applies to all
-                                        requests.
+                                      description: CEL expression that selects the
+                                        requests the policy applies to, for example
+                                        request.Method == "POST". If unset, the policy
+                                        applies to all requests.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -223,10 +223,10 @@ spec:
                                     the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
-                                      description: Expression that selects the requests
-                                        the policy applies to, for example request.metadata[authenticated]
-                                        != true. If unset, the policy applies to all
-                                        requests.
+                                      description: CEL expression that selects the
+                                        requests the policy applies to, for example
+                                        request.Method == "POST". If unset, the policy
+                                        applies to all requests.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -296,9 +296,10 @@ spec:
                                 gateway applies to requests or responses.
                               properties:
                                 executionCondition:
-                                  description: Expression that selects the requests
-                                    the policy applies to, for example request.metadata[authenticated]
-                                    != true. If unset, the policy applies to all requests.
+                                  description: CEL expression that selects the requests
+                                    the policy applies to, for example request.Method
+                                    == "POST". If unset, the policy applies to all
+                                    requests.
                                   maxLength: 4096
                                   type: string
                                 name:
@@ -347,10 +348,10 @@ spec:
                                       the gateway applies to requests or responses.
                                     properties:
                                       executionCondition:
-                                        description: Expression that selects the requests
-                                          the policy applies to, for example request.metadata[authenticated]
-                                          != true. If unset, the policy applies to
-                                          all requests.
+                                        description: CEL expression that selects the
+                                          requests the policy applies to, for example
+                                          request.Method == "POST". If unset, the
+                                          policy applies to all requests.
                                         maxLength: 4096
                                         type: string
                                       name:
@@ -407,10 +408,10 @@ spec:
                                       the gateway applies to requests or responses.
                                     properties:
                                       executionCondition:
-                                        description: Expression that selects the requests
-                                          the policy applies to, for example request.metadata[authenticated]
-                                          != true. If unset, the policy applies to
-                                          all requests.
+                                        description: CEL expression that selects the
+                                          requests the policy applies to, for example
+                                          request.Method == "POST". If unset, the
+                                          policy applies to all requests.
                                         maxLength: 4096
                                         type: string
                                       name:
@@ -482,9 +483,10 @@ spec:
                                 gateway applies to requests or responses.
                               properties:
                                 executionCondition:
-                                  description: Expression that selects the requests
-                                    the policy applies to, for example request.metadata[authenticated]
-                                    != true. If unset, the policy applies to all requests.
+                                  description: CEL expression that selects the requests
+                                    the policy applies to, for example request.Method
+                                    == "POST". If unset, the policy applies to all
+                                    requests.
                                   maxLength: 4096
                                   type: string
                                 name:

@@ -208,9 +208,9 @@ spec:
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: Expression that selects the requests the policy
-                            applies to, for example request.metadata[authenticated]
-                            != true. If unset, the policy applies to all requests.
+                          description: CEL expression that selects the requests the
+                            policy applies to, for example request.Method == "POST".
+                            If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:
@@ -249,9 +249,9 @@ spec:
                         applies to requests or responses.
                       properties:
                         executionCondition:
-                          description: Expression that selects the requests the policy
-                            applies to, for example request.metadata[authenticated]
-                            != true. If unset, the policy applies to all requests.
+                          description: CEL expression that selects the requests the
+                            policy applies to, for example request.Method == "POST".
+                            If unset, the policy applies to all requests.
                           maxLength: 4096
                           type: string
                         name:

@@ -252,8 +252,8 @@ type Policy struct {
 	// +kubebuilder:validation:Pattern=`^v\d+$`
 	Version *string `json:"version,omitempty"`
 
-	// Expression that selects the requests the policy applies to, for example
-	// request.metadata[authenticated] != true. If unset, the policy applies to all
+	// CEL expression that selects the requests the policy applies to, for example
+	// request.Method == "POST". If unset, the policy applies to all
 	// requests.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096

@@ -17,6 +17,8 @@ spec:
     displayName: GPT
     version: v1.0
     context: /gpt
+    # By default, the gateway ends a long answer after 60 seconds.
+    resilience: {timeout: 10m, idleTimeout: 10m}
     template: openai
     upstream:
       url: https://api.openai.com/v1

@@ -11,6 +11,8 @@ spec:
   llm:
     providerRef: {name: gpt}
     context: /llm
+    # A proxy does not inherit its provider's timeouts.
+    resilience: {timeout: 10m, idleTimeout: 10m}
   # After a rotation, a team has a day to read its new key.
   rotation: {overlap: 24h}
   plans:

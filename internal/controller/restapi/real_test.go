@@ -55,7 +55,7 @@ func TestAgainstGateway(t *testing.T) {
 			{
 				Method: new(v1alpha1.HTTPMethod("GET")), Path: new("/b/{id}"), Resilience: &v1alpha1.Resilience{Timeout: &timeout},
 				Policies: []v1alpha1.Policy{{
-					Name: "anything", Version: new("v1"), ExecutionCondition: new("request.metadata[authenticated] != true"),
+					Name: "anything", Version: new("v1"), ExecutionCondition: new(`request.Method == "GET"`),
 					Params: &runtime.RawExtension{Raw: []byte(`{"z":2.0,"a":1e3,"big":12345678901234567890,"neg":-0.0,"list":[],"map":{},"null":null,"deep":[{"x":[1.50,null,"<&>"]}],"t":"{{ env \"X\" }}","u":"ü\u2028"}`)},
 				}},
 			},

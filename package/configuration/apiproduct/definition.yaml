@@ -247,9 +247,9 @@ spec:
                               applies to requests or responses.
                             properties:
                               executionCondition:
-                                description: Expression that selects the requests
-                                  the policy applies to, for example request.metadata[authenticated]
-                                  != true. If unset, the policy applies to all requests.
+                                description: CEL expression that selects the requests
+                                  the policy applies to, for example request.Method
+                                  == "POST". If unset, the policy applies to all requests.
                                 maxLength: 4096
                                 type: string
                               name:
@@ -307,10 +307,10 @@ spec:
                                     the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
-                                      description: Expression that selects the requests
-                                        the policy applies to, for example request.metadata[authenticated]
-                                        != true. If unset, the policy applies to all
-                                        requests.
+                                      description: CEL expression that selects the
+                                        requests the policy applies to, for example
+                                        request.Method == "POST". If unset, the policy
+                                        applies to all requests.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -449,10 +449,10 @@ spec:
                                     the gateway applies to requests or responses.
                                   properties:
                                     executionCondition:
-                                      description: Expression that selects the requests
-                                        the policy applies to, for example request.metadata[authenticated]
-                                        != true. If unset, the policy applies to all
-                                        requests.
+                                      description: CEL expression that selects the
+                                        requests the policy applies to, for example
+                                        request.Method == "POST". If unset, the policy
+                                        applies to all requests.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -527,9 +527,9 @@ spec:
                               applies to requests or responses.
                             properties:
                               executionCondition:
-                                description: Expression that selects the requests
-                                  the policy applies to, for example request.metadata[authenticated]
-                                  != true. If unset, the policy applies to all requests.
+                                description: CEL expression that selects the requests
+                                  the policy applies to, for example request.Method
+                                  == "POST". If unset, the policy applies to all requests.
                                 maxLength: 4096
                                 type: string
                               name:
@@ -1019,6 +1019,26 @@ spec:
                         type: string
                     required:
                     - name
+                    type: object
+                  resilience:
+                    description: 'Timeouts of the proxies, which inherit none from
+                      the LlmProvider. If unset, the gateway''s defaults apply: 60s
+                      for a call, and 300s without traffic.'
+                    properties:
+                      idleTimeout:
+                        description: Maximum time that a request may go without traffic,
+                          as a number with the unit ms, s, m or h, for example 30s.
+                          0s means no limit. If unset, the gateway's default applies.
+                        maxLength: 256
+                        pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
+                        type: string
+                      timeout:
+                        description: Maximum duration of a whole request, as a number
+                          with the unit ms, s, m or h, for example 15s. 0s means no
+                          limit. If unset, the gateway's default applies.
+                        maxLength: 256
+                        pattern: ^(\d+(\.\d+)?(ms|s|m|h)|.*\{\{.+\}\}.*)$
+                        type: string
                     type: object
                 required:
                 - providerRef
