@@ -49,13 +49,20 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 	backends := value(spec.Upstream)
 	for _, r := range of.operations(b) {
 		r.context, r.providers = routeContext(value(spec.Context), spec.Version), providers
-		r.upstream = upstreamURL(*cmp.Or(backends.Main, &backends.upstream), spec.UpstreamDefinitions)
+		r.upstream = destinationOf("main", *cmp.Or(backends.Main, &backends.upstream), spec.UpstreamDefinitions)
+		if kind == MCPProxies || kind == LLMProviders {
+			r.upstream.keepsHost = false // The gateway stores hostRewrite for these kinds, and ignores it.
+		}
+		if r.timeouts = defaultTimeouts; kind == MCPProxies {
+			r.timeouts.Call = 0
+		}
+		r.timeouts = r.timeouts.with(spec.Resilience)
 		r.tls = upstreamTLS(value(spec.Upstream).upstream, spec.UpstreamDefinitions)
 		r.unpriced = b.version.since2026100() && !b.template.priced
 		r.chain = slices.Concat(globalSteps(spec.GlobalPolicies), r.chain, auth)
 		routes = append(routes, r.under(value(spec.Vhost))...)
 		if backends.Sandbox != nil {
-			r.vhost, r.upstream = defaultSandboxHost, upstreamURL(*backends.Sandbox, nil)
+			r.vhost, r.upstream = defaultSandboxHost, destinationOf("sandbox", *backends.Sandbox, nil)
 			routes = append(routes, r)
 		}
 	}

@@ -66,6 +66,9 @@ type Answer struct {
 	// if the router answers itself.
 	UpstreamURL    string
 	UpstreamHeader http.Header
+	// UpstreamHost is the Host header of that request, and Timeouts are the shortest on its way.
+	UpstreamHost string
+	Timeouts     Timeouts
 	// Identity is the chain that the router presented to the upstream, as PEM. TLSError says why the
 	// handshake failed. See SetBackend.
 	Identity, TLSError string
@@ -124,10 +127,9 @@ func (s *store) call(c Call, hops int) Answer {
 
 	rest := cmp.Or(strings.TrimPrefix(path, matched.context), "/")
 	switch {
-	case matched.fixed:
-		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, withPath(matched.upstream)+rawQuery, header
 	case matched.providers == nil:
-		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, strings.TrimSuffix(matched.upstream, "/")+rest+rawQuery, header
+		a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, s.router.upstreamURL(matched, strings.TrimPrefix(path, matched.context))+rawQuery, header
+		a.UpstreamHost, a.Timeouts = matched.upstream.host(cmp.Or(c.Host, "localhost"), chain), matched.timeouts
 	case hops == 0:
 		a.Status = http.StatusLoopDetected
 	default:
@@ -135,6 +137,7 @@ func (s *store) call(c Call, hops int) Answer {
 		next := s.call(Call{Method: c.Method, Host: to.host, Path: strings.TrimSuffix(to.context, "/") + rest + rawQuery, Header: header, Body: c.Body}, hops-1)
 		a.Status, a.ProviderHandle, a.UpstreamURL, a.UpstreamHeader = next.Status, next.Handle, next.UpstreamURL, next.UpstreamHeader
 		a.completion, a.Corrupt, a.Identity, a.TLSError = next.completion, next.Corrupt, next.Identity, next.TLSError
+		a.UpstreamHost, a.Timeouts = next.UpstreamHost, next.Timeouts.Within(matched.timeouts)
 		maps.Copy(a.Header, next.Header)
 	}
 	if matched.providers == nil && !s.connect(&a, matched.tls) {
@@ -149,16 +152,6 @@ func (s *store) call(c Call, hops int) Answer {
 		p.respond(step)
 	}
 	return a
-}
-
-// withPath gives a URL without a path the path /, as a request has one.
-func withPath(upstream string) string {
-	u, err := url.Parse(upstream)
-	if err != nil || u.Path != "" {
-		return upstream
-	}
-	u.Path = "/"
-	return u.String()
 }
 
 // provider returns the provider with a name, or else the default one.

@@ -39,11 +39,12 @@ type route struct {
 	exact         bool
 	headers       []headerMatch
 
-	chain []step
-	// upstream is the URL that takes the place of the context, or of the whole path if fixed.
-	upstream string
-	fixed    bool
-	tls      tlsSettings
+	chain    []step
+	upstream destination
+	timeouts Timeouts
+	// fixed is true if the upstream's path takes the place of the whole path.
+	fixed bool
+	tls   tlsSettings
 	// unpriced is true if llm-cost cannot read a response through the template.
 	unpriced bool
 	// providers are those of an LLM proxy, the default one first.
@@ -84,15 +85,15 @@ func apiRoutes(spec apiSpec) (routes []route) {
 	for _, op := range spec.Operations {
 		r := route{
 			method: value(op.Method), path: value(op.Path), context: routeContext(spec.Context, spec.Version),
-			chain: slices.Concat(globalSteps(spec.Policies), stepsOf(op.Policies)), upstream: upstreamURL(spec.Upstream.Main, spec.UpstreamDefinitions),
-			tls: upstreamTLS(spec.Upstream.Main, spec.UpstreamDefinitions),
+			chain: slices.Concat(globalSteps(spec.Policies), stepsOf(op.Policies)), upstream: destinationOf("main", spec.Upstream.Main, spec.UpstreamDefinitions),
+			tls: upstreamTLS(spec.Upstream.Main, spec.UpstreamDefinitions), timeouts: defaultTimeouts.with(spec.Resilience).with(op.Resilience),
 		}
 		if m := op.Match; m != nil {
 			r.method, r.path, r.headers, r.exact = m.Method, m.Path.Value, value(m.Headers), cmp.Or(value(m.Path.Type), "Exact") == "Exact"
 		}
 		routes = append(routes, r.under(hosts.Main)...)
 		if sandbox := spec.Upstream.Sandbox; sandbox != nil {
-			r.vhost, r.upstream = cmp.Or(strings.TrimSpace(value(hosts.Sandbox)), defaultSandboxHost), upstreamURL(*sandbox, spec.UpstreamDefinitions)
+			r.vhost, r.upstream = cmp.Or(strings.TrimSpace(value(hosts.Sandbox)), defaultSandboxHost), destinationOf("sandbox", *sandbox, spec.UpstreamDefinitions)
 			r.tls = upstreamTLS(*sandbox, spec.UpstreamDefinitions)
 			routes = append(routes, r)
 		}
@@ -133,16 +134,6 @@ func routeContext(context, version string) string {
 		return ""
 	}
 	return strings.ReplaceAll(context, "$version", version)
-}
-
-// upstreamURL takes the first URL of a definition, regardless of weights, as gateways do.
-func upstreamURL(u upstream, definitions *[]upstreamDefinition) string {
-	for _, d := range value(definitions) {
-		if d.Name == strings.TrimSpace(value(u.Ref)) && len(d.Upstreams) > 0 {
-			return strings.TrimSuffix(d.Upstreams[0].URL, "/") + value(d.BasePath)
-		}
-	}
-	return strings.TrimSpace(value(u.URL))
 }
 
 // key is the name under which the policy engine keeps the route's chain.

@@ -26,6 +26,7 @@ import (
 	"slices"
 	"strings"
 	"sync"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
@@ -34,7 +35,8 @@ const tokenHeader = "Subscription-Key"
 
 var slashes = regexp.MustCompile(`//+`)
 
-// Call stands in for Envoy and the policies. It sets the Status, ChainHandle, UpstreamURL and UpstreamHeader of the answer.
+// Call stands in for Envoy and the policies. It sets the answer's Status, ChainHandle and Timeouts,
+// and the request that the upstream gets.
 func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 	header := http.Header{}
 	for name := range c.Header {
@@ -50,7 +52,7 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 	if !ok {
 		return emulator.Answer{Status: http.StatusInternalServerError}
 	}
-	a, host := emulator.Answer{ChainHandle: chain.Handle}, ""
+	a, host := emulator.Answer{ChainHandle: chain.Handle}, cmp.Or(c.Host, "localhost")
 	for _, p := range chain.Policies {
 		if !p.appliesTo(c.Provider) {
 			continue
@@ -60,7 +62,16 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 		}
 		host = cmp.Or(p.Parameters.Host, host)
 	}
-	upstream, _ := url.Parse(cmp.Or(route.Upstream, chain.Upstream))
+	cluster, ok := s.Clusters[cmp.Or(route.Cluster, chain.Cluster)]
+	if !ok {
+		a.Status = http.StatusServiceUnavailable
+		return a
+	}
+	upstream, _ := url.Parse(cluster.Upstream)
+	if route.AutoHostRewrite {
+		host = upstream.Hostname()
+	}
+	a.Timeouts = emulator.Timeouts{Call: seconds(route.TimeoutSeconds), Idle: seconds(route.IdleTimeoutSeconds)}
 	rewrite := regexp.MustCompile(route.Rewrite)
 	path := rewrite.ReplaceAllString(c.Path, strings.ReplaceAll(route.RewriteTo, `\1`, "${1}"))
 	if base, ok := chain.BasePaths[c.Provider]; ok {
@@ -68,13 +79,16 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 	}
 	// An LLM proxy reaches its provider through the router's own listener.
 	if upstream.Hostname() == "127.0.0.1" {
-		next := s.Call(emulator.Call{Method: c.Method, Host: cmp.Or(host, upstream.Host), Path: path, Header: header})
-		next.ChainHandle = a.ChainHandle
+		next := s.Call(emulator.Call{Method: c.Method, Host: host, Path: path, Header: header})
+		next.ChainHandle, next.Timeouts = a.ChainHandle, next.Timeouts.Within(a.Timeouts)
 		return next
 	}
 	a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, upstream.Scheme+"://"+strings.TrimSuffix(upstream.Host, ":80")+path, header
+	a.UpstreamHost = host
 	return a
 }
+
+func seconds(n float64) time.Duration { return time.Duration(n * float64(time.Second)) }
 
 // route chooses the virtual host with the longest domain that matches, and then its first route
 // that matches. Envoy ignores the case of a host, and tries no second one.

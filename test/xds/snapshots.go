@@ -37,6 +37,7 @@ type Snapshots struct {
 		Domains []string
 		Routes  []envoyRoute
 	}
+	Clusters      map[string]struct{ Upstream string }
 	Chains        map[string]policyChain
 	Subscriptions []struct{ APIID, SubscriptionToken, Status string }
 	Keys          []Key
@@ -47,17 +48,19 @@ type Snapshots struct {
 type Key struct{ APIID, Name, APIKey, Status, ExpiresAt string }
 
 type envoyRoute struct {
-	Name, Upstream, Rewrite, RewriteTo string
-	Path                               matcher
-	Headers                            map[string]matcher
+	Name, Cluster, Upstream, Rewrite, RewriteTo string
+	AutoHostRewrite                             bool
+	TimeoutSeconds, IdleTimeoutSeconds          float64
+	Path                                        matcher
+	Headers                                     map[string]matcher
 }
 
 type matcher struct{ Exact, Regex string }
 
 type policyChain struct {
-	Handle, UUID, Upstream string
-	BasePaths              map[string]string
-	Policies               []chainedPolicy
+	Handle, UUID, Cluster, Upstream string
+	BasePaths                       map[string]string
+	Policies                        []chainedPolicy
 }
 
 type chainedPolicy struct {

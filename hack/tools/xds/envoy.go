@@ -45,6 +45,20 @@ type route struct {
 	// The upstream's path is the caller's, with Rewrite replaced by RewriteTo.
 	Rewrite   string `json:"rewrite"`
 	RewriteTo string `json:"rewriteTo"`
+
+	// Cluster is empty if the policy engine chooses it.
+	Cluster string `json:"cluster"`
+	// AutoHostRewrite sends the cluster's host name as Host, whatever the caller or a policy has set.
+	AutoHostRewrite bool `json:"autoHostRewrite"`
+	// A timeout of 0 is no limit.
+	TimeoutSeconds     float64 `json:"timeoutSeconds"`
+	IdleTimeoutSeconds float64 `json:"idleTimeoutSeconds"`
+}
+
+type cluster struct {
+	// Upstream is scheme://host:port of the first endpoint. The scheme is https if the cluster has TLS.
+	Upstream              string  `json:"upstream"`
+	ConnectTimeoutSeconds float64 `json:"connectTimeoutSeconds"`
 }
 
 type match struct {
@@ -57,13 +71,13 @@ func readEnvoy(ctx context.Context, address string, out *output) error {
 	if err != nil {
 		return err
 	}
-	upstreams := map[string]string{}
+	out.Clusters = map[string]cluster{}
 	for _, resource := range snapshots[clusterType].resources {
 		var c clusterv3.Cluster
 		if err := resource.UnmarshalTo(&c); err != nil {
 			return err
 		}
-		upstreams[c.GetName()] = firstEndpoint(&c)
+		out.Clusters[c.GetName()] = cluster{Upstream: firstEndpoint(&c), ConnectTimeoutSeconds: c.GetConnectTimeout().AsDuration().Seconds()}
 	}
 	for _, resource := range snapshots[routeType].resources {
 		var c routev3.RouteConfiguration
@@ -74,7 +88,7 @@ func readEnvoy(ctx context.Context, address string, out *output) error {
 			h := host{Domains: v.GetDomains(), Routes: []route{}}
 			for _, r := range v.GetRoutes() {
 				if r.GetRoute() != nil {
-					h.Routes = append(h.Routes, newRoute(r, upstreams))
+					h.Routes = append(h.Routes, newRoute(r, out.Clusters))
 				}
 			}
 			out.Hosts = append(out.Hosts, h)
@@ -97,7 +111,7 @@ func firstEndpoint(c *clusterv3.Cluster) string {
 	return ""
 }
 
-func newRoute(r *routev3.Route, upstreams map[string]string) route {
+func newRoute(r *routev3.Route, clusters map[string]cluster) route {
 	headers := map[string]match{}
 	for _, h := range r.GetMatch().GetHeaders() {
 		headers[h.GetName()] = match{Exact: h.GetStringMatch().GetExact(), Regex: h.GetSafeRegexMatch().GetRegex()}
@@ -107,8 +121,13 @@ func newRoute(r *routev3.Route, upstreams map[string]string) route {
 		Name:      r.GetName(),
 		Path:      match{Exact: r.GetMatch().GetPath(), Regex: r.GetMatch().GetSafeRegex().GetRegex()},
 		Headers:   headers,
-		Upstream:  upstreams[action.GetCluster()],
+		Upstream:  clusters[action.GetCluster()].Upstream,
 		Rewrite:   action.GetRegexRewrite().GetPattern().GetRegex(),
 		RewriteTo: action.GetRegexRewrite().GetSubstitution(),
+
+		Cluster:            action.GetCluster(),
+		AutoHostRewrite:    action.GetAutoHostRewrite().GetValue(),
+		TimeoutSeconds:     action.GetTimeout().AsDuration().Seconds(),
+		IdleTimeoutSeconds: action.GetIdleTimeout().AsDuration().Seconds(),
 	}
 }

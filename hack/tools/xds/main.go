@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Command xds prints what a gateway controller tells its router, as JSON: Envoy's routes,
+// Command xds prints what a gateway controller tells its router, as JSON: Envoy's routes and clusters,
 // and the policy engine's chains, subscriptions and API keys. The output holds the
 // upstreams' credentials. It is a module of its own so that the provider does not depend on
 // Envoy's API.
@@ -49,6 +49,8 @@ const (
 
 type output struct {
 	Hosts []host `json:"hosts"`
+	// Clusters by name.
+	Clusters map[string]cluster `json:"clusters"`
 	// Chains by the name of their route.
 	Chains        map[string]chain  `json:"chains"`
 	Subscriptions []json.RawMessage `json:"subscriptions"`

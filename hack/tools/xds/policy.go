@@ -40,6 +40,8 @@ type chain struct {
 	owner
 	// Upstream is the URL that the engine chooses where Envoy's route names none.
 	Upstream string `json:"upstream"`
+	// Cluster is the cluster that the engine then names to Envoy.
+	Cluster string `json:"cluster,omitempty"`
 	// BasePaths has the path of each upstream that a policy can select, by name.
 	BasePaths map[string]string `json:"basePaths,omitempty"`
 	Policies  json.RawMessage   `json:"policies"`
@@ -66,6 +68,7 @@ type resource struct {
 	Upstream struct {
 		URL string `json:"url"`
 	} `json:"default_upstream"`
+	Cluster   string            `json:"default_upstream_cluster"`
 	BasePaths map[string]string `json:"upstream_definition_paths"`
 
 	Subscriptions []json.RawMessage `json:"subscriptions"`
@@ -100,7 +103,7 @@ func (out *output) add(r resource) {
 	}
 	if r.Key != "" {
 		c := out.Chains[r.Key]
-		c.owner, c.Upstream, c.BasePaths = r.Owner, r.Upstream.URL, r.BasePaths
+		c.owner, c.Upstream, c.Cluster, c.BasePaths = r.Owner, r.Upstream.URL, r.Cluster, r.BasePaths
 		out.Chains[r.Key] = c
 	}
 	out.Subscriptions = append(out.Subscriptions, r.Subscriptions...)
