@@ -19,6 +19,7 @@ nav:
     - from-gateway-operator.md
   - Publish:
     - resources.md
+    - backends.md
     - graphql.md
     - ai-gateway.md
     - agents.md

@@ -182,7 +182,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 	}
 	if r.unordered {
 		// No request repairs every loss: a second DELETE of a key, for one, queues no event.
-		l.pool.o.Logger.Info("Sending a write while an earlier write is unanswered; if the gateway's router misses either, restart the gateway's controller",
+		l.pool.o.Logger.Info("Sending a write while an earlier write is unanswered; if the gateway's router misses either, restart the gateway's controller, and then edit any API to rebuild the routes",
 			"config", l.ref.String(), "kind", string(c.Kind), "verb", string(c.Verb), "id", c.ID)
 		reportUnordered(ctx)
 	}

@@ -17,39 +17,19 @@ limitations under the License.
 package convert
 
 import (
-	"bytes"
 	"cmp"
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-const dollarsPolicy = "llm-cost-based-ratelimit"
-
-// BudgetNote returns a warning if an LLM provider or proxy limits tokens or dollars, and leaves it to
-// callers to choose the encoding of the answers. Otherwise it returns "".
-func BudgetNote(policies gateway.LLMPolicies) string {
-	all := slices.Clone(policies.GlobalPolicies)
-	for _, p := range slices.Concat(policies.OperationPolicies, policies.Policies) {
-		for _, on := range p.Paths {
-			all = append(all, gateway.Policy{Name: p.Name, Params: on.Params})
-		}
-	}
-	budget := slices.IndexFunc(all, func(p gateway.Policy) bool {
-		return p.Name == "token-based-ratelimit" || p.Name == dollarsPolicy
-	})
-	if budget < 0 || slices.ContainsFunc(all, func(p gateway.Policy) bool {
-		return (p.Name == "set-headers" || p.Name == "remove-headers") && bytes.Contains(bytes.ToLower(p.Params), []byte(`"accept-encoding"`))
-	}) {
-		return ""
-	}
-	return "callers can evade the policy " + all[budget].Name + " by asking for a compressed answer; add the policy set-headers with the request header Accept-Encoding: identity"
-}
+// PolicyDollars limits the cost of calls to an LLM.
+const PolicyDollars = "llm-cost-based-ratelimit"
 
 // HasDollarBudget reports whether an LLM provider or proxy limits the cost of any calls.
 func HasDollarBudget(policies gateway.LLMPolicies) bool {
-	return slices.ContainsFunc(policies.GlobalPolicies, func(p gateway.Policy) bool { return p.Name == dollarsPolicy }) ||
-		slices.ContainsFunc(slices.Concat(policies.OperationPolicies, policies.Policies), func(p gateway.PathPolicy) bool { return p.Name == dollarsPolicy })
+	return slices.ContainsFunc(policies.GlobalPolicies, func(p gateway.Policy) bool { return p.Name == PolicyDollars }) ||
+		slices.ContainsFunc(slices.Concat(policies.OperationPolicies, policies.Policies), func(p gateway.PathPolicy) bool { return p.Name == PolicyDollars })
 }
 
 // CountsCost reports whether a template locates the model and priced tokens, for at least one path.

@@ -37,7 +37,7 @@ func DescribeArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S
 ) (*gateway.Artifact[S], plan.Write) {
 	after := &gateway.Artifact[S]{Metadata: gateway.Metadata{Name: desired.Name, Labels: desired.Labels, Annotations: desired.Annotations}, Spec: desired.Spec}
 	var w plan.Write
-	routes := &plan.Artifact{After: after.Routed()}
+	routes := &plan.Artifact{Spec: desired.Spec, After: after.Routed()}
 	if observed != nil {
 		changes, _ := compare(desired, observed)
 		host, was := desired.Spec.Summary().Vhost, observed.Spec.Summary().Vhost

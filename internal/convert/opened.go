@@ -100,7 +100,7 @@ type pattern struct {
 
 type patterns []*pattern
 
-func patternsOf[S gateway.ArtifactSpec[S]](spec S) (all patterns) {
+func patternsOf(spec gateway.AnySpec) (all patterns) {
 	seen := map[[3]string]bool{}
 	for _, o := range slices.Backward(spec.Served()) {
 		if o.Name != "" {

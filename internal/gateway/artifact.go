@@ -85,6 +85,8 @@ type Summary struct {
 	UpstreamDefinitions []UpstreamDefinition
 	// Sandbox is the second backend that an API may have.
 	Sandbox *Upstream
+	// Resilience has the timeouts of the operations that set none.
+	Resilience *Resilience
 }
 
 // Summary returns the summary of the artifact's spec.
@@ -92,6 +94,9 @@ func (a *Artifact[S]) Summary() Summary { return a.Spec.Summary() }
 
 // Summary returns the summary of the spec that is written.
 func (w ArtifactWrite[S]) Summary() Summary { return w.Spec.Summary() }
+
+// AnySpec returns the spec that is written, for code that treats all kinds alike.
+func (w ArtifactWrite[S]) AnySpec() AnySpec { return w.Spec }
 
 // ResolvedContext is the context with $version resolved.
 func (s Summary) ResolvedContext() string {
@@ -111,7 +116,7 @@ type Common struct {
 func (c Common) summary(upstream AuthenticatedUpstream, definitions []UpstreamDefinition) Summary {
 	return Summary{
 		DisplayName: c.DisplayName, Version: c.Version, Context: c.Context, DeploymentState: c.DeploymentState,
-		Vhost: c.Vhost, Upstream: upstream, UpstreamDefinitions: definitions,
+		Vhost: c.Vhost, Upstream: upstream, UpstreamDefinitions: definitions, Resilience: c.Resilience,
 	}
 }
 

@@ -94,7 +94,7 @@ func (s GraphQLAPISpec) Served() []ServedOperation {
 
 func (s GraphQLAPISpec) routes() []Route {
 	summary := s.Summary()
-	hosts := hostsIn(summary.Vhost, anyHost)
+	hosts := summary.Hosts()
 	if s.Upstream.Sandbox != nil && summary.Vhost == "" {
 		hosts = append(hosts, "sandbox-*")
 	}

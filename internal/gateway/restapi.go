@@ -79,7 +79,7 @@ func (s RestAPISpec) Summary() Summary {
 	return Summary{
 		DisplayName: s.DisplayName, Version: s.Version, Context: s.Context, DeploymentState: s.DeploymentState,
 		Vhost: cmp.Or(s.Vhosts, &Vhosts{}).Main, Upstream: AuthenticatedUpstream{Upstream: s.Upstream.Main}, UpstreamDefinitions: s.UpstreamDefinitions,
-		Sandbox: s.Upstream.Sandbox,
+		Sandbox: s.Upstream.Sandbox, Resilience: s.Resilience,
 	}
 }
 

@@ -152,6 +152,9 @@ func routesOf(s Summary, hosts []string, operations []ServedOperation) (all []Ro
 	return all
 }
 
+// Hosts returns the main hosts as routes spell them. The gateway's default is *.
+func (s Summary) Hosts() []string { return hostsIn(s.Vhost, anyHost) }
+
 // hostsIn drops the port *, because a host without a port stands for all ports.
 func hostsIn(list, fallback string) (hosts []string) {
 	for host := range strings.SplitSeq(list, ";") {
@@ -166,12 +169,12 @@ func hostsIn(list, fallback string) (hosts []string) {
 }
 
 func mainRoutes(s Summary, operations []ServedOperation) []Route {
-	return routesOf(s, hostsIn(s.Vhost, anyHost), operations)
+	return routesOf(s, s.Hosts(), operations)
 }
 
 func (s RestAPISpec) routes() []Route {
 	summary := s.Summary()
-	hosts := hostsIn(summary.Vhost, anyHost)
+	hosts := summary.Hosts()
 	if s.Upstream.Sandbox != nil {
 		hosts = append(hosts, hostsIn(cmp.Or(s.Vhosts, &Vhosts{}).Sandbox, "sandbox-*")...)
 	}

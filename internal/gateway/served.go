@@ -31,6 +31,8 @@ type ServedOperation struct {
 	Method, Path string
 	// Exact is true for the match type Exact, which takes no further slash and goes before other paths.
 	Exact bool
+	// Prefix is true for the match type PathPrefix, which the gateway treats like a path without a type.
+	Prefix bool
 	// Headers are sorted, and spelled alike if they match alike.
 	Headers []HeaderMatch
 	// Policies are all that its calls pass, also those of the whole artifact.
@@ -68,6 +70,7 @@ func (s RestAPISpec) Served() []ServedOperation {
 		if m := o.Match; m != nil {
 			all[i].Method, all[i].Path, all[i].Headers = m.Method, m.Path.Value, canonicalHeaders(m.Headers)
 			all[i].Exact = cmp.Or(m.Path.Type, MatchExact) == MatchExact
+			all[i].Prefix = !all[i].Exact
 		}
 	}
 	return all

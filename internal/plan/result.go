@@ -45,6 +45,8 @@ type Unique struct{ Field, Value string }
 
 // An Artifact says how a write changes the calls that the gateway serves.
 type Artifact struct {
+	// Spec is the spec that is written.
+	Spec  gateway.AnySpec
 	After gateway.Routed
 	// Before is nil for a create.
 	Before *gateway.Routed

@@ -16,24 +16,9 @@ limitations under the License.
 
 package routing
 
-import (
-	"slices"
-	"strings"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-)
-
 // JWKSPath is where a router publishes the gateway's signing keys, on every host and for every method.
 const JWKSPath = "/.well-known/jwks"
 
 // JWKSRule says when no artifact gets the calls to JWKSPath. The management API shows neither the
 // version nor the setting, so the path is no Conflict: that would stop an API that works.
 const JWKSRule = "gateway 2026.10.0 and later answer " + JWKSPath + " themselves, unless their setting signing.jwks_endpoint_enabled is false"
-
-// JWKSNote returns a warning for a deployed artifact that has a route at JWKSPath, or "".
-func JWKSNote(a gateway.Routed) string {
-	if !a.Deployed || !slices.ContainsFunc(a.Routes, func(r gateway.Route) bool { return strings.TrimSuffix(r.Path, "/") == JWKSPath }) {
-		return ""
-	}
-	return JWKSRule + "; they then send no call to this resource's route at that path, and refuse its updates; move the route, or change the setting"
-}

@@ -42,7 +42,8 @@ limitations under the License.
 //
 // With GATEWAY_XDS, the router's checks read the controller's snapshots through
 // hack/tools/xds, and decide from them whether a call would pass, and with which
-// upstream and credential. They run no Envoy and no policy, and need a gateway
+// upstream, Host, timeouts and credential.
+// They run no Envoy and no policy, and need a gateway
 // that nobody else writes to. One of them holds the provider's comparison of
 // routes, and the emulator, to those snapshots; RAPID_SEED selects its cases.
 //

@@ -39,17 +39,23 @@ func (g *gatewayUnderTest) settledSnapshots(t *testing.T) *xds.Snapshots {
 	if s := g.snapshots.Load(); s != nil {
 		return s
 	}
-	marker := emulator.Call{Path: "/" + g.api(t)}
+	s := g.awaitPassage(t, emulator.Call{Path: "/" + g.api(t)})
+	g.snapshots.Store(s)
+	return s
+}
+
+// awaitPassage returns the first snapshots that let a call pass.
+func (g *gatewayUnderTest) awaitPassage(t *testing.T, c emulator.Call) *xds.Snapshots {
+	t.Helper()
 	tick, deadline := time.Tick(50*time.Millisecond), time.After(time.Minute)
 	for {
-		if s := g.readSnapshots(t); s.Call(marker).Status == http.StatusOK {
-			g.snapshots.Store(s)
+		if s := g.readSnapshots(t); s.Call(c).Status == http.StatusOK {
 			return s
 		}
 		select {
 		case <-tick:
 		case <-deadline:
-			t.Fatalf("the snapshots at %s never got the API %s; are they those of this gateway?", g.xds, marker.Path)
+			t.Fatalf("the snapshots at %s never got the API %s; are they those of this gateway?", g.xds, c.Path)
 		}
 	}
 }

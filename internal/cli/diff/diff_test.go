@@ -97,6 +97,8 @@ func TestWithoutCluster(t *testing.T) {
 				`  spec.forProvider.upstream.main.url: "http://backend.example.com" -> "http://***@b.example.com?***"`,
 				"  " + plan.OwnerNote,
 				`  no object at the gateway uses the policy "p" v1`,
+				"  spec.forProvider.upstream.main.url has a user or password",
+				"  spec.forProvider.upstream.main.url has a query",
 			},
 		},
 		"HandleTaken":      {manifests: resourceYAML("RestApi", "books", "", apiSpec("books", "")), code: 1, stdout: []string{"RestApi default/books: conflict", "  "}},

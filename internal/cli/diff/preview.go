@@ -187,6 +187,10 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	for _, it := range p.items {
 		p.noteResumption(it)
 		it.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
+	}
+	// Only now, because the check above takes any note for a reason why the provider would do nothing.
+	p.noteSpecs(ctx)
+	for _, it := range p.items {
 		if it.indirect {
 			it.note(cmp.Or(it.cause, "it is not in the files, but reads a Secret or ConfigMap that they change"))
 		}

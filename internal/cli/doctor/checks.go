@@ -41,16 +41,18 @@ func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
-		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners},
+		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"specs", checkSpecs},
 	}
 }
 
 const roleAdmin = "admin"
 
+const version110 = "1.1.0"
+
 // versionAt relies on each version having the management API under its own path.
 func versionAt(location gateway.Endpoint) string {
 	if strings.HasSuffix(location.String(), "/api/management/v0.9") {
-		return "1.1.0"
+		return version110
 	}
 	return "1.2.0 or later"
 }

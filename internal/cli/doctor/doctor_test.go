@@ -140,13 +140,13 @@ func TestStartup(t *testing.T) {
 		"upstream": fields{"url": "http://tools.example.com", "auth": fields{"type": "api-key", "header": "Authorization", "value": "SECRET"}},
 	}})
 	_, lines := f.check(0, "--skip", "contexts")
-	f.want(lines, "startup not checked tools")
+	f.want(lines, "specs note chat", "startup not checked tools")
 
 	for _, path := range []string{"/secrets/gone", "/llm-provider-templates/acme", "/llm-provider-templates/openai", "/llm-providers/spare"} {
 		f.do(http.MethodDelete, path, nil)
 	}
 	_, lines = f.check(1, "--skip", "contexts")
-	if f.want(lines, "startup error uses-gone", "startup error vendor built-in", "startup error chat", "startup not checked tools"); f.gw.CanRestart() == nil {
+	if f.want(lines, "startup error uses-gone", "startup error vendor built-in", "startup error chat", "specs note chat", "startup not checked tools"); f.gw.CanRestart() == nil {
 		t.Error("the gateway can restart")
 	}
 }
@@ -298,7 +298,7 @@ func TestAccess(t *testing.T) {
 
 	f.gw.Inject(emulator.Always(emulator.Match{Kind: emulator.MCPProxies}, emulator.Status(http.StatusInternalServerError, "down")))
 	_, lines = f.check(2, "--skip", "access,startup,capacity,expiry")
-	f.want(lines, "contexts not checked", "fields not checked")
+	f.want(lines, "contexts not checked", "fields not checked", "specs not checked")
 }
 
 func TestManyObjectsStayReadable(t *testing.T) {

@@ -45,7 +45,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 // Command is kubectl apiplatform openapi.
@@ -130,9 +129,7 @@ func (c *Command) print(ctx context.Context, env *command.Env, d *document) erro
 	for _, w := range append(warnings, mismatches(api, d)...) {
 		env.Log.Warnf("%s", w)
 	}
-	if unfinished, _ := convert.UnfinishedURL("the upstream", *api.Spec.ForProvider.Upstream.Main.URL); unfinished != "" {
-		env.Log.Warnf("%s", unfinished)
-	}
+	warnOfSpec(env, api)
 	var comments []string
 	if open := openness(api, d); open != "" {
 		env.Log.Warnf("%s Pass --auth subscription or --auth api-key, or add an authentication policy.", open)
@@ -163,6 +160,7 @@ func (c *Command) edit(ctx context.Context, env *command.Env, d *document) error
 	for _, w := range slices.Concat(e.dropped, otherVersion(d, e.api.Spec.ForProvider.Version), mismatches(e.api, d)) {
 		env.Log.Warnf("%s", w)
 	}
+	warnOfSpec(env, e.api)
 	env.Log.Infof("Operations of %s %q: %d kept, %d added, %d dropped.", v1alpha1.RestApiKind, e.api.Name, e.kept, e.added, len(e.dropped))
 	if open := openness(e.api, d); open != "" {
 		env.Log.Warnf("%s Add an authentication policy, such as subscription-validation, to %s.", open, c.Into)

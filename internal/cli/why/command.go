@@ -181,6 +181,7 @@ func (r *Report) write(env *command.Env, format string) error {
 	line("Expects", r.Expects...)
 	line("Caller", r.Callers...)
 	line("Plan", r.Plan)
+	line("Backend", r.Backend)
 	line("Unknown", r.Unknown...)
 	refusal := terminal.Safe(fmt.Sprintf("%d: %s", r.Status, r.Reason))
 	switch {

@@ -56,6 +56,7 @@ type Report struct {
 	Expects  []string `json:"expects,omitempty"`
 	Callers  []string `json:"callers,omitempty"`
 	Plan     string   `json:"plan,omitempty"`
+	Backend  string   `json:"backend,omitempty"`
 	Unknown  []string `json:"unknown,omitempty"`
 }
 
@@ -87,6 +88,9 @@ func decide(c call, f *facts) *Report {
 		f.judgeRivals(r, best)
 		r.doubt(best[0].of.skippedPolicy())
 		f.judgePolicies(r, c, best[0])
+		if r.Status == 0 {
+			r.Backend = f.backendOf(best[0], c)
+		}
 	} else if near, miss, ok := nearest(c, all, vhost); ok {
 		r.Nearest = near.String()
 		r.answer(http.StatusNotFound, miss.reason, miss.fix)

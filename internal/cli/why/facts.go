@@ -61,6 +61,7 @@ type facts struct {
 
 type artifact struct {
 	gateway.Routed
+	spec gateway.AnySpec
 
 	// context is resolved, and empty for the root.
 	context, version string
@@ -100,7 +101,7 @@ func (a *artifact) edit(change string) string {
 func artifactsOf(g *inventory.Gateway, c *inventory.Cluster) (all []*artifact) {
 	for _, l := range g.Artifacts {
 		s := l.Spec.Summary()
-		a := &artifact{Routed: l.Routed(), version: s.Version, operations: gateway.Matched(l.Spec), unknownFields: l.Unknown}
+		a := &artifact{Routed: l.Routed(), spec: l.Spec, version: s.Version, operations: gateway.Matched(l.Spec), unknownFields: l.Unknown}
 		if s.Context != "/" {
 			a.context = s.ResolvedContext()
 		}

@@ -19,7 +19,6 @@ package why
 import (
 	"cmp"
 	"fmt"
-	"net"
 	"net/http"
 	"regexp"
 	"slices"
@@ -104,33 +103,12 @@ func (r route) takesHeaders(sent http.Header) bool {
 	})
 }
 
-// hostFit is greater for the virtual host that Envoy prefers, and 0 for one that does not match.
-func hostFit(vhost, host string) int {
-	const prefix, suffix, exact = 1 << 10, 2 << 10, 3 << 10
-	if vhost == host {
-		return exact + 1 // A virtual host with the call's port goes before one for all ports.
-	}
-	if name, _, err := net.SplitHostPort(host); err == nil && !strings.Contains(vhost, ":") {
-		host = name
-	}
-	before, after, wild := strings.Cut(vhost, "*")
-	switch {
-	case vhost == host:
-		return exact
-	case !wild || len(host) < len(vhost) || !strings.HasPrefix(host, before) || !strings.HasSuffix(host, after):
-		return 0
-	case before == "" && after != "":
-		return suffix + len(after)
-	}
-	return prefix + len(before)
-}
-
 // takers returns the routes that rank highest for a call, and the virtual host that Envoy chooses. Envoy
 // tries no other host if that one has no route.
 func takers(c call, all []route) (best []route, vhost string) {
 	fit := 0
 	for _, r := range all {
-		if f := hostFit(r.key.Host, c.host); r.of.Deployed && f > fit {
+		if f := routing.HostFit(r.key.Host, c.host); r.of.Deployed && f > fit {
 			fit, vhost = f, r.key.Host
 		}
 	}
@@ -198,7 +176,7 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 		all = append(all, miss{1, "the provider keeps the nearest route from callers", a.edit("fix what the condition Applied reports")})
 	case a.Kind.IsSingleEndpoint() && r.key.Host != vhost:
 		all = append(all, miss{2, fmt.Sprintf("the router tries only the routes that name the host %s, and a %s cannot name a host", vhost, a.Kind), "call a host that no API names"})
-	case hostFit(r.key.Host, c.host) == 0:
+	case routing.HostFit(r.key.Host, c.host) == 0:
 		all = append(all, miss{2, "the nearest route is served only on the host " + r.key.Host, "call that host, or " + a.edit("add yours to the virtual hosts")})
 	case r.key.Host != vhost:
 		all = append(all, miss{2, "other routes name the host " + vhost + ", so the router tries only those", "call another host, or " + a.edit("add this one to the virtual hosts")})

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // This file alone sets and reads an ApiKey's conditions.
@@ -138,7 +139,7 @@ func (e *external) setStaleAtRouter(n *staleNames) {
 	case len(n.unrepaired) > 0:
 		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRestartNeeded, fmt.Sprintf(
 			"the keys %q were imported, overwritten, or deleted without a response, so the router may ignore their changes, and accept their earlier values, until the gateway's controller restarts; "+
-				"give those values to no other key, restart the controller, and then set the annotation %s to the current time, as in 2027-06-30T12:00:00Z", n.unrepaired, v1alpha1.AnnotationGatewayRestartedAt)))
+				"give those values to no other key, restart the controller, and then set the annotation %s to the current time, as in 2027-06-30T12:00:00Z; %s", n.unrepaired, v1alpha1.AnnotationGatewayRestartedAt, specnote.AfterRestart)))
 	case len(n.repairing) > 0:
 		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
 			"the keys %q were imported, overwritten, or deleted without a response, so the router may accept their earlier values until it has the provider's update of %s", n.repairing, n.parent)))

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // The router can keep a key that is deleted early: before the gateway's controller has handled its creation. An
@@ -105,7 +106,7 @@ func (e *external) postPlaceholders(ctx context.Context, s step) error {
 		refused := errors.As(err, new(*rules.Problem)) || gateway.ReasonOf(err) == gateway.ReasonForbidden
 		if refused && meta.WasDeleted(e.cr) && e.Now().After(e.handledBy(deleted.CreatedAt.Time).Add(time.Minute)) {
 			// A refusal that lasts, as for a full quota, must not block the resource's deletion for good.
-			e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may accept the deleted %s until the gateway's controller restarts, because the gateway refuses a placeholder for it", s.id)))
+			e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may accept the deleted %s until the gateway's controller restarts, because the gateway refuses a placeholder for it; %s", s.id, specnote.AfterRestart)))
 		} else if err != nil {
 			return err
 		}

@@ -43,6 +43,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // A step is the input of Create, Update and Delete.
@@ -216,7 +217,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 		if e.found.stale.mayPass() {
 			effect = "accept earlier values"
 		}
-		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may %s of the %s until the gateway's controller restarts", effect, l.id)))
+		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may %s of the %s until the gateway's controller restarts; %s", effect, l.id, specnote.AfterRestart)))
 	}
 	return s, nil
 }

@@ -110,8 +110,7 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	a.shared.SetAtProvider(mg, observed, p)
 }
 
-// Assess reports a problem if calls to the LLM provider fail. It warns if anybody can call the provider, or
-// if callers can evade its budget.
+// Assess reports a problem if calls to the LLM provider fail. It warns if anybody can call the provider.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p
@@ -119,7 +118,7 @@ func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *
 	if convert.LLMProviderIsOpen(desired.Spec) {
 		return "anybody who reaches the gateway can call the LLM provider, and spend its vendor's key; add a policy such as api-key-auth for all of its paths", nil
 	}
-	return convert.BudgetNote(desired.Spec.LLMPolicies), nil
+	return "", nil
 }
 
 // CheckDelete blocks the deletion of an LLM provider that an LLM proxy uses. For a proxy's default

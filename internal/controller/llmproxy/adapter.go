@@ -128,8 +128,7 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	a.shared.SetAtProvider(mg, observed, p)
 }
 
-// Assess reports a problem if calls to the LLM proxy fail. It warns if anybody can call the proxy, or if
-// callers can evade its budget.
+// Assess reports a problem if calls to the LLM proxy fail. It warns if anybody can call the proxy.
 func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
 	if p := a.CallsFail(ctx, observed); p != nil {
 		return "", p
@@ -137,5 +136,5 @@ func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *
 	if convert.LLMProxyIsOpen(desired.Spec) {
 		return "anybody who reaches the gateway can call the LLM proxy; add a policy such as api-key-auth for all of its paths", nil
 	}
-	return convert.BudgetNote(desired.Spec.LLMPolicies), nil
+	return "", nil
 }

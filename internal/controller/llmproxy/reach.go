@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // checkReach adds a note or a problem to the desired state for each reason why the proxy's calls would not
@@ -37,6 +38,7 @@ import (
 // for the default provider only.
 func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desired[body], handles []string, set *gatewaysecrets.Set) error {
 	var first *gateway.LLMProvider
+	var specs []gateway.LLMProviderSpec
 	for n, handle := range handles {
 		p, err := a.readProvider(ctx, handle, len(handles) > 1)
 		switch {
@@ -57,6 +59,7 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 			d.Notes = append(d.Notes, fmt.Sprintf("%s sends a scheme such as Bearer, and the gateway adds another scheme, from the valuePrefix of the policy api-key-auth of the LLM provider %q; "+
 				"remove this auth's valuePrefix, or the scheme from its value", field, handle))
 		}
+		specs = append(specs, p.Spec)
 		a.CheckCost(ctx, mg, d, d.State.Spec.LLMPolicies, p.Spec.Template)
 		expired, err := a.expiredKey(ctx, mg, n)
 		if err != nil {
@@ -71,6 +74,7 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 			}
 		}
 	}
+	d.Notes = append(d.Notes, specnote.Texts(specnote.OfProxy(d.State.Spec, specs...))...)
 	return nil
 }
 

@@ -22,7 +22,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // withURLNotes warns in Ready, the first element of cs, of URLs that an unset template value has left
@@ -41,8 +41,8 @@ func withURLNotes(pc config, cs []xpv2.Condition) []xpv2.Condition {
 		}
 	}
 	check := func(field, address string) {
-		if note, _ := convert.UnfinishedURL(field, address); note != "" {
-			cs[0].Message = strings.TrimPrefix(cs[0].Message+"; "+note, "; ")
+		if note, _ := specnote.UnfinishedURL(field, address); note != (specnote.Note{}) {
+			cs[0].Message = strings.TrimPrefix(cs[0].Message+"; "+note.String(), "; ")
 		}
 	}
 	check("spec.endpoint", settings.Endpoint)

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 )
 
@@ -54,5 +55,5 @@ func Drifted(changed []string) event.Event {
 // UnorderedWrite returns the event for a write that was sent beside an unanswered write.
 func UnorderedWrite() event.Event {
 	return event.Warning("UnorderedWrite", errors.New("a write was sent while the gateway had not answered an earlier one, so its router may miss one of them; "+
-		"if calls do not follow the change, restart the gateway's controller"))
+		"if calls do not follow the change, restart the gateway's controller; "+specnote.AfterRestart))
 }

@@ -18,30 +18,29 @@ package lifecycle
 
 import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // assessBackend judges the backends' URLs of an artifact or of its desired state. The gateway accepts
 // a URL such as http://:8080. The CRDs must do so too, or a stored resource could not be edited.
-func assessBackend[T any](state *T) (note string, problem *rules.Problem) {
+func assessBackend[T any](state *T) *rules.Problem {
 	artifact, ok := any(state).(interface{ Summary() gateway.Summary })
 	if !ok || state == nil {
-		return "", nil
+		return nil
 	}
-	message, unusable := convert.UnfinishedBackend(artifact.Summary())
+	note, unusable := specnote.UnfinishedBackend(artifact.Summary())
 	if unusable {
-		return "", rules.Problemf(v1alpha1.ReasonRefused, "%s", message).Final()
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s", note).Final()
 	}
-	return message, nil
+	return nil
 }
 
 // checkBackend refuses a write that would leave an artifact without a usable backend.
 func checkBackend[D, O any](desired *D, observed *O) *rules.Problem {
-	if _, already := assessBackend(observed); already != nil {
+	if already := assessBackend(observed); already != nil {
 		return nil //nolint:nilerr // A refusal would save no call, and would hold back edits such as a new authentication policy.
 	}
-	_, problem := assessBackend(desired)
-	return problem
+	return assessBackend(desired)
 }

@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // compare copies the observed object into status, and finds out whether the object needs an update.
@@ -163,19 +163,13 @@ func (e *external[M, O, D]) assess(ctx context.Context, mg M, desired Desired[D]
 	if note != "" {
 		notes = append(slices.Clip(notes), note)
 	}
-	if artifact, ok := any(object).(interface{ Routed() gateway.Routed }); ok && object != nil {
-		if shadowed := routing.JWKSNote(artifact.Routed()); shadowed != "" {
-			notes = append(slices.Clip(notes), shadowed)
-		}
+	if artifact, ok := any(desired.State).(interface{ AnySpec() gateway.AnySpec }); ok {
+		notes = slices.Concat(notes, specnote.Texts(specnote.Of(artifact.AnySpec())))
 	}
 	if unknown := e.unknownFields(mg, object); len(unknown) > 0 {
 		notes = append(slices.Clip(notes), unknownFieldsNote(unknown))
 	}
-	unfinished, noBackend := assessBackend(&desired.State)
-	if unfinished != "" {
-		notes = append(slices.Clip(notes), unfinished)
-	}
-	return strings.Join(notes, "; "), cmp.Or(problem, noBackend)
+	return strings.Join(notes, "; "), cmp.Or(problem, assessBackend(&desired.State))
 }
 
 func (e *external[M, O, D]) validate(ctx context.Context, mg M, desired Desired[D], object *O) error {

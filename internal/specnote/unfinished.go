@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package convert
+package specnote
 
 import (
 	"cmp"
@@ -22,6 +22,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -32,14 +33,14 @@ var (
 	unreplaced = regexp.MustCompile(`[${}<>()]`)
 )
 
-// UnfinishedURL describes what an unset template value has left in the URL of a field, or returns "".
+// UnfinishedURL describes what an unset template value has left in the URL of a field, or returns the zero Note.
 // Unusable is true if no call can reach that URL. The URL is not quoted, because it may have a password.
-func UnfinishedURL(field, address string) (message string, unusable bool) {
+func UnfinishedURL(field, address string) (note Note, unusable bool) {
 	// The gateway evaluates expressions, so only the text before them is known.
-	known, _, hasExpression := strings.Cut(address, ExpressionStart)
+	known, _, hasExpression := strings.Cut(address, convert.ExpressionStart)
 	m := hostAndPort.FindStringSubmatch(known)
 	if m == nil || hasExpression && m[0] == known {
-		return "", false
+		return Note{}, false
 	}
 	var fault string
 	switch host, port := m[1], m[2]; {
@@ -54,25 +55,25 @@ func UnfinishedURL(field, address string) (message string, unusable bool) {
 	case port == ":":
 		fault = "has a colon but no port"
 	default:
-		return "", false
+		return Note{}, false
 	}
-	return field + " " + fault + "; complete the URL, or set the template's value for it", unusable
+	return Note{Field: field, Effect: fault, Correction: "complete the URL, or set the template's value for it"}, unusable
 }
 
 // UnfinishedBackend is UnfinishedURL for the backends of an artifact. Unusable is true only if that
 // holds for the main backend and all others, because an artifact with one usable backend may serve calls.
-func UnfinishedBackend(s gateway.Summary) (message string, unusable bool) {
+func UnfinishedBackend(s gateway.Summary) (note Note, unusable bool) {
 	if s.DeploymentState == gateway.StateUndeployed {
-		return "", false
+		return Note{}, false
 	}
-	var ofMain, ofOthers string
+	var ofMain, ofOthers Note
 	anyWorks := false
 	check := func(field, address string, isMain bool) {
-		message, unusable := UnfinishedURL(field, address)
+		note, unusable := UnfinishedURL(field, address)
 		if anyWorks = anyWorks || address != "" && !unusable; isMain {
-			ofMain = cmp.Or(ofMain, message)
+			ofMain = cmp.Or(ofMain, note)
 		} else {
-			ofOthers = cmp.Or(ofOthers, message)
+			ofOthers = cmp.Or(ofOthers, note)
 		}
 	}
 	check("the main URL in spec.forProvider.upstream", s.Upstream.URL, true)
@@ -84,5 +85,12 @@ func UnfinishedBackend(s gateway.Summary) (message string, unusable bool) {
 			check(fmt.Sprintf("spec.forProvider.upstreamDefinitions[%d].upstreams[%d].url", i, j), target.URL, d.Name == s.Upstream.Ref)
 		}
 	}
-	return cmp.Or(ofMain, ofOthers), ofMain != "" && !anyWorks
+	return cmp.Or(ofMain, ofOthers), ofMain != (Note{}) && !anyWorks
+}
+
+func unfinishedBackend(spec gateway.AnySpec) []Note {
+	if note, _ := UnfinishedBackend(spec.Summary()); note != (Note{}) {
+		return []Note{note}
+	}
+	return nil
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package convert
+package specnote
 
 import (
 	"strings"
@@ -37,8 +37,8 @@ func TestUnfinishedURL(t *testing.T) {
 		},
 	} {
 		for _, address := range addresses {
-			if message, unusable := UnfinishedURL("url", address); (message != "") != want.reported || unusable != want.unusable || strings.Contains(message, "SECRET") {
-				t.Errorf("%s: want %+v, got %q and %t", address, want, message, unusable)
+			if note, unusable := UnfinishedURL("url", address); (note.String() != "") != want.reported || unusable != want.unusable || strings.Contains(note.String(), "SECRET") {
+				t.Errorf("%s: want %+v, got %q and %t", address, want, note, unusable)
 			}
 		}
 	}
@@ -65,8 +65,8 @@ func TestUnfinishedBackend(t *testing.T) {
 		"Mcp":            {gateway.MCPSpec{Upstream: gateway.AuthenticatedUpstream{Upstream: bad}}, "main URL", true},
 		"NoBackend":      {gateway.LLMProxySpec{}, "", false},
 	} {
-		if message, unusable := UnfinishedBackend(tc.spec.Summary()); (message == "") != (tc.field == "") || !strings.Contains(message, tc.field) || unusable != tc.unusable {
-			t.Errorf("%s: got %q and %t", name, message, unusable)
+		if note, unusable := UnfinishedBackend(tc.spec.Summary()); (note.String() == "") != (tc.field == "") || !strings.Contains(note.String(), tc.field) || unusable != tc.unusable {
+			t.Errorf("%s: got %q and %t", name, note, unusable)
 		}
 	}
 }

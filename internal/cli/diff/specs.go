@@ -1,0 +1,97 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
+)
+
+// noteSpecs adds the notes on each artifact, as it and its gateway would be after all writes.
+func (p *preview) noteSpecs(ctx context.Context) {
+	// The provider configs of one gateway can differ in their invocationURL.
+	type view struct {
+		site          *site
+		invocationURL string
+	}
+	views := map[view][]*item{}
+	for _, it := range p.items {
+		if _, ok := it.servedAs(); ok {
+			v := view{it.site, it.connection.InvocationURL()}
+			views[v] = append(views[v], it)
+		}
+	}
+	for v, items := range views {
+		at := items[0].connection
+		g := specnote.Gateway{
+			Specs: p.specsAfter(ctx, v.site, at.Client), InvocationURL: v.invocationURL,
+			OtherVersion: at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
+		}
+		notes := g.Notes()
+		for _, it := range items {
+			if id, _ := it.servedAs(); g.Specs[id] != nil {
+				it.noteSpec(g.Specs[id], notes[id])
+			}
+		}
+	}
+}
+
+// servedAs returns the artifact that an item writes or leaves as it is. A refused spec has none.
+func (it *item) servedAs() (routing.ID, bool) {
+	if a := it.routes(); a != nil {
+		return routing.IDOf(a.After), true
+	}
+	id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
+	return id, id.Kind.IsRouted() && id.Handle != "" && it.Action != Refused && it.Action != Conflict
+}
+
+func (p *preview) specsAfter(ctx context.Context, s *site, at *gateway.Client) map[routing.ID]gateway.AnySpec {
+	specs := map[routing.ID]gateway.AnySpec{}
+	for _, kind := range gateway.RoutedKinds() {
+		// The snapshot has these lists, without the pruned objects, and readRoutes has reported any failure.
+		listed, _ := at.ListArtifacts(ctx, kind)
+		for _, a := range listed {
+			specs[routing.ID{Kind: kind, Handle: a.Metadata.Name}] = a.Spec
+		}
+	}
+	for _, it := range p.items {
+		if a := it.routes(); a != nil && it.site == s {
+			specs[routing.IDOf(a.After)] = a.Spec
+		}
+	}
+	return specs
+}
+
+func (it *item) noteSpec(spec gateway.AnySpec, notes []specnote.Note) {
+	if bypassed := convert.Bypassed(spec); len(bypassed) > 0 {
+		it.Opens = true
+		it.note("OPEN TO EVERYBODY: calls of these protected operations take a wider route, which lets them in without a token or key: " + firstOf(bypassed))
+	}
+	for _, n := range slices.Concat(notes, celnote.Notes(spec)) {
+		// A correct spec would otherwise appear in the review of every other change.
+		if !n.Circumstantial || it.routes() != nil {
+			it.note(n.String())
+		}
+	}
+}

@@ -1,0 +1,53 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"cmp"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
+)
+
+// checkSpecs notes the specs that the gateway does not serve as they read.
+func checkSpecs(out findings, f *facts) {
+	out.needs(f, "the specs of some or all APIs", gateway.RoutedKinds()...)
+	g := specnote.Gateway{
+		Specs:        map[routing.ID]gateway.AnySpec{},
+		OtherVersion: f.generation == gateway.GenerationInPlace || out.report.Gateway.Version == version110,
+	}
+	if f.config != nil && f.config.Settings.Gateway != nil {
+		g.InvocationURL = f.config.Settings.Gateway.InvocationURL
+	}
+	for _, a := range f.Artifacts {
+		g.Specs[routing.ID{Kind: a.Kind(), Handle: a.Metadata.Name}] = a.Spec
+	}
+	objects := map[specnote.Note][]Object{}
+	for id, notes := range g.Notes() {
+		for _, n := range append(notes, celnote.Notes(g.Specs[id])...) {
+			objects[n] = append(objects[n], Object{Kind: id.Kind, Name: id.Handle})
+		}
+	}
+	for _, n := range slices.SortedFunc(maps.Keys(objects), func(a, b specnote.Note) int { return cmp.Compare(a.String(), b.String()) }) {
+		out.group(Note, n.Field+" "+n.Effect, strings.ToUpper(n.Correction[:1])+n.Correction[1:]+".", objects[n])
+	}
+}

@@ -1,0 +1,208 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package specnote
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+)
+
+// A Gateway has the facts for the checks that look beyond one spec.
+type Gateway struct {
+	Specs map[routing.ID]gateway.AnySpec
+	// InvocationURL is that of the provider config, or "".
+	InvocationURL string
+	// OtherVersion is true if the gateway is known not to be 1.2.0.
+	OtherVersion bool
+}
+
+// ByArtifact has the notes on each artifact.
+type ByArtifact map[routing.ID][]Note
+
+func (all ByArtifact) add(id routing.ID, notes ...Note) { all[id] = append(all[id], notes...) }
+
+var gatewayChecks = []func(Gateway, ByArtifact){sharedClusters, takenHost, proxyTimeouts, brokenByRestart}
+
+// Notes returns the notes of Of, and those that depend on the gateway and its other artifacts.
+func (g Gateway) Notes() ByArtifact {
+	g.Specs = maps.Clone(g.Specs)
+	maps.DeleteFunc(g.Specs, func(_ routing.ID, s gateway.AnySpec) bool {
+		return s.Summary().DeploymentState == gateway.StateUndeployed
+	})
+	all := ByArtifact{}
+	for _, check := range gatewayChecks {
+		check(g, all)
+	}
+	for id, spec := range g.Specs {
+		all[id] = append(Of(spec), merge(all[id])...)
+	}
+	return all
+}
+
+// sharedClusters follows addUpstreamCluster, which leaves the scheme out of a cluster's name:
+// https://github.com/wso2/api-platform/blob/gateway/v1.2.0/gateway/gateway-controller/pkg/transform/restapi.go.
+func sharedClusters(g Gateway, out ByArtifact) {
+	type cluster struct {
+		host, port   string
+		sandbox, tls bool
+	}
+	type use struct {
+		cluster
+		id    routing.ID
+		field string
+	}
+	var uses []use
+	used := map[cluster]bool{}
+	for id, spec := range g.Specs {
+		for _, b := range backendsOf(spec) {
+			address, _ := routing.Backend(spec.Summary(), b.Upstream)
+			u, err := url.Parse(address)
+			if err != nil || u.Hostname() == "" {
+				continue
+			}
+			c := cluster{host: u.Hostname(), port: cmp.Or(u.Port(), "80"), sandbox: b.sandbox}
+			if u.Scheme == "https" {
+				c.tls, c.port = true, cmp.Or(u.Port(), "443")
+			}
+			used[c], uses = true, append(uses, use{c, id, b.field})
+		}
+	}
+	for _, u := range uses {
+		rival := u.cluster
+		if rival.tls = !u.tls; used[rival] {
+			out.add(u.id, Note{
+				Effect:     "has a host and port that the gateway calls with both http and https, and gateway 1.2.0 picks one of the two for all APIs, so calls can fail or go without TLS",
+				Correction: "use one scheme for that host and port in all APIs, or another name for the host",
+			}.at(u.field))
+		}
+	}
+}
+
+// takenHost finds the artifacts that name the host of invocationURL, and those that they displace: Envoy
+// chooses one virtual host for a call, and tries no other.
+func takenHost(g Gateway, out ByArtifact) {
+	u, err := url.Parse(g.InvocationURL)
+	if err != nil || u.Host == "" {
+		return
+	}
+	fits := func(host string) bool { return host != "*" && routing.HostFit(host, strings.ToLower(u.Host)) > 0 }
+	// A proxy calls its providers under the router's own address.
+	behindProxy := map[routing.ID]bool{}
+	for _, spec := range g.Specs {
+		for _, id := range providersOf(spec) {
+			behindProxy[id] = true
+		}
+	}
+	takers, displaced := map[routing.ID]string{}, []routing.ID{}
+	for id, spec := range g.Specs {
+		api, _ := spec.(gateway.RestAPISpec)
+		switch hosts := spec.Summary().Hosts(); {
+		case slices.ContainsFunc(hosts, fits):
+			takers[id] = hostField(spec)
+		case api.Upstream.Sandbox != nil && api.Vhosts != nil && fits(strings.ToLower(api.Vhosts.Sandbox)):
+			takers[id] = "vhosts.sandbox"
+		case slices.Contains(hosts, "*") && !behindProxy[id]:
+			displaced = append(displaced, id)
+		}
+	}
+	if len(takers) == 0 || len(displaced) == 0 {
+		return
+	}
+	const correction = "name that host in all APIs or in none, unless it is the gateway's default host"
+	for id, field := range takers {
+		out.add(id, Note{Effect: "covers the host of the provider config's invocationURL, so every API that names no host gives 404 there", Correction: correction}.at(field))
+	}
+	for _, id := range displaced {
+		out.add(id, Note{
+			Field: "the spec", Effect: "names no host, and gives 404 at the provider config's invocationURL, because that host has routes of its own",
+			Correction: correction, Circumstantial: true,
+		})
+	}
+}
+
+func hostField(spec gateway.AnySpec) string {
+	if kindOf(spec) == gateway.KindRestAPI {
+		return "vhosts.main"
+	}
+	return "vhost"
+}
+
+func providersOf(spec gateway.AnySpec) (ids []routing.ID) {
+	proxy, _ := spec.(gateway.LLMProxySpec)
+	for _, handle := range proxy.NeededProviders() {
+		ids = append(ids, routing.ID{Kind: gateway.KindLLMProvider, Handle: handle})
+	}
+	return ids
+}
+
+// proxyTimeouts gives the provider a note too, because a commit that raises its timeout may touch no proxy.
+func proxyTimeouts(g Gateway, out ByArtifact) {
+	for id, spec := range g.Specs {
+		proxy, _ := spec.(gateway.LLMProxySpec)
+		for _, providerID := range providersOf(spec) {
+			provider, _ := g.Specs[providerID].(gateway.LLMProviderSpec)
+			if notes := OfProxy(proxy, provider); len(notes) > 0 {
+				out.add(id, notes...)
+				out.add(providerID, Note{Effect: "does not extend the calls through an LLM proxy that has the default timeouts", Correction: setProxyTimeouts, Circumstantial: true}.at("resilience"))
+			}
+		}
+	}
+}
+
+// AfterRestart belongs to every advice to restart the gateway's controller. See https://github.com/wso2/api-platform/issues/3197.
+const AfterRestart = "after a restart, change spec.forProvider.annotations of any one API, so that gateway 1.2.0 rebuilds all routes"
+
+func brokenByRestart(g Gateway, out ByArtifact) {
+	if g.OtherVersion {
+		return
+	}
+	for id := range g.Specs {
+		if id.Kind.IsOptional() {
+			return // Gateway 1.2.0 lacks the kind.
+		}
+	}
+	for id, spec := range g.Specs {
+		if field := lostAtRestart(spec); field != "" {
+			out.add(id, Note{Effect: "makes calls fail when the controller of gateway 1.2.0 restarts, until an API is written", Correction: AfterRestart, Circumstantial: true}.at(field))
+		}
+	}
+}
+
+// lostAtRestart returns the first field that the first snapshot after a start gets wrong, or "".
+func lostAtRestart(spec gateway.AnySpec) string {
+	switch s := spec.Summary(); {
+	case s.Sandbox != nil:
+		return "upstream.sandbox"
+	case len(s.UpstreamDefinitions) > 0:
+		return "upstreamDefinitions"
+	case len(s.Hosts()) > 1:
+		return hostField(spec)
+	case len(providersOf(spec)) > 1:
+		return "additionalProviders"
+	}
+	if i := slices.IndexFunc(spec.Served(), func(o gateway.ServedOperation) bool { return len(o.Headers) > 0 }); i >= 0 {
+		return fmt.Sprintf("operations[%d].match.headers", i)
+	}
+	return ""
+}
