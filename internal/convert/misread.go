@@ -25,7 +25,7 @@ import (
 )
 
 // unknownValue matches an expression of the gateway, and what Flux, SOPS and Argo CD's Vault plugin replace.
-var unknownValue = regexp.MustCompile(`\{\{.*?\}\}|\$\{[^}]*\}|ENC\[[^\]]*\]|<path:[^<>]*>`)
+var unknownValue = regexp.MustCompile(`\{\{.*?\}\}|\$\{[^}]*\}|ENC\[[^\]]*\]|<(path:[^<>]*|[\w.-]+)>`)
 
 // HasUnknownValue reports whether the gateway or a deployment tool has yet to replace a part of a text.
 func HasUnknownValue(text string) bool { return unknownValue.MatchString(text) }

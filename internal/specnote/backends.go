@@ -129,6 +129,7 @@ func ignoredHost(spec gateway.AnySpec) (notes []Note) {
 			notes = append(notes, Note{
 				Effect:     "is not manual, so the router replaces the Host that the policy host-rewrite has set",
 				Correction: "set hostRewrite: manual",
+				Lacks:      "hostRewrite",
 			}.at(b.field+".hostRewrite"))
 		}
 	}

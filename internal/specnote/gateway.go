@@ -164,7 +164,10 @@ func proxyTimeouts(g Gateway, out ByArtifact) {
 			provider, _ := g.Specs[providerID].(gateway.LLMProviderSpec)
 			if notes := OfProxy(proxy, provider); len(notes) > 0 {
 				out.add(id, notes...)
-				out.add(providerID, Note{Effect: "does not extend the calls through an LLM proxy that has the default timeouts", Correction: setProxyTimeouts, Circumstantial: true}.at("resilience"))
+				out.add(providerID, Note{
+					Effect:     "does not extend the calls through an LLM proxy that has the default timeouts",
+					Correction: setProxyTimeouts, Circumstantial: true, Lacks: "resilience",
+				}.at("resilience"))
 			}
 		}
 	}

@@ -32,6 +32,8 @@ type Note struct {
 	Field, Effect, Correction string
 	// Circumstantial is true if the cause lies outside the spec.
 	Circumstantial bool
+	// Lacks names the field whose absence causes the note, if any.
+	Lacks string
 }
 
 // String is empty for the zero Note.

@@ -56,6 +56,7 @@ func idleBeforeTimeout(spec gateway.AnySpec) (notes []Note) {
 		notes = append(notes, Note{
 			Effect:     "does not raise the idle timeout, which by default ends a call after 300s without traffic",
 			Correction: "set idleTimeout beside it",
+			Lacks:      "idleTimeout",
 		}.at(field))
 	}
 	switch s := spec.(type) {
@@ -90,6 +91,7 @@ func OfProxy(proxy gateway.LLMProxySpec, providers ...gateway.LLMProviderSpec) [
 	return []Note{Note{
 		Effect:     "does not inherit the LLM provider's longer timeouts, and by default the proxy ends a call after 60s, or 300s without traffic",
 		Correction: setProxyTimeouts,
+		Lacks:      "resilience",
 	}.at("resilience")}
 }
 

@@ -142,7 +142,7 @@ func (p *preview) addPart(c *composite, part *part) {
 		p.overlay.put(part.mg)
 		it := p.add(part.name.objectName, part.mg, part.stored)
 		if it.ComposedBy = r.ComposedBy; c.unknowns.open && part.isEdited() {
-			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, open: true, madeUp: c.unknowns.madeUp}
+			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, open: true, madeUp: c.unknowns.madeUp, paths: c.unknowns.paths}
 		}
 	}
 }

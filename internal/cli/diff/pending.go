@@ -55,6 +55,8 @@ type unknowns struct {
 	// open is true if the spec still has placeholders, and opaque if it cannot be admitted with them.
 	open, opaque bool
 	madeUp       madeUpValues
+	// paths are those of the placeholders.
+	paths []string
 }
 
 // applySource records a Secret or ConfigMap that a controller makes of another object. The target of a
@@ -211,7 +213,7 @@ func resolveFields(ctx context.Context, kind *schema.Kind, m manifest, object fi
 			u.open = u.open || slices.Contains(r.open, path)
 		}
 	}
-	u.madeUp = makeUpValues(ctx, kind, object, r.pattern, r.open)
+	u.paths, u.madeUp = r.open, makeUpValues(ctx, kind, object, r.pattern, r.open)
 	return u, r.open
 }
 

@@ -19,6 +19,7 @@ package diff
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -51,10 +52,17 @@ func (p *preview) noteSpecs(ctx context.Context) {
 		notes := g.Notes()
 		for _, it := range items {
 			if id, _ := it.servedAs(); g.Specs[id] != nil {
-				it.noteSpec(g.Specs[id], notes[id])
+				it.noteSpec(g.Specs[id], slices.DeleteFunc(slices.Clone(notes[id]), func(n specnote.Note) bool { return p.restsOnUnknown(it, n) }))
 			}
 		}
 	}
+}
+
+// restsOnUnknown reports whether a note may be about a field that makeUpValues has left out.
+func (p *preview) restsOnUnknown(it *item, n specnote.Note) bool {
+	return n.Lacks != "" && slices.ContainsFunc(p.items, func(cause *item) bool {
+		return (cause == it || n.Circumstantial) && slices.ContainsFunc(cause.unknowns.paths, func(path string) bool { return strings.Contains(path, "."+n.Lacks) })
+	})
 }
 
 // servedAs returns the artifact that an item writes or leaves as it is. A refused spec has none.

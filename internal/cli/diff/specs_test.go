@@ -129,3 +129,21 @@ func TestProtectedPathThatIsOpen(t *testing.T) {
 		})
 	}
 }
+
+func TestUnknownValueGetsNoNote(t *testing.T) {
+	results := newWorld(t, emulator.Legacy).predict(documents([]string{
+		artifactLine("RestApi", "api", `upstream: {main: {url: "http://${HOST}/v1/", hostRewrite: "${REWRITE}"}}, operations: [{method: GET, path: "/${BASE}/*"}], `+
+			`policies: [{name: host-rewrite, version: v1, executionCondition: "${WHEN}"}], resilience: {timeout: 1h, idleTimeout: "${IDLE}"}`),
+		artifactLine("LlmProvider", "vendor", `template: openai, upstream: {url: "${URL}/"}, accessControl: {mode: allow_all}, resilience: {timeout: 2m}`),
+		artifactLine("LlmProxy", "chat", `provider: {idRef: {name: vendor}}, resilience: {timeout: "${TIMEOUT}"}`),
+	}))
+	// The slash is wrong whatever the host.
+	for name, want := range map[string]string{"RestApi/api": "two slashes", "LlmProvider/vendor": "", "LlmProxy/chat": ""} {
+		notes := slices.DeleteFunc(results[name].Notes, func(note string) bool {
+			return strings.Contains(note, notReplaced) || strings.HasPrefix(note, "no object at the gateway uses")
+		})
+		if results[name].Action != Create || len(notes) != min(len(want), 1) || !strings.Contains(fmt.Sprint(notes), want) {
+			t.Errorf("%s: want a create with %q, got %s with %q", name, want, results[name].Action, notes)
+		}
+	}
+}
