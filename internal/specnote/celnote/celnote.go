@@ -40,6 +40,7 @@ var engine = sync.OnceValue(func() *cel.Env {
 		}
 	}
 	declare(cel.StringType, "processing.phase", "request.Method", "request.Path", "request.RequestID", "response.RequestMethod", "response.RequestPath", "response.RequestID")
+	declare(cel.ObjectType("Context"), "request", "response") // So that an error points at the misspelt field.
 	declare(cel.IntType, "response.ResponseStatus")
 	declare(cel.MapType(cel.StringType, cel.ListType(cel.StringType)), "request.Headers", "response.RequestHeaders", "response.ResponseHeaders")
 	declare(cel.MapType(cel.StringType, cel.DynType), "request.Body", "request.Metadata", "response.RequestBody", "response.ResponseBody", "response.Metadata")

@@ -34,7 +34,7 @@ func TestNotes(t *testing.T) {
 		`{{ env "CONDITION" }}`:                 "",
 		`${DEBUG} && true`:                      "",
 		`request.Metadata[SECRET] != true`:      "does not compile at line 1, column 18",
-		`request.method == "POST"`:              "does not compile",
+		`request.method == "POST"`:              "does not compile at line 1, column 8",
 		`request.Headers["a"] == "SECRET"`:      "does not compile",
 		`request.Path == "SECRET`:               "does not compile",
 		`request.Path`:                          "neither true nor false",
