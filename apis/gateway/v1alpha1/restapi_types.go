@@ -115,8 +115,8 @@ type RestApiUpstreams struct { //nolint:revive // Named as the gateway names it.
 
 // An UpstreamTarget is one address of a backend.
 type UpstreamTarget struct {
-	// URL of the backend, http or https, with host and port but no path. Put the path
-	// in the definition's basePath. May contain template expressions.
+	// URL of the backend, http or https, with host and port but no path. Put the path in the definition's basePath.
+	// Gateway 1.1.0 ignores basePath, so use upstream.main.url for a URL with a path there. May contain template expressions.
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$`
 	URL string `json:"url"`
@@ -152,7 +152,7 @@ type UpstreamDefinition struct {
 
 	// Prefix that the gateway adds to the path of every request to this backend, for
 	// example /api/v2. Must start with a slash and must not end with one. If unset, no
-	// prefix is added.
+	// prefix is added. Gateway 1.1.0 ignores this field.
 	// +optional
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:Pattern=`^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$`
@@ -626,10 +626,10 @@ type RestApiStatus struct { //nolint:revive // Named as the gateway names it.
 // +kubebuilder:printcolumn:name="VERSION",type="string",JSONPath=".spec.forProvider.version"
 // +kubebuilder:printcolumn:name="CONTEXT",type="string",JSONPath=".spec.forProvider.context"
 // +kubebuilder:printcolumn:name="STATE",type="string",JSONPath=".status.atProvider.state",priority=1
-// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason"
+// +kubebuilder:printcolumn:name="REASON",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].reason"
 // +kubebuilder:printcolumn:name="AGE",type="date",JSONPath=".metadata.creationTimestamp"
 // +kubebuilder:printcolumn:name="CONFIG",type="string",JSONPath=".spec.providerConfigRef.name",priority=1
-// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message",priority=1
+// +kubebuilder:printcolumn:name="MESSAGE",type="string",JSONPath=".status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].message",priority=1
 type RestApi struct { //nolint:revive // The kind's name is the type's name.
 	metav1.TypeMeta   `json:",inline"`
 	metav1.ObjectMeta `json:"metadata,omitempty"`

@@ -165,21 +165,37 @@ func (k *Kind) Admit(ctx context.Context, object map[string]any) []Problem {
 		problems = append(problems, Problem{path, "is not a field of " + k.name})
 	}
 	for _, err := range errs {
-		problems = append(problems, problem(err))
+		problems = append(problems, k.problem(err))
 	}
 	slices.SortFunc(problems, func(a, b Problem) int { return cmp.Or(cmp.Compare(a.Field, b.Field), cmp.Compare(a.Cause, b.Cause)) })
 	return slices.Compact(problems)
 }
 
-func problem(err *field.Error) Problem {
+func (k *Kind) problem(err *field.Error) Problem {
 	p := Problem{Field: strings.TrimPrefix(err.Field, "<nil>"), Cause: strings.TrimPrefix(err.Detail, err.Field+" in body ")}
 	switch {
 	case err.Type == field.ErrorTypeRequired:
 		p.Cause = "is required"
 	case err.Type == field.ErrorTypeDuplicate:
 		p.Cause = "is in the list twice"
+	case strings.HasPrefix(p.Cause, "should match '"):
+		p.Cause = fmt.Sprintf("has the wrong form. %s The value %s", k.describe(p.Field), p.Cause)
 	case p.Cause == "":
 		p.Cause = err.Type.String()
 	}
 	return p
+}
+
+// describe returns the description of a field, or else that of the nearest field around it, such as its list.
+func (k *Kind) describe(path string) (description string) {
+	s := k.Schema
+	for step := range strings.SplitSeq(strings.ReplaceAll(path, "[", ".["), ".") {
+		if next, ok := s.Properties[step]; ok {
+			s = &next
+		} else if s = s.Items; s == nil {
+			break
+		}
+		description = cmp.Or(s.Description, description)
+	}
+	return strings.Join(strings.Fields(description), " ")
 }

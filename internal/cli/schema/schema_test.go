@@ -17,6 +17,7 @@ limitations under the License.
 package schema
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -71,6 +72,22 @@ func TestAdmit(t *testing.T) {
 			}
 			if tc.want == "" && object["spec"].(map[string]any)["adoptionPolicy"] != "Never" {
 				t.Errorf("%s: the defaults are not set: %v", name, object)
+			}
+		}
+	}
+}
+
+func TestPatternsAreExplained(t *testing.T) {
+	const api = `{apiVersion: gateway.apiplatform.crossplane.io/v1alpha1, kind: RestApi, metadata: {name: a}, spec: {forProvider: {
+  upstreamDefinitions: [{name: b, upstreams: [{url: "http://b/hunter2"}], tls: {trustedCAs: [A]}}]}}}`
+	for doc, err := range input.Parse("api", api) {
+		if err != nil {
+			t.Fatal(err)
+		}
+		got := fmt.Sprint(Check(t.Context(), doc.Object()))
+		for _, want := range []string{"url: has the wrong form. URL of the backend", "1.1.0 ignores basePath", "trustedCAs[0]: has the wrong form. Names of Certificates"} {
+			if !strings.Contains(got, want) || strings.Contains(got, "hunter2") {
+				t.Errorf("want %q and no value, got %s", want, got)
 			}
 		}
 	}

@@ -672,7 +672,8 @@ spec:
                                 description: Prefix that the gateway adds to the path
                                   of every request to this backend, for example /api/v2.
                                   Must start with a slash and must not end with one.
-                                  If unset, no prefix is added.
+                                  If unset, no prefix is added. Gateway 1.1.0 ignores
+                                  this field.
                                 maxLength: 1024
                                 pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                                 type: string
@@ -744,8 +745,10 @@ spec:
                                     url:
                                       description: URL of the backend, http or https,
                                         with host and port but no path. Put the path
-                                        in the definition's basePath. May contain
-                                        template expressions.
+                                        in the definition's basePath. Gateway 1.1.0
+                                        ignores basePath, so use upstream.main.url
+                                        for a URL with a path there. May contain template
+                                        expressions.
                                       maxLength: 2048
                                       pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                       type: string

@@ -40,7 +40,7 @@ spec:
       name: STATE
       priority: 1
       type: string
-    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].reason
       name: REASON
       type: string
     - jsonPath: .metadata.creationTimestamp
@@ -50,7 +50,7 @@ spec:
       name: CONFIG
       priority: 1
       type: string
-    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].message
       name: MESSAGE
       priority: 1
       type: string

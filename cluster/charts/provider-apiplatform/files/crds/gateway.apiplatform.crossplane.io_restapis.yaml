@@ -43,7 +43,7 @@ spec:
       name: STATE
       priority: 1
       type: string
-    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].reason
       name: REASON
       type: string
     - jsonPath: .metadata.creationTimestamp
@@ -53,7 +53,7 @@ spec:
       name: CONFIG
       priority: 1
       type: string
-    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].message
       name: MESSAGE
       priority: 1
       type: string
@@ -606,7 +606,7 @@ spec:
                           description: Prefix that the gateway adds to the path of
                             every request to this backend, for example /api/v2. Must
                             start with a slash and must not end with one. If unset,
-                            no prefix is added.
+                            no prefix is added. Gateway 1.1.0 ignores this field.
                           maxLength: 1024
                           pattern: ^(/[a-zA-Z0-9\-._~!$&'()*+,;=:@%/]*[^/]|.*\{\{.+\}\}.*)$
                           type: string
@@ -676,7 +676,9 @@ spec:
                               url:
                                 description: URL of the backend, http or https, with
                                   host and port but no path. Put the path in the definition's
-                                  basePath. May contain template expressions.
+                                  basePath. Gateway 1.1.0 ignores basePath, so use
+                                  upstream.main.url for a URL with a path there. May
+                                  contain template expressions.
                                 maxLength: 2048
                                 pattern: ^([hH][tT][tT][pP][sS]?://[^\s/?#]+/?|.*\{\{.+\}\}.*)$
                                 type: string

@@ -42,7 +42,7 @@ spec:
     - jsonPath: .status.atProvider.status
       name: STATUS
       type: string
-    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].reason
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].reason
       name: REASON
       type: string
     - jsonPath: .metadata.creationTimestamp
@@ -52,7 +52,7 @@ spec:
       name: CONFIG
       priority: 1
       type: string
-    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied')].message
+    - jsonPath: .status.conditions[ ?(@.type=='Stalled'),?(@.type=='Reconciling'),?(@.type=='Applied'),?(@.type=='Drifted')].message
       name: MESSAGE
       priority: 1
       type: string
