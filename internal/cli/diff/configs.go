@@ -34,7 +34,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -184,7 +183,7 @@ func (p *preview) findClusterID(ctx context.Context) (id string, known bool) {
 			stored, _ := recordOfKey(ctx, p.gateway.Client, key.Status.AtProvider) // The key's own comparison reports a failure.
 			owner, askedGateway = stored.Owner, stored.Owner != ""
 		}
-		if o, ok := rules.ParseOwner(owner); ok && o.Namespace == r.GetNamespace() && o.Name == r.GetName() {
+		if o, ok := record.ParseOwner(owner); ok && o.Namespace == r.GetNamespace() && o.Name == r.GetName() {
 			return o.Cluster, true
 		}
 	}

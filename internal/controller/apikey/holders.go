@@ -37,6 +37,9 @@ func (e *external) nameHolder(id gateway.APIKeyID, keys []gateway.APIKey) string
 		if name := e.Neighbour(recordOf(k).Owner); name != "" && name != e.cr.Name && id.Covers(k.Name) {
 			return fmt.Sprintf(" (it is from ApiKey %q in the same namespace)", name)
 		}
+		if cluster := e.OtherCluster(recordOf(k).Owner); cluster != "" && id.Covers(k.Name) {
+			return fmt.Sprintf(" (it is from the cluster %.80q, and only a provider with that --cluster-id can manage it)", cluster)
+		}
 	}
 	return ""
 }

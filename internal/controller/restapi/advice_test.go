@@ -82,6 +82,21 @@ func TestAdviceForATakenHandle(t *testing.T) {
 	}
 }
 
+func TestAdviceForASecondCluster(t *testing.T) {
+	for owner, want := range map[string]string{
+		"cluster-2/team-a/books": `by the cluster "cluster-2"; to manage the API from here`,
+		"cluster-2/team-b/books": "is taken at the gateway; choose another",
+	} {
+		mg := fixture.Resource()
+		s := fixture.StartWith(t, scenario.Options{Unrecorded: true}, mg)
+		s.Gateway.AddAPI("books")
+		s.SetOwner("books", owner)
+		s.WantRefused(mg, v1alpha1.ReasonConflict, want, "Takeover")
+		s.Edit(mg, fixture.Adopt)
+		s.SettleReady(mg)
+	}
+}
+
 // Subscriptions warn by this field, so it has to agree with the router. The API offers no plans.
 func TestSubscriptionValidationInStatus(t *testing.T) {
 	mg := fixture.Resource(func(mg restAPI) { mg.Spec.ForProvider.Policies = nil })

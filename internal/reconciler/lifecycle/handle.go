@@ -142,6 +142,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 			recorded = o.baseline.Owner
 		}
 		f.present, f.ownedBy = true, classify(o.identity.Owner, s.OwnerOf(mg), recorded)
+		f.otherCluster = s.OtherCluster(o.identity.Owner)
 		f.sameCreation = s.def.Status(mg).CreationStamp == nil || o.identity.CreatedAt.IsZero() || s.isOriginal(mg, o)
 		f.sameGateway = f.sameGateway || seen
 	}

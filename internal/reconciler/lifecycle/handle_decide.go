@@ -20,7 +20,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // ownedBy is the owner annotation of an object, as seen from one managed resource.
@@ -36,7 +36,7 @@ const (
 )
 
 // classify says whose an object's owner annotation is. recorded is the owner in the resource's baseline.
-func classify(annotation string, me rules.Owner, recorded string) ownedBy {
+func classify(annotation string, me record.Owner, recorded string) ownedBy {
 	switch annotation {
 	case "":
 		return nobody

@@ -21,7 +21,7 @@ import (
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // contract: R1, R2, S32, S34, S36, A5, A11
@@ -248,19 +248,19 @@ func TestDecideByHandleInvariants(t *testing.T) {
 }
 
 func TestClassify(t *testing.T) {
-	me := rules.Owner{Cluster: "c", Namespace: "ns", Name: "n"}
+	me := record.Owner{Cluster: "c", Namespace: "ns", Name: "n"}
 	cases := map[string]ownedBy{"": nobody, "c/ns/n": self, "c/ns/other": other, "d/ns/n": other, "was/ns/n": formerSelf, "nonsense": other, "c/ns/n/": other}
 	for annotation, want := range cases {
 		if got := classify(annotation, me, "was/ns/n"); got != want {
 			t.Errorf("classify(%q): %s, want %s", annotation, got, want)
 		}
 	}
-	if o, ok := rules.ParseOwner(me.String()); !ok || o != me {
-		t.Errorf("rules.ParseOwner(%q): %v, %t", me, o, ok)
+	if o, ok := record.ParseOwner(me.String()); !ok || o != me {
+		t.Errorf("record.ParseOwner(%q): %v, %t", me, o, ok)
 	}
 	for _, s := range []string{"", "a", "a/b", "a/b/c/d", "/b/c", "a//c", "a/b/"} {
-		if _, ok := rules.ParseOwner(s); ok {
-			t.Errorf("rules.ParseOwner(%q) is an owner", s)
+		if _, ok := record.ParseOwner(s); ok {
+			t.Errorf("record.ParseOwner(%q) is an owner", s)
 		}
 	}
 }

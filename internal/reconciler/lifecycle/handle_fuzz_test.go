@@ -26,7 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // FuzzParseOwner reads marks that anybody at the gateway may have written. A mark is
@@ -38,18 +38,18 @@ func FuzzParseOwner(f *testing.F) {
 		f.Add(s, "c", "ns", "n")
 	}
 	f.Fuzz(func(t *testing.T, s, cluster, namespace, name string) {
-		o, ok := rules.ParseOwner(s)
-		if ok != (o != rules.Owner{}) || ok && o.String() != s {
-			t.Fatalf("rules.ParseOwner(%q) = %q, %t", s, o, ok)
+		o, ok := record.ParseOwner(s)
+		if ok != (o != record.Owner{}) || ok && o.String() != s {
+			t.Fatalf("record.ParseOwner(%q) = %q, %t", s, o, ok)
 		}
 		for _, part := range []string{cluster, namespace, name} {
 			if part == "" || strings.Contains(part, "/") {
 				return // No name of a cluster, namespace or object.
 			}
 		}
-		me := rules.Owner{Cluster: cluster, Namespace: namespace, Name: name}
-		if back, ok := rules.ParseOwner(me.String()); !ok || back != me {
-			t.Fatalf("rules.ParseOwner(%q) = %v, %t", me, back, ok)
+		me := record.Owner{Cluster: cluster, Namespace: namespace, Name: name}
+		if back, ok := record.ParseOwner(me.String()); !ok || back != me {
+			t.Fatalf("record.ParseOwner(%q) = %v, %t", me, back, ok)
 		}
 		want := other
 		switch {

@@ -24,7 +24,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -39,7 +38,7 @@ func (s handleScheme[M, O, D]) hasRival(ctx context.Context, mg M, o observation
 }
 
 func (s handleScheme[M, O, D]) annotationNamesRival(ctx context.Context, mg M, id Identity) (bool, error) {
-	named, ok := rules.ParseOwner(id.Owner)
+	named, ok := record.ParseOwner(id.Owner)
 	if !ok || named.Cluster != s.Options.ClusterID || named == s.OwnerOf(mg) {
 		return false, nil
 	}

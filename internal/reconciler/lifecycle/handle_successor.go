@@ -25,6 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // succeeds reports whether mg takes over an object from a deleted resource, which cannot delete the object because
@@ -36,7 +37,7 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 		return false, nil
 	}
 	id := s.adapter.Identify(object)
-	named, ok := rules.ParseOwner(id.Owner)
+	named, ok := record.ParseOwner(id.Owner)
 	if !ok || named.Cluster != s.Options.ClusterID || named.Name == mg.GetName() || named.Namespace != mg.GetNamespace() {
 		return false, nil
 	}

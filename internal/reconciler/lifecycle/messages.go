@@ -33,6 +33,8 @@ type words struct {
 	// holder is the name of the resource that owns the object, if it is in the same namespace. An owner in
 	// another namespace is never named, because it may be another tenant.
 	holder string
+	// otherCluster is the result of rules.Env.OtherCluster for the owner of the object.
+	otherCluster string
 	// unconfirmed is true if status names no object, so that the baseline may be from another resource.
 	unconfirmed bool
 }
@@ -73,7 +75,16 @@ func (w words) externalNameChanged(from, to string) string {
 }
 
 func (w words) handleTaken(handle string) string {
-	return fmt.Sprintf("the handle %q is taken at the gateway%s; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the %s that this object replaces", handle, w.byHolder(), w.kind)
+	if w.otherCluster != "" && w.holder == "" {
+		return fmt.Sprintf("the handle %q is taken at the gateway by the cluster %.80q; to manage the %s from here, stop the provider of that cluster and set spec.adoptionPolicy to Takeover, "+
+			"or choose another handle with the annotation crossplane.io/external-name", handle, w.otherCluster, w.noun)
+	}
+	message := fmt.Sprintf("the handle %q is taken at the gateway%s; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the %s that this object replaces", handle, w.byHolder(), w.kind)
+	if w.holder != "" {
+		return message
+	}
+	// The advice does not depend on who has the object, so that a tenant learns only that the handle is taken.
+	return message + fmt.Sprintf(". If no resource in this cluster manages the %s, spec.adoptionPolicy: Takeover replaces it with this spec", w.noun)
 }
 
 func (w words) takeoverNeedsUpdate(handle string) string {
@@ -88,7 +99,11 @@ func (w words) formerOwner(handle string) string {
 // takenOver asks the user to remove the baseline by hand. If Takeover alone were enough, two clusters would
 // take the object from each other for ever.
 func (w words) takenOver(handle string) string {
-	return fmt.Sprintf("another owner has taken over the %s %q at the gateway; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
+	owner := "another owner"
+	if w.otherCluster != "" {
+		owner = fmt.Sprintf("the cluster %.80q", w.otherCluster)
+	}
+	return owner + fmt.Sprintf(" has taken over the %s %q at the gateway; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
 }
 
 func (w words) takenAtOtherGateway(handle string) string {

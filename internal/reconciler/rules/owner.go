@@ -17,39 +17,30 @@ limitations under the License.
 package rules
 
 import (
-	"slices"
-	"strings"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-// An Owner identifies a managed resource among all clusters that use a gateway.
-type Owner struct {
-	Cluster, Namespace, Name string
-}
-
 // OwnerOf returns the Owner that identifies a resource of this cluster.
-func (e Env) OwnerOf(mg metav1.Object) Owner {
-	return Owner{Cluster: e.Options.ClusterID, Namespace: mg.GetNamespace(), Name: mg.GetName()}
-}
-
-// String returns the form that gateways store. It is permanent.
-func (o Owner) String() string { return o.Cluster + "/" + o.Namespace + "/" + o.Name }
-
-// ParseOwner reads the result of Owner.String.
-func ParseOwner(s string) (Owner, bool) {
-	parts := strings.Split(s, "/")
-	if len(parts) != 3 || slices.Contains(parts, "") {
-		return Owner{}, false
-	}
-	return Owner{Cluster: parts[0], Namespace: parts[1], Name: parts[2]}, true
+func (e Env) OwnerOf(mg metav1.Object) record.Owner {
+	return record.Owner{Cluster: e.Options.ClusterID, Namespace: mg.GetNamespace(), Name: mg.GetName()}
 }
 
 // Neighbour returns the name in a stored owner that is of this cluster and of the reconciled resource's namespace,
 // or "". Messages name no other owner, which may be another tenant.
 func (e Env) Neighbour(owner string) string {
-	if o, _ := ParseOwner(owner); o.Cluster == e.Options.ClusterID && o.Namespace == e.Read.Subscriber.Namespace {
+	if o, _ := record.ParseOwner(owner); o.Cluster == e.Options.ClusterID && o.Namespace == e.Read.Subscriber.Namespace {
 		return o.Name
+	}
+	return ""
+}
+
+// OtherCluster returns the cluster in a stored owner that is of another cluster and of the reconciled resource's
+// namespace, or "". An owner in another namespace may be another tenant there too.
+func (e Env) OtherCluster(owner string) string {
+	if o, _ := record.ParseOwner(owner); o.Cluster != e.Options.ClusterID && o.Namespace == e.Read.Subscriber.Namespace {
+		return o.Cluster
 	}
 	return ""
 }
