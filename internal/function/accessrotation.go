@@ -105,9 +105,9 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	case plan == t.Plan:
 		return fmt.Sprintf("the administrator of APIProduct %s has to resolve this: %s", t.Product, detail)
 	case policy == v1alpha1.ReplaceAllowDowntime:
-		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider cannot confirm which token the gateway has: the owner of this access has to rotate the token, or set spec.plan back to %q", plan)
+		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider cannot confirm which token the gateway has: the owner of this access has to set spec.plan back to %q, or rotate the token, which ends the current one", plan)
 	case policy == v1alpha1.ReplaceZeroDowntime:
-		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, or sets spec.plan back to %q", plan)
+		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, which ends the current one, or sets spec.plan back to %q", plan)
 	default:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access sets spec.plan back to %q", plan)
 	}

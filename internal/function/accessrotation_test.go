@@ -219,14 +219,14 @@ func TestExplainLegacy(t *testing.T) {
 				access: asksGold, product: `spec: {replacementPolicy: ZeroDowntime}`,
 				subscription: metadata + "spec: {replacementPolicy: ZeroDowntime, forProvider: {subscriptionPlanIdRef: {name: books.gold}}}\n" + sameToken,
 			},
-			want: allow + `AllowDowntime, or the owner of this access rotates the token, or sets spec.plan back to "bronze"`,
+			want: allow + `AllowDowntime, or the owner of this access rotates the token, which ends the current one, or sets spec.plan back to "bronze"`,
 		},
 		"TokenUnknown": {
 			args: accessCase{
 				access: asksGold, product: `spec: {replacementPolicy: AllowDowntime}`,
 				subscription: metadata + "spec: {replacementPolicy: AllowDowntime, forProvider: {subscriptionPlanIdRef: {name: books.gold}}}\n" + sameToken,
 			},
-			want: `the owner of this access has to rotate the token, or set spec.plan back to "bronze"`,
+			want: `the owner of this access has to set spec.plan back to "bronze", or rotate the token, which ends the current one`,
 		},
 		"SecretLost": {args: accessCase{subscription: newToken, tokenLost: true}, want: allow + "ZeroDowntime, or the owner of this access restores the Secret"},
 	}

@@ -151,7 +151,7 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 	case updatesOnlyStatus && !replaceable:
 		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it unless spec.replacementPolicy allows that")
 	}
-	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (a value that was already set at the import does not rotate the token)")
+	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret with that token in spec.forProvider.subscriptionTokenSecretRef. To end it and get a new token, set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (a value that was already set at the import does not rotate the token)")
 }
 
 func (e *external) setOutcome(ctx context.Context, f spec.Findings) {

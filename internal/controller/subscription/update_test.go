@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -31,6 +32,7 @@ import (
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // One PUT has status, plan and token, and an absent plan is removed.
@@ -630,6 +632,44 @@ func TestLegacyPlan(t *testing.T) {
 	}
 	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanID = nil })
 	wantApplied(t, w.settle("s"))
+}
+
+// The advice keeps the customer's token, in whichever order the user follows it.
+func TestLegacyPlanOfAnImport(t *testing.T) {
+	steps := map[rune]func(*world){
+		'D': func(w *world) { w.edit("s", allowDowntime) },
+		'E': (*world).exclusive,
+		'T': func(w *world) {
+			w.edit("s", func(cr *v1alpha1.Subscription) {
+				cr.Spec.ForProvider.SubscriptionTokenSecretRef = subscription("s").Spec.ForProvider.SubscriptionTokenSecretRef
+			})
+		},
+	}
+	for _, order := range []string{"TDE", "TED", "DTE", "DET", "ETD", "EDT"} {
+		t.Run(order, func(t *testing.T) {
+			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken))
+			gold := w.addPlan("Gold").ID
+			w.add(subscription("s", generated, application("app"), externalName(w.twin(secretToken, "applicationId", "app"))))
+			w.settle("s")
+			w.edit("s", planID(gold))
+			for i, step := range order {
+				for range 4 {
+					_, _ = w.reconcile("s")
+				}
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+				if i == 0 && !regexp.MustCompile(`subscriptionTokenSecretRef.*AllowDowntime.*Exclusive.*rotate the token, which ends`).MatchString(cr.GetCondition(v1alpha1.TypeApplied).Message) {
+					t.Errorf("want the safe way first, got %v", cr.GetCondition(v1alpha1.TypeApplied))
+				}
+				w.wantCalls(true, secretToken)
+				steps[step](w)
+			}
+			wantApplied(t, w.finish())
+			if w.wantCalls(true, secretToken); w.only().SubscriptionPlanID != gold {
+				t.Errorf("the plan is not applied: %+v", w.only())
+			}
+		})
+	}
 }
 
 // The provider's write is not taken for external if status could not be stored afterwards, as when

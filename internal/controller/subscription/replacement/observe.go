@@ -242,7 +242,7 @@ func refusalOf(s stepKind) *rules.Problem {
 	case stepNotAllowed:
 		return rules.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete; add both policies, or undo the change; on an in-place gateway, you can remove spec.rotation.overlap instead")
 	case stepUnknownToken:
-		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; rotate the token, which also applies the plan, or restore the plan in the spec")
+		return update.PlanNeedsToken()
 	case stepRestoredRecently:
 		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec")
 	}

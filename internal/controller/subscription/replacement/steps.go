@@ -109,7 +109,7 @@ func (r *Replacer) putPlans(ctx context.Context, step Step) error {
 		if err != nil {
 			return err
 		}
-		if p := update.CheckIgnored(false, after.SubscriptionPlanID != step.Desired.Plan.ID, false); p != nil {
+		if p := update.CheckIgnored(false, after.SubscriptionPlanID != step.Desired.Plan.ID, token.Applied); p != nil {
 			return p
 		}
 		r.records.ReportMutable(ctx, step.Desired, after)

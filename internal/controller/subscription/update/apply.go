@@ -106,7 +106,7 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 			return err
 		}
 	}
-	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), after.SubscriptionPlanID != c.Desired.Plan.ID, t.State == token.Changed); p != nil {
+	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), after.SubscriptionPlanID != c.Desired.Plan.ID, t.State); p != nil {
 		if u.Gateway.UpdatesOnlyStatus() {
 			u.CR.Status.AtProvider.IgnoredUpdate = requestedChange(u.CR, c.Desired, c.Token)
 			u.tokens.MarkIgnored(t)

@@ -115,7 +115,7 @@ func decideUpdate(f updateFacts) decision {
 	case d.Plan.Pending:
 		return decision{Problem: d.Plan.Problem, Waiting: true}
 	case f.UpdatesOnlyStatus && restDiffers && f.SentAlready:
-		return statusOnly(legacyProblem(slices.Contains(fields, spec.FieldSubscriptionPlanID), tokenDiffers))
+		return statusOnly(legacyProblem(slices.Contains(fields, spec.FieldSubscriptionPlanID), f.Token))
 	case f.UpdatesOnlyStatus && restDiffers:
 		return decision{Action: actionFull}
 	case anyDiffers && f.KeepsBeingUndone && !revokes:

@@ -127,12 +127,12 @@ func TestDecideUpdate(t *testing.T) {
 		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Observed.Status = true, "SUSPENDED" }, want: decision{Contested: true, Problem: &rules.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
 		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Changed }, want: decision{Action: actionFull}},
-		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Token = true, true, token.Changed }, want: decision{Problem: legacyProblem(false, true)}},
+		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Token = true, true, token.Changed }, want: decision{Problem: legacyProblem(false, token.Changed)}},
 		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Plan.ID = true, "silver" }, want: decision{Action: actionFull}},
-		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: decision{Problem: legacyProblem(true, false)}},
+		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: decision{Problem: legacyProblem(true, token.Applied)}},
 		"LegacyBothStatus": {reason: "Which delays no status.", change: func(c *updateFacts) {
 			c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID, c.Token, c.Desired.Status = true, true, "silver", token.Changed, "REVOKED"
-		}, want: decision{Action: actionStatus, Problem: legacyProblem(true, true)}},
+		}, want: decision{Action: actionStatus, Problem: legacyProblem(true, token.Changed)}},
 		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Unknown }, want: decision{}},
 		"LegacyStatus":     {reason: "A status is.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
 		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready = true, true }, want: decision{}},
@@ -275,16 +275,17 @@ func TestDrifted(t *testing.T) {
 // contract: S28, A1
 func TestCheckIgnored(t *testing.T) {
 	cases := map[string]struct {
-		reason         string
-		generation     connection.Generation
-		planKept, sent bool
-		want           xpv2.ConditionReason
+		reason     string
+		generation connection.Generation
+		planKept   bool
+		sent       token.State
+		want       xpv2.ConditionReason
 	}{
-		"Done":        {reason: "What was accepted was done.", generation: connection.GenerationInPlace, sent: true},
+		"Done":        {reason: "What was accepted was done.", generation: connection.GenerationInPlace, sent: token.Changed},
 		"Kept":        {reason: "Unless the answer says otherwise.", generation: connection.GenerationInPlace, planKept: true, want: v1alpha1.ReasonRefused},
 		"Unknown":     {reason: "Whatever gateway it is.", planKept: true, want: v1alpha1.ReasonRefused},
 		"LegacyPlan":  {reason: "A legacy one keeps the plan.", generation: connection.GenerationLegacy, planKept: true, want: v1alpha1.ReasonLegacyGateway},
-		"LegacyToken": {reason: "And the token.", generation: connection.GenerationLegacy, sent: true, want: v1alpha1.ReasonLegacyGateway},
+		"LegacyToken": {reason: "And the token.", generation: connection.GenerationLegacy, sent: token.Changed, want: v1alpha1.ReasonLegacyGateway},
 		"Legacy":      {reason: "But not the status.", generation: connection.GenerationLegacy},
 	}
 	for name, tc := range cases {

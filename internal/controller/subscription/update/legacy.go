@@ -26,10 +26,10 @@ import (
 )
 
 // CheckIgnored reports a change that the gateway accepted and did not make.
-func CheckIgnored(updatesOnlyStatus, planKept, tokenChanges bool) *rules.Problem {
+func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State) *rules.Problem {
 	switch {
-	case updatesOnlyStatus && (planKept || tokenChanges):
-		return legacyProblem(planKept, tokenChanges)
+	case updatesOnlyStatus && (planKept || t == token.Changed):
+		return legacyProblem(planKept, t)
 	case planKept:
 		return rules.Problemf(v1alpha1.ReasonRefused, "the gateway accepted the new subscriptionPlanId, but kept the old plan; check the gateway's log, or revert the plan")
 	}
@@ -38,15 +38,26 @@ func CheckIgnored(updatesOnlyStatus, planKept, tokenChanges bool) *rules.Problem
 
 const allowReplacement = "set spec.replacementPolicy to ZeroDowntime to have the subscription replaced"
 
-func legacyProblem(planDiffers, tokenDiffers bool) *rules.Problem {
+// PlanNeedsToken is the problem of a new plan on a legacy gateway, if the subscription's token is unknown. The way that
+// keeps the token comes first, because an imported subscription's callers do not read the connection Secret.
+func PlanNeedsToken() *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; "+
+		"to keep the token, name a Secret with exactly that token in spec.forProvider.subscriptionTokenSecretRef, set spec.replacementPolicy to AllowDowntime, "+
+		"and, if no other cluster uses the gateway, set the provider config's spec.ownership to Exclusive. Otherwise restore the plan in the spec, "+
+		"or allow a replacement and rotate the token, which ends the callers' current token")
+}
+
+func legacyProblem(planDiffers bool, t token.State) *rules.Problem {
 	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token or of spec.rotation.every)"
 	what, allow, undo := "the token", allowReplacement, undoToken
 	switch {
-	case planDiffers && tokenDiffers:
+	case planDiffers && t == token.Changed:
 		what, undo = "the plan and the token", undoPlan+" and "+undoToken
+	case planDiffers && t != token.Applied:
+		return PlanNeedsToken()
 	case planDiffers:
 		what, undo = "the plan", undoPlan
-		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, for which ZeroDowntime is enough"
+		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, which ends the current token and needs only ZeroDowntime"
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }

@@ -29,7 +29,7 @@ func (u *Updater) Describe(p *plan.Plan, c Change) {
 	status, rest := c.Changes()
 	problem := c.decision.Problem
 	if u.Gateway.UpdatesOnlyStatus() && c.decision.Action == actionFull {
-		problem = CheckIgnored(true, c.changesPlan(), c.Token.State == token.Changed)
+		problem = CheckIgnored(true, c.changesPlan(), c.Token.State)
 	}
 	if problem == nil {
 		c.Describe(p, plan.Step{Action: plan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Gateway.UpdatesOnlyStatus())
