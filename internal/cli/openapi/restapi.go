@@ -19,6 +19,7 @@ package openapi
 import (
 	"cmp"
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -50,8 +51,12 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 	switch c.Auth {
 	case authSubscription:
 		p.Policies = []v1alpha1.Policy{{Name: policySubscription, Version: new("v1")}}
+		if header := d.keyHeader(subscriptionHeader); header != subscriptionHeader {
+			// A header's name has no character that Go and JSON quote differently.
+			p.Policies[0].Params = &runtime.RawExtension{Raw: fmt.Appendf(nil, `{"subscriptionKeyHeader":%q}`, header)}
+		}
 	case authAPIKey:
-		params, err := json.Marshal(map[string]string{"in": inHeader, "key": d.keyHeader()})
+		params, err := json.Marshal(map[string]string{"in": inHeader, "key": d.keyHeader("X-API-Key")})
 		if err != nil {
 			return nil, nil, err
 		}

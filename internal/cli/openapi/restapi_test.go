@@ -79,6 +79,8 @@ func TestDefaultsAndWarnings(t *testing.T) {
 
 		"UsedKey":     {pets + keys + "security: [{b: []}]\n", "--auth api-key", "key: B", ""},
 		"SecondKey":   {pets + keys + "security: [{b: []}, {a: []}]\n", "--auth api-key", "key: A", `key "b" in the header "B"`},
+		"TokenHeader": {pets + keys + "security: [{b: []}]\n", "", "subscriptionKeyHeader: B", ""},
+		"SecondToken": {pets + keys + "security: [{b: []}, {a: []}]\n", "", "subscriptionKeyHeader: A", `"B", but subscription-validation reads the header "A"`},
 		"QueryKey":    {pets + keys + "security: [{q: []}]\n", "--auth api-key", "in: header key: X-API-Key", `in the query "k"`},
 		"CookieKey":   {pets + keys + "security: [{c: []}]\n", "", "", `in the cookie "k"`},
 		"SwaggerKey":  {swagger + "host: a\nschemes: [http]\nsecurityDefinitions: {q: {type: apiKey, in: query, name: k}}\n" + one, "--auth api-key", "", `in the query "k"`},

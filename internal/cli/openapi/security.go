@@ -33,6 +33,7 @@ import (
 const (
 	policySubscription = "subscription-validation"
 	policyAPIKey       = "api-key-auth" //nolint:gosec // The name of a policy.
+	subscriptionHeader = "Subscription-Key"
 	inHeader           = "header"
 )
 
@@ -119,13 +120,13 @@ func (r *reader) addKey(name string, scheme value) {
 var headerName = regexp.MustCompile(`^[-_.a-zA-Z0-9]+$`)
 
 // keyHeader returns the header in which the document's callers send an API key.
-func (d *document) keyHeader() string {
+func (d *document) keyHeader(otherwise string) string {
 	for _, k := range d.keys {
 		if k.in == inHeader && headerName.MatchString(k.name) {
 			return k.name
 		}
 	}
-	return "X-API-Key"
+	return otherwise
 }
 
 // misplacedKeys warns of the document's keys that the policies of an API do not look for.
@@ -136,24 +137,20 @@ func misplacedKeys(api *v1alpha1.RestApi, d *document) (warnings []*input.Error)
 	}
 	var read []key
 	for _, p := range policies {
-		var params struct{ In, Key string }
-		if p.Name == policyAPIKey && p.Params != nil && json.Unmarshal(p.Params.Raw, &params) == nil && params.Key != "" {
-			read = append(read, key{in: cmp.Or(params.In, inHeader), name: params.Key})
+		var params struct{ In, Key, SubscriptionKeyHeader string }
+		switch {
+		case p.Params != nil && json.Unmarshal(p.Params.Raw, &params) != nil:
+		case p.Name == policyAPIKey && params.Key != "":
+			read = append(read, key{scheme: p.Name, in: cmp.Or(params.In, inHeader), name: params.Key})
+		case p.Name == policySubscription:
+			read = append(read, key{scheme: p.Name, in: inHeader, name: cmp.Or(params.SubscriptionKeyHeader, subscriptionHeader)})
 		}
 	}
-	subscription := slices.ContainsFunc(policies, func(p v1alpha1.Policy) bool { return p.Name == policySubscription })
 	for _, k := range d.keys {
-		var instead string
-		switch {
-		case slices.ContainsFunc(read, func(r key) bool { return r.in == k.in && strings.EqualFold(r.name, k.name) }):
-			continue
-		case len(read) > 0:
-			instead = fmt.Sprintf("%s reads the %s %q", policyAPIKey, read[0].in, read[0].name)
-		case subscription && k.in != inHeader:
-			instead = policySubscription + " reads a token from a header"
-		default:
+		if len(read) == 0 || slices.ContainsFunc(read, func(r key) bool { return r.in == k.in && strings.EqualFold(r.name, k.name) }) {
 			continue
 		}
+		instead := fmt.Sprintf("%s reads the %s %q", read[0].scheme, read[0].in, read[0].name)
 		warnings = append(warnings, k.at.errorf("the document wants the key %.60q in the %.20s %.60q, but %s; callers that follow the document are refused until they send it there", k.scheme, k.in, k.name, instead))
 	}
 	return warnings
