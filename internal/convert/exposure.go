@@ -138,3 +138,13 @@ func LLMProviderIsOpen(s gateway.LLMProviderSpec) bool { return isOpen(s) }
 
 // LLMProxyIsOpen reports whether anybody can call some path of an LLM proxy.
 func LLMProxyIsOpen(s gateway.LLMProxySpec) bool { return isOpen(s) }
+
+// IgnoresKeys reports whether no operation of an artifact has the policy api-key-auth. If so, open is true unless
+// another policy authenticates callers in its place.
+func IgnoresKeys(s gateway.AnySpec) (ignores, open bool) {
+	served := slices.DeleteFunc(s.Served(), func(o gateway.ServedOperation) bool { return o.Denied })
+	ignores = len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool {
+		return slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == "api-key-auth" })
+	})
+	return ignores, ignores && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return len(guardOf(o)) > 0 })
+}

@@ -39,7 +39,7 @@ type check struct {
 // checks are in the order of their findings, the gravest first.
 func checks() []check {
 	return []check{
-		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"contexts", checkContexts},
+		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"policies", checkKeyPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
 		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"specs", checkSpecs},
 	}
@@ -146,7 +146,7 @@ func checkOwners(out findings, f *facts) {
 			keys = append(keys, o)
 		}
 	}
-	const remedy = "Unless another cluster or tool manages them, take them over with kubectl apiplatform export --manage, or delete them at the gateway."
+	const remedy = "Unless another cluster or tool manages them, take them over with kubectl apiplatform export --manage --take-over, or delete them at the gateway."
 	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", remedy, subscriptions)
 	out.group(Warning, "keys that no ApiKey in this cluster owns, so that none can revoke them", remedy, keys)
 }

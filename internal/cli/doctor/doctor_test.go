@@ -235,9 +235,9 @@ func TestOwnersAndExpiry(t *testing.T) {
 
 	_, lines := f.check(1, "--provider-config", "default")
 	// No provider has given these resources a condition.
-	f.want(lines, "resources error shop observed owned", "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key")
+	f.want(lines, "resources error shop observed owned", "access warning", "expiry warning soon", "expiry warning old-key", "expiry warning Trial", "expiry warning team/owned", "owners warning observed stray", "owners warning old-key", "policies note books")
 	_, lines = f.check(0, "--days", "1", "--skip", "owners,resources")
-	f.want(lines)
+	f.want(lines, "policies note books")
 }
 
 // Crossplane would revert an edit of a composed Subscription.
