@@ -57,7 +57,7 @@ func ClearAuthSecret[S gateway.ArtifactSpec[S]](spec S) string {
 func clearSecretUnder(path string, value any, at Param) string {
 	switch v := value.(type) {
 	case string:
-		if at.BelongsInSecret(v) {
+		if at.mustBeInSecret(v) {
 			return path
 		}
 	case []any:

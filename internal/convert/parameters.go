@@ -48,11 +48,9 @@ func userAnnotations(m gateway.Metadata) map[string]string {
 // RestAPIParameters returns the spec of an API that was read by its handle, or has no $version.
 func RestAPIParameters(api *gateway.RestAPI) (v1alpha1.RestApiParameters, error) {
 	spec := api.Spec
-	switch v := spec.Vhosts; {
-	case v == nil:
-	case neverUpdated(api) && defaultVhosts(v) && v.Sandbox != "":
-		spec.Vhosts = nil
-	case v.Sandbox != "":
+	// The hosts that a create has filled in stay. They were the gateway's defaults at that time, and an update
+	// without them would move the API to today's.
+	if v := spec.Vhosts; v != nil && v.Sandbox != "" {
 		spec.Vhosts = &gateway.Vhosts{Main: cmp.Or(v.Main, gatewayDefault), Sandbox: v.Sandbox}
 	}
 	p, err := parameters[v1alpha1.RestApiParameters](spec)

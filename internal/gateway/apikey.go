@@ -67,9 +67,12 @@ var successorSuffix = regexp.MustCompile(`-r[0-9a-f]{8}$`)
 // long names can share it too.
 func APIKeyFamily(name string) string {
 	const longest = 63 - len("-r12345678")
-	name = successorSuffix.ReplaceAllString(name, "")
+	name = APIKeyFirstName(name)
 	return strings.TrimRight(name[:min(len(name), longest)], "-_")
 }
+
+// APIKeyFirstName returns a name without the suffix of a rotation.
+func APIKeyFirstName(name string) string { return successorSuffix.ReplaceAllString(name, "") }
 
 // APIKeySuccessor returns a name for a key that replaces the named key. Each seed gives another.
 func APIKeySuccessor(name, seed string) string {

@@ -18,7 +18,6 @@ package convert
 
 import (
 	"fmt"
-	"net/url"
 	"regexp"
 	"slices"
 	"strconv"
@@ -114,10 +113,8 @@ func (o *object) spell(text string, s structural.Structural, path string) string
 		o.refuse(path, "has a password in a URL; remove the user and the password, and send them in an Authorization header, with auth or a policy")
 		return ""
 	}
-	if strings.HasSuffix(path, ".url") {
-		if address, err := url.Parse(text); err == nil && address.User != nil {
-			o.warn(path, "contains credentials, which stay in the manifest; move them to a header from a Secret")
-		}
+	if convert.WithoutURLCredentials(text) != text {
+		o.warn(path, "contains credentials, which stay in the manifest; move them to a header from a Secret")
 	}
 	if s.ValueValidation == nil {
 		return text

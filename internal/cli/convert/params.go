@@ -63,6 +63,8 @@ func (o *object) textParam(text, path string, param convert.Param) any {
 	if !param.BelongsInSecret(text) {
 		if convert.HasURLPassword(text) {
 			o.refuse(path, `has a password in a URL, and an expression that a Secret cannot replace; remove the expression, or write the password as {{ secret "handle" }}`)
+		} else if convert.WithoutURLCredentials(text) != text {
+			o.warn(path, `contains credentials, which stay in the manifest; write them as {{ secret "handle" }}`)
 		}
 		return text
 	}

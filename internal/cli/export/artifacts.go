@@ -50,7 +50,11 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 			a.Metadata.Annotations = maps.Clone(a.Metadata.Annotations)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationInputs)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationFields)
+			delete(a.Metadata.Annotations, v1alpha1.AnnotationOwner)
 			d.lacks(a.Unknown)
+			if convert.IsPrivateHost(a.Spec.Summary().Vhost) {
+				d.needf("the provider has moved the object to a host that no caller can reach; put its real host into the manifest, or remove the host")
+			}
 			return cmp.Or(build(d, &a), checkExpressions(e, d, a.Spec))
 		}
 		all = append(all, c)
@@ -119,6 +123,7 @@ func (e *exporter) templates() (all []candidate) {
 		c.build = func(d *draft) error {
 			t.Metadata.Annotations = maps.Clone(t.Metadata.Annotations)
 			delete(t.Metadata.Annotations, v1alpha1.AnnotationFields)
+			delete(t.Metadata.Annotations, v1alpha1.AnnotationOwner)
 			d.lacks(t.Unknown)
 			p, err := convert.LLMProviderTemplateParameters(&t)
 			d.resource = &v1alpha1.LlmProviderTemplate{Spec: v1alpha1.LlmProviderTemplateSpec{ForProvider: p}}

@@ -36,7 +36,7 @@ func (e *exporter) certificates() (all []candidate) {
 	for _, bundle := range e.objects.Certificates {
 		c := candidate{id: bundle.ID, externalName: bundle.Name, title: strconv.Quote(bundle.Name), name: bundle.Name}
 		if convert.BundleOwner(bundle.Name) != "" {
-			c.owner = "the Certificate that uploaded it"
+			c.partOf = "the Certificate that uploaded it"
 		}
 		c.unwanted = e.options.api != "" && !slices.Contains(used, bundle.Name)
 		c.build = func(d *draft) error {

@@ -47,13 +47,14 @@ type Command struct {
 
 	API       string `help:"Export only this RestApi, with its plans, subscriptions, keys and secrets." name:"api" placeholder:"HANDLE"`
 	Manage    bool   `help:"Let the resources update and delete their objects. Default: they only observe."`
+	TakeOver  bool   `help:"Also export the objects whose owner is not in this cluster, as after the loss of a cluster. With --manage, they get adoptionPolicy: Takeover."`
 	OutputDir string `help:"Write one file for each resource into this folder. Default: standard output." placeholder:"DIR" short:"d" type:"path"`
 	Overwrite bool   `help:"Replace files in --output-dir that have other content."`
 }
 
 // Help is the text of --help.
 func (*Command) Help() string {
-	return `The manifests have no secret values. Objects that already have an owner are skipped. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
+	return `Values that look like secrets are left out, and a warning names the other literal values for a backend. Objects that already have an owner are skipped, unless you pass --take-over and the owner is not in this cluster. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
 
 Examples:
 
@@ -95,6 +96,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if c.OutputDir != "" {
 		e.reportStale(env.Log, c.OutputDir, result.drafts)
 	}
+	e.reportFormerOwners(env.Log, result)
 	report(env.Log, objects.Failed, result)
 	if env.Log.Errors() > 0 {
 		return command.ErrFindings
@@ -146,7 +148,7 @@ func readCluster(ctx context.Context, env *command.Env, gw *connect.Gateway) *in
 }
 
 func (c *Command) options(env *command.Env, gw *connect.Gateway) options {
-	o := options{api: c.API, manage: c.Manage, namespace: connect.Namespace(env), setNamespace: env.Namespace != "", config: gw.ConfigRef()}
+	o := options{api: c.API, manage: c.Manage, takeOver: c.TakeOver, namespace: connect.Namespace(env), setNamespace: env.Namespace != "", config: gw.ConfigRef()}
 	if config := gw.Config; config != nil {
 		// A ProviderConfig serves only its own namespace.
 		o.setNamespace = o.setNamespace || config.Kind == v1alpha1.ProviderConfigKind

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // maxName leaves room for the kind in a file name, and for the suffix of a Secret's name.
@@ -45,6 +46,8 @@ type options struct {
 	// api narrows the export to one API, unless it is empty.
 	api    string
 	manage bool
+	// takeOver includes the objects whose owner is not in the cluster.
+	takeOver bool
 
 	// namespace is where the manifests will be applied. They name it only if setNamespace is true.
 	namespace    string
@@ -87,6 +90,8 @@ type candidate struct {
 	created time.Time
 	// owner is the owner that the object itself names, if any.
 	owner string
+	// partOf describes the owner of an object that cannot have a manifest of its own, even with --take-over.
+	partOf string
 	// unwanted is true if --api leaves the object out. Its name is still reserved, so that all
 	// exports of a gateway agree on names.
 	unwanted bool
@@ -100,6 +105,8 @@ type draft struct {
 	kind        gateway.Kind
 	title, name string
 	resource    resource.ModernManaged
+	// formerOwner is the owner that the object names, under --take-over.
+	formerOwner string
 
 	// notes tell the user how the resource will behave.
 	notes []string
@@ -113,6 +120,8 @@ type draft struct {
 type skip struct {
 	kind         gateway.Kind
 	title, owner string
+	// canTakeOver is true if --take-over would export the object.
+	canTakeOver bool
 }
 
 type result struct {
@@ -143,11 +152,14 @@ func (e *exporter) run(ctx context.Context) (r result) {
 			if c.unwanted {
 				continue
 			}
-			if owner := e.ownerOf(kind, c, name); owner != "" {
-				r.skipped = append(r.skipped, skip{kind, c.title, owner})
-				continue
+			switch owner := e.ownerOf(kind, c, name); {
+			case owner != "":
+				r.skipped = append(r.skipped, skip{kind: kind, title: c.title, owner: owner})
+			case c.owner != "" && !e.options.takeOver:
+				r.skipped = append(r.skipped, skip{kind: kind, title: c.title, owner: c.owner, canTakeOver: true})
+			default:
+				r.drafts = append(r.drafts, e.draft(ctx, kind, c, name))
 			}
-			r.drafts = append(r.drafts, e.draft(ctx, kind, c, name))
 		}
 		progress.End()
 		slices.SortFunc(r.drafts[first:], func(a, b *draft) int { return cmp.Compare(a.name, b.name) })
@@ -170,6 +182,10 @@ func (e *exporter) chooseNames(kind gateway.Kind, candidates []candidate) []stri
 		name, identity := manifest.Name(c.name), c.id
 		if c.hashed || len(name) > maxName {
 			name = manifest.HashedName(c.name, identity)
+		}
+		if former, ok := record.ParseOwner(c.owner); ok && e.options.takeOver && c.partOf == "" {
+			// With its former name, namespace and cluster ID, a resource is the owner already.
+			name = manifest.Name(former.Name[:min(len(former.Name), maxName)])
 		}
 		for used[name] || e.servesAnother(kind, c, name) {
 			identity += "+"
@@ -197,7 +213,7 @@ func (e *exporter) usesConfig(ref *xpv2.ProviderConfigReference) bool {
 	return *cmp.Or(ref, byDefault) == *cmp.Or(e.options.config, byDefault)
 }
 
-// ownerOf describes the owner of an object, or returns "".
+// ownerOf describes an owner from which no export takes an object, or returns "".
 func (e *exporter) ownerOf(kind gateway.Kind, c candidate, name string) string {
 	for _, r := range e.cluster.Observers(kind, c.id, c.created) {
 		// A subscription can have only one resource, even if that only observes.
@@ -206,11 +222,11 @@ func (e *exporter) ownerOf(kind gateway.Kind, c candidate, name string) string {
 			return r.String()
 		}
 	}
-	return c.owner
+	return c.partOf
 }
 
 func (e *exporter) draft(ctx context.Context, kind gateway.Kind, c candidate, name string) *draft {
-	d := &draft{kind: kind, title: c.title, name: name}
+	d := &draft{kind: kind, title: c.title, name: name, formerOwner: c.owner}
 	if err := c.build(d); err != nil {
 		d.flaws = append(d.flaws, err.Error())
 	}
@@ -227,6 +243,9 @@ func (e *exporter) draft(ctx context.Context, kind gateway.Kind, c candidate, na
 	}
 	if !e.manages(d) {
 		mg.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
+	}
+	if d.formerOwner != "" {
+		e.takeOver(d)
 	}
 	for _, problem := range schema.Check(ctx, mg) {
 		d.flaws = append(d.flaws, "the API server would refuse "+problem.String())

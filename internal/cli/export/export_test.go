@@ -237,3 +237,33 @@ func TestAuthPolicy(t *testing.T) {
 	contains(t, r.Stderr, "upstream.auth.policyParams.clientSecret looks like a secret")
 	contains(t, r.Stdout, "type: oauth2", "clientId: gateway", "specVersions:")
 }
+
+// contract: E3
+func TestValuesForABackend(t *testing.T) {
+	policy := func(params string) string {
+		return backend + "policies: [{name: p, version: v1, params: {" + params + "}}]"
+	}
+	address := func(url string) string { return `upstream: {main: {url: "` + url + `"}}` }
+	const check = "are no credentials: spec.forProvider."
+	for spec, want := range map[string]struct {
+		code    int
+		message string
+	}{
+		policy("request: {headers: [{name: X-Auth-Key, value: hidden-1}]}"):                   {1, "value looks like a secret"},
+		policy("queryRewrite: {rules: [{action: Add, name: key, value: hidden-1}]}"):          {1, "value looks like a secret"},
+		policy(`endpoint: "https://b?code=hidden-1"`):                                         {1, "endpoint looks like a secret"},
+		address("https://hidden-1@b"):                                                         {1, "in a URL"},
+		address("https://b?api_key=hidden-1"):                                                 {1, "in a URL"},
+		policy("request: {headers: [{name: X-Sesame, value: open}]}"):                         {0, check + "policies[0].params.request.headers[0].value"},
+		policy("headers: {X-Sesame: open}"):                                                   {0, check + "policies[0].params.headers.X-Sesame"},
+		address("https://b?sesame=open"):                                                      {0, check + "upstream.main.url"},
+		policy("key: X-Key, allowedHeaders: [A], response: {headers: [{name: A, value: b}]}"): {},
+	} {
+		gw := filled(t)
+		clitest.Fill(t, gw.Do, api("sender", "", spec))
+		r := run(t, gw, clitest.Options{}, want.code)
+		if contains(t, r.Stderr, want.message); want.message == "" && strings.Contains(r.Stderr, check) {
+			t.Errorf("%s: a false warning: %s", spec, r.Stderr)
+		}
+	}
+}

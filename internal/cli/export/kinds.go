@@ -17,6 +17,7 @@ limitations under the License.
 package export
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -32,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 func (e *exporter) secrets() (all []candidate) {
@@ -46,15 +48,15 @@ func (e *exporter) secrets() (all []candidate) {
 		}
 		p, owner := convert.ManagedSecretParameters(&secret)
 		c := byHandle(secret.Name, owner, &secret.Status)
-		if owner == "" && strings.HasPrefix(strings.ToLower(secret.Name), convert.OwnSecretPrefix) {
-			c.owner = "the resource whose credential it holds"
+		if strings.HasPrefix(strings.ToLower(secret.Name), convert.OwnSecretPrefix) {
+			c.partOf = cmp.Or(owner, "the resource whose credential it holds")
 		}
 		users, _ := convert.SecretUsers(secret.Name, narrowedTo)
 		c.unwanted = e.options.api != "" && len(users) == 0
 		c.build = func(d *draft) error {
 			d.resource = &v1alpha1.ManagedSecret{Spec: v1alpha1.ManagedSecretSpec{ForProvider: p}}
 			d.needf("the value is not exported; put it into a Secret, and name that in spec.forProvider.valueSecretRef")
-			return d.compared(convert.DiffManagedSecret(convert.ManagedSecret(secret.Name, p, "", ""), &secret), nil)
+			return d.compared(convert.DiffManagedSecret(convert.ManagedSecret(secret.Name, p, "", owner), &secret), nil)
 		}
 		all = append(all, c)
 	}
@@ -110,7 +112,7 @@ func (e *exporter) subscriptions() (all []candidate) {
 			build: func(d *draft) error {
 				mg := &v1alpha1.Subscription{Spec: v1alpha1.SubscriptionSpec{ForProvider: e.subscriptionParameters(s, planNames)}}
 				d.resource = mg
-				if owner := elsewhere[s.API]; owner != "" {
+				if owner := elsewhere[s.API]; owner != "" && !e.options.takeOver {
 					// A subscription does not name its owner, and two owners would undo each other's writes.
 					d.needf("API %q belongs to %s, which was not found in this cluster; check that no other cluster manages its subscriptions, and set spec.writeConnectionSecretToRef", s.API, owner)
 				}
@@ -157,12 +159,24 @@ func optional(text string) *string {
 }
 
 func (e *exporter) keys() (all []candidate) {
+	newest := newestKeys(e.objects.Keys)
 	for _, key := range e.objects.Keys {
+		name, owner, partOf := key.Name, convert.ReadAPIKeyRecord(&key.APIKey).Owner, ""
+		if owner != "" {
+			// An ApiKey finds the keys of its rotations by its first name.
+			name = gateway.APIKeyFirstName(key.Name)
+			if newest[keyOwner{key.Parent, owner, gateway.APIKeyFamily(key.Name)}].Name != key.Name {
+				partOf = owner + ", whose rotation has replaced it"
+			}
+		}
 		all = append(all, candidate{
-			id: inventory.KeyID(key.Parent, key.Name), externalName: key.Name, title: fmt.Sprintf("%q of %s", key.Name, key.Parent),
-			name: key.Parent.Handle + "-" + key.Name, hashed: true, created: key.CreatedAt, owner: convert.ReadAPIKeyRecord(&key.APIKey).Owner,
+			id: inventory.KeyID(key.Parent, key.Name), externalName: name, title: fmt.Sprintf("%q of %s", key.Name, key.Parent),
+			name: key.Parent.Handle + "-" + key.Name, hashed: true, created: key.CreatedAt, owner: owner, partOf: partOf,
 			build: func(d *draft) error {
 				p := v1alpha1.ApiKeyParameters{Parent: v1alpha1.APIKeyParent{Kind: string(key.Parent.Kind), IDRef: e.reference(key.Parent.Kind, key.Parent.Handle)}}
+				if former, ok := record.ParseOwner(owner); ok && former.Namespace != e.options.namespace {
+					p.Parent.IDRef = nil // The ApiKey works only in its former namespace.
+				}
 				if p.Parent.IDRef == nil {
 					p.Parent.ID = &key.Parent.Handle
 				}

@@ -21,6 +21,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -59,6 +60,9 @@ func removeSecrets[P any](d *draft, p *P) error {
 	}
 	r := &remover{draft: d}
 	r.clean(tree, "spec.forProvider", nil)
+	if len(r.literals) > 0 {
+		d.notes = append(d.notes, "before you commit the manifest, check that these literal values for a backend are no credentials: "+strings.Join(r.literals, ", "))
+	}
 
 	// The gateway's operator may have copied this annotation, which repeats the whole spec.
 	annotations, _ := tree["annotations"].(map[string]any)
@@ -79,6 +83,16 @@ func removeSecrets[P any](d *draft, p *P) error {
 type remover struct {
 	draft   *draft
 	removed int
+	// literals are the paths of the values for a backend that stay. No list of names knows every credential.
+	literals []string
+}
+
+// sentValue matches the path of a header's or query parameter's value in a policy's params, in a pair or in a map.
+var sentValue = regexp.MustCompile(`(?i)\.value$|(headers|query|queryParams)\.[^.\[]+$`)
+
+func goesToBackend(path, text string) bool {
+	isLiteral := text != "" && !strings.Contains(text, convert.ExpressionStart)
+	return isLiteral && sentValue.MatchString(path) && !strings.Contains(path, ".params.response")
 }
 
 func (r *remover) flawf(format string, args ...any) {
@@ -94,10 +108,17 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 		if at != nil && at.BelongsInSecret(v) {
 			return r.fromSecret(path, at.Name)
 		}
-		if convert.HasURLPassword(v) {
-			r.flawf("%s has a password in a URL, which is left out; send the credential with a policy, from a Secret", path)
-			return convert.WithoutUserinfo(v)
+		if strings.Contains(v, convert.ExpressionStart) && strings.Contains(v, convert.OwnSecretPrefix) {
+			r.draft.needf("%s uses a gateway secret that the provider wrote for a former resource; put the value into a Secret, and write {valueFrom: {secretKeyRef: {name: …, key: …}}}", path)
 		}
+		cleaned := convert.WithoutURLCredentials(v)
+		if cleaned != v {
+			r.flawf("%s has a user, key or password in a URL, which is left out; send the credential with a policy, from a Secret", path)
+		}
+		if convert.HasQueryLiteral(cleaned) || at != nil && goesToBackend(path, v) {
+			r.literals = append(r.literals, path)
+		}
+		return cleaned
 	case json.Number:
 		if at != nil && at.Secret {
 			return r.fromSecret(path, at.Name)

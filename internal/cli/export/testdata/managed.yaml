@@ -72,6 +72,9 @@ spec:
     upstream:
       main:
         url: https://orders.example.org
+    vhosts:
+      main: '*'
+      sandbox: sandbox-*
     subscriptionPlans:
       - Planned
     subscriptionPlanRefs:
