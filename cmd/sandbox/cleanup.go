@@ -39,7 +39,7 @@ func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 		kept, err := t.box.CleanUp(ctx)
 		lines := []string{"gateway: the objects that the sandbox's resources created are deleted"}
 		for _, name := range kept {
-			lines = append(lines, "gateway: left what "+name+" may have imported or adopted")
+			lines = append(lines, "gateway: deleted nothing for "+name+", whose object others may have made or use")
 		}
 		return lines, err
 	}}})

@@ -64,7 +64,44 @@ spec:
     context: /theirs
     upstream: {main: {url: "http://theirs.example.org"}}
     operations: [{method: GET, path: /}]
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: RestApi
+metadata: {namespace: other, name: popular}
+spec:
+  forProvider:
+    displayName: Popular
+    version: v1.0
+    context: /popular
+    upstream: {main: {url: "http://popular.example.org"}}
+    operations: [{method: GET, path: /}]
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: ApiKey
+metadata: {namespace: other, name: to-their-model}
+spec:
+  writeConnectionSecretToRef: {name: key}
+  forProvider: {parent: {kind: LlmProvider, id: model}}
 `
+
+func wantStartDespiteClashes(t *testing.T, box *sandbox.Sandbox, gw *emulator.Server) {
+	t.Helper()
+	start := func(clash string) {
+		s, steps, err := (&sandboxCommand{}).setup(t.Context(), box)
+		if err == nil {
+			err = (&runner{out: io.Discard, failed: box.Failed}).run(t.Context(), steps)
+		}
+		if err != nil || gw.Writes() > 0 || !strings.Contains(s.instructions(t.Context()), clash) {
+			t.Fatalf("want a start that names %s, got %v and %d writes", clash, err, gw.Writes())
+		}
+	}
+	plan, _ := gw.AddPlan("Bronze")
+	start("plan Bronze")
+	gw.DeletePlan(plan.ID)
+	gw.AddAPI("books") // Its context is that of books-v1.
+	start(`RestApi "books"`)
+	gw.DeleteAPI("books")
+}
 
 // A gateway that outlives the sandbox ends with the objects that it had before.
 func TestCleanUp(t *testing.T) {
@@ -74,11 +111,13 @@ func TestCleanUp(t *testing.T) {
 		t.Fatal(err)
 	}
 	gw.AddAPI("theirs")
+	gw.AddLLMProvider("model", "openai")
 	box, err := sandbox.Start(ctx, sandbox.Options{Gateway: sandbox.Gateway{URL: gw.URL(), Username: "admin", Password: "admin"}, LogDir: t.TempDir()})
 	if err != nil {
 		t.Fatal(err)
 	}
 	t.Cleanup(box.Stop)
+	wantStartDespiteClashes(t, box, gw)
 	scenario, err := newScenario(box)
 	if err != nil {
 		t.Fatal(err)
@@ -102,9 +141,14 @@ func TestCleanUp(t *testing.T) {
 		t.Fatal(err)
 	}
 
+	// The gateway would delete this subscription with the sandbox's API.
+	customer, _ := gw.AddSubscription(emulator.Subscription{APIHandle: "popular"}, "their-token")
 	var out strings.Builder
 	if err := scenario.cleanUp(ctx, &runner{out: &out}); err != nil {
 		t.Fatal(err)
+	}
+	if !gw.DeleteSubscription(customer.ID) || !gw.DeleteAPI("popular") || len(gw.APIKeys()) > 0 {
+		t.Errorf("want the subscription of another client, and no key; got the keys %v after\n%s", gw.APIKeys(), &out)
 	}
 	if apis := gw.APIs(); len(apis) != 1 || apis[0].Handle != "theirs" || len(gw.Plans())+len(gw.Subscriptions()) != 0 {
 		t.Errorf("the gateway has APIs %v, plans %v and subscriptions %v", apis, gw.Plans(), gw.Subscriptions())

@@ -53,7 +53,7 @@ type commands struct {
 }
 
 type options struct {
-	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator. On exit, the sandbox deletes the objects that it created there, and leaves imported and adopted ones." env:"GATEWAY_URL" placeholder:"URL"`
+	GatewayURL        string `help:"URL of a real gateway's management API, to use instead of the emulator. If the quickstart would clash with its objects, the sandbox starts without it. On exit, the sandbox deletes the objects that it created there, and leaves imported and adopted ones." env:"GATEWAY_URL" placeholder:"URL"`
 	GatewayUser       string `help:"User name for the real gateway." env:"GATEWAY_USER" default:"admin"`
 	GatewayPassword   string `help:"Password for the real gateway." env:"GATEWAY_PASSWORD" default:"admin"`
 	GatewayGeneration string `help:"Gateway to emulate: ${enum}. The value in-place means 2026.10.0, and legacy means 1.2.0. Before 2026.10.0, a new plan or token replaces the subscription." env:"GATEWAY_GENERATION" enum:"2026.10.0,2026.09.24,in-place,legacy" default:"2026.10.0"`
@@ -111,8 +111,12 @@ func (d *demoCommand) Run(ctx context.Context, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := t.checkNamesFree(ctx); err != nil {
+	clash, err := t.clashes(ctx)
+	if err != nil {
 		return err
+	}
+	if clash != "" {
+		return errors.Errorf("the gateway at %s already has objects with the names or paths that the demo uses; use another gateway, or make sandbox: %s", box.Gateway.URL, clash)
 	}
 	t.eventPoll = d.GatewayEventPoll
 	if box.Emulator != nil {
@@ -154,7 +158,8 @@ type sandboxCommand struct {
 type setup interface {
 	steps() []step
 	instructions(ctx context.Context) string
-	checkNamesFree(ctx context.Context) error
+	clashes(ctx context.Context) (string, error)
+	withoutExamples(clash string) setup
 	cleanUp(ctx context.Context, n *runner) error
 }
 
@@ -174,11 +179,8 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 		return err
 	}
 	defer box.Stop()
-	t, steps, err := s.setup(box)
+	t, steps, err := s.setup(ctx, box)
 	if err != nil {
-		return err
-	}
-	if err := t.checkNamesFree(ctx); err != nil {
 		return err
 	}
 	n := &runner{out: out, failed: box.Failed}
@@ -202,7 +204,20 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 }
 
 // setup returns the sandbox's scenario and the steps to run.
-func (s *sandboxCommand) setup(box *sandbox.Sandbox) (setup, []step, error) {
+func (s *sandboxCommand) setup(ctx context.Context, box *sandbox.Sandbox) (setup, []step, error) {
+	t, steps, err := s.examples(box)
+	if err != nil {
+		return nil, nil, err
+	}
+	clash, err := t.clashes(ctx)
+	if clash != "" {
+		t = t.withoutExamples(clash)
+		steps = t.steps()
+	}
+	return t, steps, err
+}
+
+func (s *sandboxCommand) examples(box *sandbox.Sandbox) (setup, []step, error) {
 	if s.Core {
 		t, err := newSelfService(box)
 		if err != nil {

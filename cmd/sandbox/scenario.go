@@ -20,7 +20,6 @@ import (
 	"context"
 	"fmt"
 	"io/fs"
-	"net/http"
 	"path"
 	"strings"
 	"time"
@@ -70,6 +69,8 @@ type scenario struct {
 
 	// apis and plans are the names that the scenario uses at the gateway.
 	apis, plans []string
+	// served are the display name, version and context of its API.
+	served gateway.Summary
 
 	// eventPoll is the gateway's event_hub.poll_interval. Zero leaves the provider's default.
 	eventPoll time.Duration
@@ -97,24 +98,15 @@ func newScenario(box *sandbox.Sandbox) (*scenario, error) {
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot build a client for the control plane")
 	}
-	endpoint, err := gateway.ParseEndpoint(box.Gateway.URL)
+	g, err := box.Gateway.Client()
 	if err != nil {
-		return nil, errors.Wrap(err, "cannot use the gateway's URL")
+		return nil, err
 	}
-	g := gateway.New(gateway.Options{
-		Endpoint: endpoint,
-		Authorizer: gateway.AuthorizerFunc(func(r *http.Request) error {
-			r.SetBasicAuth(box.Gateway.Username, box.Gateway.Password)
-			return nil
-		}),
-		Secrets:   []gateway.Secret{gateway.Secret(box.Gateway.Password)},
-		UserAgent: "provider-apiplatform-demo",
-	})
 	objects, err := readObjects(examples.Files, "quickstart")
 	if err != nil {
 		return nil, err
 	}
-	return &scenario{box: box, kube: kube, gateway: g, quickstart: objects, apis: []string{apiName}, plans: []string{bronze, gold}}, nil
+	return &scenario{box: box, kube: kube, gateway: g, quickstart: objects, apis: []string{apiName}, plans: []string{bronze, gold}, served: servedBy(objects...)}, nil
 }
 
 // apply applies the quickstart, with the endpoint and credentials of the sandbox's gateway.
@@ -146,9 +138,7 @@ func (t *scenario) apply(ctx context.Context) error {
 	return nil
 }
 
-// allReady checks that the quickstart's objects are Ready, then records the subscription's ID
-// and the gateway's generation.
-func (t *scenario) allReady(ctx context.Context) error {
+func (t *scenario) appliedAreReady(ctx context.Context) error {
 	for _, o := range t.quickstart {
 		if o.GetKind() == "Secret" {
 			continue
@@ -156,6 +146,15 @@ func (t *scenario) allReady(ctx context.Context) error {
 		if err := t.ready(ctx, o); err != nil {
 			return err
 		}
+	}
+	return nil
+}
+
+// allReady checks that the quickstart's objects are Ready, then records the subscription's ID
+// and the gateway's generation.
+func (t *scenario) allReady(ctx context.Context) error {
+	if err := t.appliedAreReady(ctx); err != nil {
+		return err
 	}
 	sub, err := t.subscription(ctx)
 	if err != nil {
@@ -199,19 +198,6 @@ func formatConditions(conditions []xpv2.Condition) string {
 		parts = append(parts, part)
 	}
 	return strings.Join(parts, ", ")
-}
-
-// checkNamesFree keeps the scenario from changing or deleting objects that the gateway already
-// has.
-func (t *scenario) checkNamesFree(ctx context.Context) error {
-	found, err := t.gatewayObjects(ctx)
-	if err != nil {
-		return errors.Wrap(err, "cannot read from the gateway")
-	}
-	if len(found) > 0 {
-		return errors.Errorf("the gateway at %s already has objects with the names that the sandbox uses; delete them or use another gateway: %s", t.box.Gateway.URL, strings.Join(found, "; "))
-	}
-	return nil
 }
 
 // readObjects reads all YAML files in a folder, ordered by name.

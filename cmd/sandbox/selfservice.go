@@ -26,7 +26,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/examples"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 )
@@ -47,14 +46,7 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 		return nil, err
 	}
 	s := &selfService{scenario: t}
-	// Keep only the quickstart's provider config and its Secret.
-	var gateway []*unstructured.Unstructured
-	for _, o := range t.quickstart {
-		if o.GetKind() == v1alpha1.ClusterProviderConfigKind || o.GetName() == passwordSecret {
-			gateway = append(gateway, o)
-		}
-	}
-	t.quickstart = gateway
+	t.keepOnlyConnection()
 	access, err := readObjects(examples.Files, "access")
 	if err != nil {
 		return nil, err
@@ -79,6 +71,7 @@ func newSelfService(box *sandbox.Sandbox) (*selfService, error) {
 		return nil, errors.New("examples/access/teams has no APIProduct")
 	}
 	t.apis, t.plans = composedNames(s.product, "apis"), composedNames(s.product, "plans")
+	t.served = servedBy(s.product)
 	return s, nil
 }
 

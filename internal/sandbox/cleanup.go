@@ -37,7 +37,7 @@ import (
 const labelInUse = "crossplane.io/in-use"
 
 // CleanUp deletes the managed resources of all namespaces, and with them all that they created at
-// a gateway. It returns those that were imported or adopted, whose objects stay at the gateway.
+// a gateway. It returns those whose objects stay at the gateway, because others have made them or still use them.
 // Crossplane's core is stopped first, since it would compose them again.
 func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
 	if s.Crossplane != nil {
@@ -46,6 +46,10 @@ func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
 	kube, err := client.New(s.ControlPlane.RESTConfig(), client.Options{})
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot build a client for the control plane")
+	}
+	gw, err := s.Gateway.Client()
+	if err != nil {
+		return nil, err
 	}
 	ticker := time.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
@@ -62,11 +66,20 @@ func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
 		for i := range all {
 			mg := &all[i]
 			name := fmt.Sprintf("%s %s/%s", mg.GetKind(), mg.GetNamespace(), mg.GetName())
-			if wasThereBefore(mg) && !slices.Contains(kept, name) {
+			// The sandbox's own subscriptions and keys go first, so that all that remain are somebody else's.
+			if slices.ContainsFunc(all, func(child unstructured.Unstructured) bool { return uses(&child, mg) }) {
+				remaining = append(remaining, name)
+				continue
+			}
+			keep, err := mustStay(ctx, gw, mg)
+			if err == nil {
+				err = client.IgnoreNotFound(remove(ctx, kube, mg, keep))
+			}
+			if err == nil && keep && !slices.Contains(kept, name) {
 				kept = append(kept, name)
 			}
 			// The next round retries after a conflict with the provider's own write.
-			if err := remove(ctx, kube, mg); client.IgnoreNotFound(err) != nil && ctx.Err() == nil {
+			if err != nil && ctx.Err() == nil {
 				name += " (" + err.Error() + ")"
 			}
 			remaining = append(remaining, name)
@@ -92,30 +105,17 @@ func managedResources(ctx context.Context, kube client.Reader) ([]unstructured.U
 	return all, nil
 }
 
-func origin(mg *unstructured.Unstructured) v1alpha1.Origin {
-	o, _, _ := unstructured.NestedString(mg.Object, "status", "atProvider", "origin")
-	return v1alpha1.Origin(o)
-}
-
-func wasThereBefore(mg *unstructured.Unstructured) bool {
-	// An ApiKey reports no origin, and any key with a value of the user's own may be an import.
-	if _, mayBeImport, _ := unstructured.NestedMap(mg.Object, "spec", "forProvider", "apiKeySecretRef"); mayBeImport {
-		return true
-	}
-	return origin(mg) == v1alpha1.OriginImported || origin(mg) == v1alpha1.OriginAdopted
-}
-
 // remove deletes a managed resource, whatever pauses or protects it. Its object at the gateway is
-// deleted only if the managed resource created it.
-func remove(ctx context.Context, kube client.Client, mg *unstructured.Unstructured) error {
+// deleted too, unless keep is true.
+func remove(ctx context.Context, kube client.Client, mg *unstructured.Unstructured, keep bool) error {
 	before := mg.DeepCopy()
 	meta.RemoveAnnotations(mg, meta.AnnotationKeyReconciliationPaused)
 	meta.RemoveLabels(mg, labelInUse)
 	policies, _, _ := unstructured.NestedStringSlice(mg.Object, "spec", "managementPolicies")
 	switch {
-	case wasThereBefore(mg):
+	case keep:
 		policies = []string{"Observe"}
-	case origin(mg) == v1alpha1.OriginCreated && !slices.Contains(policies, "*"):
+	case !slices.Contains(policies, "*"):
 		policies = []string{"Observe", "Delete"}
 	}
 	if err := unstructured.SetNestedStringSlice(mg.Object, policies, "spec", "managementPolicies"); err != nil {

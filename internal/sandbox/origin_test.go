@@ -19,21 +19,28 @@ package sandbox
 import (
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 )
 
-func TestWasThereBefore(t *testing.T) {
+func TestWasCreatedHere(t *testing.T) {
+	const (
+		imported = "kind: ApiKey\nmetadata: {creationTimestamp: '2027-01-01T00:00:00Z'}\n"
+		created  = "kind: ApiKey\nmetadata: {creationTimestamp: '2027-01-01T00:00:00Z', annotations: {" + v1alpha1.AnnotationCreateAttempt + ": '{\"v\":1}'}}\n"
+	)
 	for text, want := range map[string]bool{
-		"kind: Certificate\nstatus: {atProvider: {origin: Imported}}":       true,
-		"kind: Certificate\nstatus: {atProvider: {origin: Created}}":        false,
-		"kind: ApiKey\nspec: {forProvider: {apiKeySecretRef: {name: key}}}": true,
-		"kind: ApiKey\nspec: {forProvider: {}}":                             false,
+		"kind: Certificate\nstatus: {atProvider: {origin: Imported}}": false,
+		"kind: Certificate\nstatus: {atProvider: {origin: Created}}":  true,
+		"kind: Subscription": false,
+		created + "status: {atProvider: {issuedAt: '2027-01-01T00:00:00Z'}}":  true,
+		created + "status: {atProvider: {issuedAt: '2026-01-01T00:00:00Z'}}":  false,
+		imported + "status: {atProvider: {issuedAt: '2027-02-01T00:00:00Z'}}": false,
 	} {
 		objects, err := manifest.Parse([]byte("apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\n" + text))
 		if err != nil {
 			t.Fatal(err)
 		}
-		if got := wasThereBefore(objects[0]); got != want {
+		if got := wasCreatedHere(objects[0]); got != want {
 			t.Errorf("%s: got %t", text, got)
 		}
 	}

@@ -39,6 +39,7 @@ import (
 	"k8s.io/client-go/kubernetes"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
@@ -70,6 +71,23 @@ type Gateway struct {
 	// Username and Password of basic authentication.
 	Username string
 	Password string
+}
+
+// Client returns a client of the gateway.
+func (g Gateway) Client() (*gateway.Client, error) {
+	endpoint, err := gateway.ParseEndpoint(g.URL)
+	if err != nil {
+		return nil, errors.Wrap(err, "cannot use the gateway's URL")
+	}
+	return gateway.New(gateway.Options{
+		Endpoint: endpoint,
+		Authorizer: gateway.AuthorizerFunc(func(r *http.Request) error {
+			r.SetBasicAuth(g.Username, g.Password)
+			return nil
+		}),
+		Secrets:   []gateway.Secret{gateway.Secret(g.Password)},
+		UserAgent: "provider-apiplatform-demo",
+	}), nil
 }
 
 // Options of a sandbox.

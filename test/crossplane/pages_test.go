@@ -18,6 +18,7 @@ package crossplane
 
 import (
 	"context"
+	"fmt"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
@@ -27,6 +28,7 @@ import (
 	"testing"
 	"time"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -188,11 +190,32 @@ func TestGettingStarted(t *testing.T) {
 	w.then("Restore", accessesAreRestored)
 	w.then("Withdrawals", func(w *world) { productsClose(w, box.ControlPlane.RESTConfig()) })
 
-	// A real gateway must not keep any of this.
+	// A real gateway must keep only the subscriptions whose origin the restore has lost, with their APIs and plans.
+	subscriptions := &unstructured.UnstructuredList{}
+	subscriptions.SetAPIVersion("gateway.apiplatform.crossplane.io/v1alpha1")
+	subscriptions.SetKind("SubscriptionList")
+	if err := kube.List(t.Context(), subscriptions); err != nil {
+		t.Fatal(err)
+	}
+	mayStay := map[string]bool{}
+	for _, s := range subscriptions.Items {
+		at, _, _ := unstructured.NestedMap(s.Object, "status", "atProvider")
+		mayStay[fmt.Sprint(at["id"])] = at["origin"] != "Created"
+	}
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
 	if _, err := box.CleanUp(ctx); err != nil {
 		t.Fatal(err)
+	}
+	left := w.gw.Subscriptions()
+	for _, s := range left {
+		if !mayStay[s.ID] {
+			t.Errorf("the subscription %+v is left at the gateway", s)
+		}
+		w.gw.DeleteAPI(s.APIHandle)
+	}
+	for _, s := range left {
+		w.gw.DeletePlan(s.SubscriptionPlanID)
 	}
 	if n := len(w.gw.APIs()) + len(w.gw.Plans()) + len(w.gw.Subscriptions()); n != 0 {
 		t.Errorf("%d objects are left at the gateway", n)
