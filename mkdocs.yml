@@ -15,6 +15,7 @@ nav:
     - install.md
     - upgrade.md
     - connect.md
+    - adopt.md
     - production.md
     - from-gateway-operator.md
   - Publish:

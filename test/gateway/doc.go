@@ -25,4 +25,6 @@ limitations under the License.
 //	PROVIDER    the path of another binary of the provider, such as an earlier release's
 //
 // The manifests and edits are those of test/life, and test/xds judges the calls.
+//
+// TestAdoption plays docs/adopt.md, which takes over all objects, so it skips a real gateway that has any.
 package gateway

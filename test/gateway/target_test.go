@@ -41,6 +41,7 @@ import (
 type router interface {
 	Call(c emulator.Call) emulator.Answer
 	RouterCredentials(handle string) []emulator.RouterCredential
+	RouterConfig() []string
 }
 
 // optionsFromEnvironment refuses a real gateway that cannot be judged, before anything is started.
@@ -154,16 +155,24 @@ func (w *world) settledRouters() (routers []router) {
 	return routers
 }
 
-func (w *world) routers() (all []router) {
+func (w *world) routers() []router {
+	all, err := w.readRouters()
+	w.must(err)
+	return all
+}
+
+func (w *world) readRouters() (all []router, _ error) {
 	if w.Emulator != nil {
-		return []router{w.Emulator}
+		return []router{w.Emulator}, nil
 	}
 	for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
 		r, err := xds.Read(w.ctx, replica)
-		w.must(err)
+		if err != nil {
+			return nil, err
+		}
 		all = append(all, r)
 	}
-	return all
+	return all, nil
 }
 
 // tidy deletes the parents, and with them all keys and subscriptions. It needs no provider, which may have failed.

@@ -87,12 +87,20 @@ type world struct {
 	names, changes int
 }
 
-func newWorld(t *testing.T, random *rand.Rand) *world {
+func emptyWorld(t *testing.T, o sandbox.Options) *world {
 	t.Helper()
 	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
 	t.Cleanup(stop)
-	w := &world{t: t, ctx: ctx, random: random, prefix: "test-gateway-" + strings.ToLower(secure.Text()[:6])}
-	w.start(optionsFromEnvironment(t))
+	w := &world{t: t, ctx: ctx, prefix: "test-gateway-" + strings.ToLower(secure.Text()[:6])}
+	w.start(o)
+	return w
+}
+
+func newWorld(t *testing.T, random *rand.Rand) *world {
+	t.Helper()
+	w := emptyWorld(t, optionsFromEnvironment(t))
+	w.random = random
+	w.configure(w.Gateway.URL)
 
 	w.large = w.newParent(gateway.KindRestAPI, life.Keys, 300)
 	w.createByHand(w.large)
@@ -129,10 +137,13 @@ func (w *world) start(o sandbox.Options) {
 	w.must(apis.AddToScheme(scheme))
 	w.kube, err = client.New(w.ControlPlane.RESTConfig(), client.Options{Scheme: scheme})
 	w.must(err)
+}
 
+// configure creates the default provider config.
+func (w *world) configure(endpoint string) {
 	w.writeSecret("login", "password", w.Gateway.Password)
 	config := &configs.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}
-	config.Spec.Endpoint, config.Spec.Gateway = w.Gateway.URL, &configs.GatewaySettings{InvocationURL: life.Router, EventPollInterval: &metav1.Duration{Duration: w.poll}}
+	config.Spec.Endpoint, config.Spec.Gateway = endpoint, &configs.GatewaySettings{InvocationURL: life.Router, EventPollInterval: &metav1.Duration{Duration: w.poll}}
 	config.Spec.Credentials = configs.ClusterCredentials{Source: configs.CredentialsBasic, Basic: &configs.ClusterBasicCredentials{Username: w.Gateway.Username}}
 	password := &config.Spec.Credentials.Basic.PasswordSecretRef
 	password.Namespace, password.Name, password.Key = namespace, "login", "password"

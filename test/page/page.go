@@ -37,11 +37,13 @@ const (
 	Docs Suite = "test/docs"
 	// Crossplane runs those that need Crossplane's core, a registry or a kubelet.
 	Crossplane Suite = "test/crossplane"
+	// Gateway runs those that need a gateway with customers, which may be a real one.
+	Gateway Suite = "test/gateway"
 )
 
-// onCrossplane is the comment that hands commands to that suite: those of a page if it is
+// runBy begins the comment that hands commands to a suite: those of a page if it is
 // its first line, and those of a block if it is above that.
-const onCrossplane = "run by " + string(Crossplane)
+const runBy = "run by "
 
 // A Page is a Markdown file of the repository.
 type Page struct {
@@ -145,8 +147,10 @@ func parse(name, content string) *Page {
 			if i > 0 {
 				open.Comment = commentIn(lines[i-1])
 			}
-			if top == onCrossplane || open.Comment == onCrossplane {
-				open.suite = Crossplane
+			for _, s := range []Suite{Crossplane, Gateway} {
+				if by := runBy + string(s); top == by || open.Comment == by {
+					open.suite = s
+				}
 			}
 		default:
 			prose[i] = line

@@ -42,6 +42,9 @@ type Snapshots struct {
 	Subscriptions []struct{ APIID, SubscriptionToken, Status string }
 	Keys          []Key
 	Bytes         map[string]int
+
+	// raw is the whole output, also the parts that no call depends on.
+	raw []byte
 }
 
 // A Key is an API key in the snapshots. APIKey is the hash of its value.
@@ -100,7 +103,7 @@ func Read(ctx context.Context, addresses string) (*Snapshots, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%w: %s", err, &problem)
 	}
-	s := &Snapshots{}
+	s := &Snapshots{raw: out}
 	return s, json.Unmarshal(out, s)
 }
 

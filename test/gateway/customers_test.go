@@ -1,0 +1,100 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"context"
+	"fmt"
+	"net/http"
+	"strings"
+	"sync"
+	"time"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// A customer makes one call again and again.
+type customer struct {
+	call emulator.Call
+	want int
+}
+
+func subscriber(token string, want int) customer {
+	return customer{emulator.Call{Host: "shop.example.org", Path: "/orders/v1.0/7", Header: http.Header{"Subscription-Key": {token}}}, want}
+}
+
+func keyHolder(method, host, path, key string) customer {
+	return customer{emulator.Call{Method: method, Host: host, Path: path, Header: http.Header{"X-Api-Key": {key}}}, http.StatusOK}
+}
+
+// customers watch the routers while a test changes the cluster.
+type customers struct {
+	mu     sync.Mutex
+	byName map[string]customer
+	// config is what each router must have. While changing names a customer, its calls, its key and the tokens may differ.
+	config   []string
+	changing string
+	calls    int
+}
+
+func (c *customers) edit(change func()) {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	change()
+}
+
+func (c *customers) mayDiffer(line string) bool {
+	isKey := func(name string) bool { return strings.HasPrefix(line, "key ") && strings.Contains(line, name) }
+	return isKey(markerKey) || c.changing != "" && (isKey(c.changing) || strings.HasPrefix(line, "token "))
+}
+
+// judge reads the routers under the lock, so that it never compares an old snapshot with a new expectation.
+func (c *customers) judge(w *world) error {
+	c.mu.Lock()
+	defer c.mu.Unlock()
+	routers, err := w.readRouters()
+	for _, r := range routers {
+		for name, one := range c.byName {
+			c.calls++
+			if got := r.Call(one.call).Status; got != one.want && name != c.changing {
+				return fmt.Errorf("%s got %d, want %d", name, got, one.want)
+			}
+		}
+		mayDiffer := cmpopts.IgnoreSliceElements(c.mayDiffer)
+		if diff := cmp.Diff(c.config, r.RouterConfig(), mayDiffer); diff != "" {
+			return fmt.Errorf("the router's configuration has changed (-before, +now):\n%s", diff)
+		}
+	}
+	return err
+}
+
+func (c *customers) keepCalling(w *world) (stop func()) {
+	ctx, cancel := context.WithCancel(w.ctx)
+	var group sync.WaitGroup
+	group.Go(func() {
+		for tick := time.Tick(w.poll / 6); ctx.Err() == nil; <-tick {
+			if err := c.judge(w); err != nil {
+				w.t.Error(err)
+				return
+			}
+		}
+	})
+	return func() { cancel(); group.Wait(); w.t.Logf("the customers made %d calls", c.calls) }
+}
