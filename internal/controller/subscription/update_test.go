@@ -649,6 +649,8 @@ func TestLegacyPlanOfAnImport(t *testing.T) {
 		t.Run(order, func(t *testing.T) {
 			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken))
 			gold := w.addPlan("Gold").ID
+			// Beside another customer, a 409 alone does not prove whose the token is.
+			other := w.twin(otherToken, "applicationId", "other")
 			w.add(subscription("s", generated, application("app"), externalName(w.twin(secretToken, "applicationId", "app"))))
 			w.settle("s")
 			w.edit("s", planID(gold))
@@ -665,7 +667,8 @@ func TestLegacyPlanOfAnImport(t *testing.T) {
 				steps[step](w)
 			}
 			wantApplied(t, w.finish())
-			if w.wantCalls(true, secretToken); w.only().SubscriptionPlanID != gold {
+			w.wantCalls(true, secretToken, otherToken)
+			if w.DeleteSubscription(other); w.only().SubscriptionPlanID != gold {
 				t.Errorf("the plan is not applied: %+v", w.only())
 			}
 		})
