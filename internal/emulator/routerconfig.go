@@ -28,7 +28,7 @@ func (g *Gateway) RouterConfig() (lines []string) {
 	r := g.store.router
 	for id, a := range r.artifacts {
 		for _, route := range a.routes {
-			lines = append(lines, fmt.Sprintln("route", a.handle, a.deployed, route.key(), route.exact, route.upstream, route.providers, route.chain))
+			lines = append(lines, fmt.Sprintln("route", a.handle, a.deployed, route.key(), route.exact, route.upstream, route.timeouts, route.providers, route.chain))
 		}
 		for name, k := range r.keys[id] {
 			lines = append(lines, fmt.Sprintf("key %s %s %x %s %d", a.handle, name, k.hash, k.issuer, value(k.expiresAt).Unix()))
