@@ -17,7 +17,7 @@ ARGS    ?=
 CHART   := cluster/charts/provider-apiplatform
 
 # What make generate writes, for git.
-GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/reference.md docs/reference $(CHART)/files \
+GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration docs/operations.md docs/reference.md docs/reference $(CHART)/files \
   $(addprefix examples/,backup/velero.yaml cluster/rbac.yaml cluster/crossplane/activation.yaml environments/base/references.yaml)
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
@@ -109,6 +109,7 @@ generate: ## Generate code, CRDs, XRDs, the reference, the chart's files and the
 	go run ./hack/kindlists
 	go run ./hack/kustomize
 	go run ./hack/reference
+	go run ./hack/operations
 	@# What the chart has of others; Helm reads nothing outside of a chart.
 	@rm -rf $(CHART)/files && mkdir -p $(CHART)/files/crds $(CHART)/files/monitoring
 	@cp package/crds/*.yaml $(CHART)/files/crds/ && cp cluster/monitoring/* $(CHART)/files/monitoring/

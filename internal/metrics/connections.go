@@ -41,7 +41,7 @@ func newConnections() *connections {
 		unowned: prometheus.NewDesc(namespace+"_subscriptions_unowned",
 			"ACTIVE subscriptions at a provider config's gateway that no resource owns. Absent until a Subscription uses the provider config.", config, nil),
 		age: prometheus.V2.NewDesc(namespace+"_observation_age_seconds",
-			"Age of the oldest cached gateway object of a kind. Absent while no managed resource reads from the cache.",
+			"Age of the oldest cached gateway object of a kind, normally below --poll. Absent while no managed resource reads from the cache.",
 			prometheus.UnconstrainedLabels(append(config, labelKind)), nil, prometheus.WithUnit("seconds")),
 	}
 }

@@ -125,7 +125,7 @@ type deadlines struct {
 func newDeadlines() *deadlines {
 	return &deadlines{
 		overdue: prometheus.NewDesc(namespace+"_subscriptions_overdue",
-			"Subscriptions whose scheduled rotation, end of overlap or expiry is more than a minute late.", []string{labelTask}, nil),
+			"Subscriptions whose scheduled rotation, end of overlap or expiry is more than a minute late, by task (rotation, overlap or expiry).", []string{labelTask}, nil),
 		expiring: prometheus.NewDesc(namespace+"_subscriptions_expiring",
 			"ACTIVE Subscriptions that reach spec.expiresAt within 24h or 7d.", []string{labelWithin}, nil),
 	}
@@ -134,7 +134,7 @@ func newDeadlines() *deadlines {
 func newKeyDeadlines() *deadlines {
 	return &deadlines{
 		overdue: prometheus.NewDesc(namespace+"_apikeys_overdue",
-			"ApiKeys whose scheduled rotation, end of overlap or expiry is more than a minute late.", []string{labelTask}, nil),
+			"ApiKeys whose scheduled rotation, end of overlap or expiry is more than a minute late, by task (rotation, overlap or expiry).", []string{labelTask}, nil),
 		expiring: prometheus.NewDesc(namespace+"_apikeys_expiring",
 			"ApiKeys that expire within 24h or 7d, unless a scheduled rotation renews them first.", []string{labelWithin}, nil),
 	}

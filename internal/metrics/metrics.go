@@ -100,7 +100,7 @@ func New(version string) *Metrics {
 		statusOnly: prometheus.NewCounter(counter("status_only_updates_total",
 			"Updates that sent a subscription's status alone, since the rest could not be applied.")),
 		rotations: prometheus.NewCounter(counter("token_rotations_total",
-			"Completed token rotations.")),
+			"Completed rotations of tokens and API keys.")),
 		connections:  newConnections(),
 		deadlines:    newDeadlines(),
 		keyDeadlines: newKeyDeadlines(),

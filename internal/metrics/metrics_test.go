@@ -324,7 +324,7 @@ apiplatform_gateway_authenticated{config_kind="ClusterProviderConfig",config_nam
 # TYPE apiplatform_gateway_reachable gauge
 apiplatform_gateway_reachable{config_kind="ClusterProviderConfig",config_name="default",config_namespace=""} 1
 apiplatform_gateway_reachable{config_kind="ProviderConfig",config_name="pc",config_namespace="team"} 0
-# HELP apiplatform_observation_age_seconds Age of the oldest cached gateway object of a kind. Absent while no managed resource reads from the cache.
+# HELP apiplatform_observation_age_seconds Age of the oldest cached gateway object of a kind, normally below --poll. Absent while no managed resource reads from the cache.
 # TYPE apiplatform_observation_age_seconds gauge
 apiplatform_observation_age_seconds{config_kind="ClusterProviderConfig",config_name="default",config_namespace="",kind="RestApi"} 1
 apiplatform_observation_age_seconds{config_kind="ClusterProviderConfig",config_name="default",config_namespace="",kind="Subscription"} 90

@@ -36,7 +36,7 @@ type withdrawals struct {
 
 func newWithdrawals() *withdrawals {
 	return &withdrawals{counts: map[gateway.Kind]func() int{}, pending: prometheus.NewDesc(namespace+"_withdrawals_pending",
-		"Resources with a revocation, suspension, denial, expiry, leak, deletion or removed CA that the gateway does not have yet.", []string{labelKind}, nil)}
+		"Resources with a revocation, suspension, denial, expiry, leak, deletion, undeploy or removed CA that the gateway does not have yet.", []string{labelKind}, nil)}
 }
 
 // Describe implements prometheus.Collector.

@@ -51,14 +51,14 @@ import (
 // options are the flags. In bursts of 1,000 creates, a MaxReconcileRate of 20 was slower than
 // the default, and 500 was no faster.
 type options struct {
-	Poll                     time.Duration `help:"How often each gateway is checked for drift. One list request for each kind serves all managed resources of a configuration." default:"30s" env:"POLL"`
+	Poll                     time.Duration `help:"How often each gateway is checked for drift. One list request for each kind serves all managed resources of a provider config." default:"30s" env:"POLL"`
 	Resync                   time.Duration `help:"How often, roughly, an unchanged managed resource is reconciled. Also the upper limit of the annotation crossplane.io/poll-interval." default:"1h" env:"RESYNC"`
 	MinPoll                  time.Duration `help:"Lower limit of the annotation crossplane.io/poll-interval." default:"10s" env:"MIN_POLL"`
-	MaxReconcileRate         int           `help:"Limit on background reconciles per second. Requests to the API server are limited to five times this rate." default:"100" env:"MAX_RECONCILE_RATE"`
+	MaxReconcileRate         int           `help:"Limit on background reconciles per second. Edits bypass it. Requests to the API server are limited to five times this rate." default:"100" env:"MAX_RECONCILE_RATE"`
 	WatchNamespaces          []string      `help:"Reconcile only the managed resources in these namespaces, separated by commas. Ownership is still checked across all namespaces. Default: all." env:"WATCH_NAMESPACES" placeholder:"NAMESPACE"`
 	SecretNamespaces         []string      `help:"Read and write Secrets and ConfigMaps only in these namespaces, separated by commas. Include the namespace of the gateways' credentials. Default: all." env:"SECRET_NAMESPACES" placeholder:"NAMESPACE"`
 	ClusterID                string        `help:"Name of this cluster in the owner annotation of APIs on a gateway: letters, digits, dots, hyphens and underscores. Keep it when you move objects to another cluster. Default: the UID of the namespace kube-system or, when Crossplane installed the provider, of the ConfigMap kube-system/extension-apiserver-authentication." env:"CLUSTER_ID" placeholder:"ID"`
-	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time." env:"LEADER_ELECTION"`
+	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time. Without it, replicas repeat requests, but create no duplicates." env:"LEADER_ELECTION"`
 	LeaderElectionNamespace  string        `help:"Namespace of the Lease for leader election. Default: the provider's namespace." env:"LEADER_ELECTION_NAMESPACE" placeholder:"NAMESPACE"`
 	LeaderElectionID         string        `help:"Name of the Lease for leader election. Separate installations in one namespace need different names. Default: crossplane-leader-election-provider-apiplatform." name:"leader-election-id" env:"LEADER_ELECTION_ID" placeholder:"NAME"`
 	LeaseDuration            time.Duration `help:"How long after the leader last renewed the Lease another replica takes over, in whole seconds." name:"leader-election-lease-duration" default:"15s" env:"LEADER_ELECTION_LEASE_DURATION"`
@@ -130,6 +130,9 @@ func checkNamespaces(flag string, given []string) error {
 
 // namespaces returns the names in a flag, which kong splits only at commas, and does not trim.
 func namespaces(given []string) []string { return savedtext.List(strings.Join(given, ",")) }
+
+// Flags describes the provider's flags, for the manual.
+func Flags() []*kong.Flag { return kong.Must(&options{}, kong.NoDefaultHelp()).Model.Flags }
 
 // Main runs the provider with the given arguments, and exits the process if that fails.
 func Main(version string, args []string) {

@@ -17,7 +17,6 @@ limitations under the License.
 package monitoring
 
 import (
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -57,24 +56,6 @@ func names(cell string) string {
 	}
 	slices.Sort(out)
 	return strings.Join(out, " ")
-}
-
-// docs/operations.md lists every metric, with its type and labels.
-func TestDocumentedMetrics(t *testing.T) {
-	want, got := map[string]string{}, map[string]string{}
-	for name, m := range ours(t) {
-		want[name] = fmt.Sprintf("%s, labels %s", m.kind, strings.Join(m.labels, " "))
-	}
-	for _, row := range cells(t, `apiplatform_\w+`) {
-		if len(row) != 4 || row[3] == "" {
-			t.Fatalf("want metric, type, labels and meaning, got %q", row)
-		}
-		labels := strings.ReplaceAll(row[2], "`config_*`", "`config_kind`, `config_namespace`, `config_name`")
-		got[names(row[0])] = fmt.Sprintf("%s, labels %s", row[1], names(labels))
-	}
-	if diff := cmp.Diff(want, got); diff != "" {
-		t.Errorf("docs/operations.md: -want, +got:\n%s", diff)
-	}
 }
 
 // docs/operations.md lists every alert, and how long its condition must last.
