@@ -288,6 +288,8 @@ func TestReasons(t *testing.T) {
 		v.reasons[string(r)] = true
 	}
 
+	// An ApiKey whose access ends repeats the reason of Applied as an event, which reported cannot see.
+	v.events["Expired"], v.events["Suspended"], v.events["Withdrawn"] = true, true, true
 	columns := map[string]map[string]bool{"Condition": v.conditions, "Reason": v.reasons, "Event": v.events}
 	// Outside these columns the page may also name the value of a field.
 	known := map[string]bool{}
