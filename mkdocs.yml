@@ -53,8 +53,11 @@ nav:
 - Reference:
   - glossary.md
   - annotations.md
+  - conditions.md
+  - health.md
   - self-service-reference.md
   - plugin.md
+  - upgrade-notes.md
   - operations.md
   # hack/site/reference.py adds the page of each kind.
   - Kinds:

@@ -86,10 +86,10 @@ func TestRollback(t *testing.T) {
 	s.shell("kubectl -n " + s.namespace + " wait gwsub/the-shop --for=condition=Reconciling")
 	s.shell("kubectl -n " + s.namespace + " wait gwsub/the-partner --for=condition=Stalled")
 
-	s.follow("roll-back")
+	s.follow("docs/install.md", "roll-back")
 	s.start(old)
 	if old.predates("v0.6.0") {
-		s.follow("roll-back-to-v050")
+		s.follow("docs/upgrade-notes.md", "roll-back-to-v050")
 	}
 	edited := all.replace(t, ".example.org", ".example.com").with(example(t, "restapi/simple.yaml"))
 	s.helmDeploys(edited)
@@ -122,22 +122,22 @@ func (s *site) shell(script string) {
 	}
 }
 
-// follow runs the commands under a heading of the install page.
-func (s *site) follow(anchor string) {
+// follow runs the commands under a heading of a page.
+func (s *site) follow(file, anchor string) {
 	s.t.Helper()
 	pages, err := page.All(repository)
 	must(s.t, err)
-	blocks := pages["docs/install.md"].Blocks
+	blocks := pages[file].Blocks
 	i := slices.IndexFunc(blocks, func(b page.Block) bool { return b.Anchor == anchor })
 	if i < 0 {
-		s.t.Fatalf("docs/install.md#%s has no commands", anchor)
+		s.t.Fatalf("%s#%s has no commands", file, anchor)
 	}
 	must(s.t, s.await(s.t.Context(), func() error {
 		code, out := s.run(s.t, "", "bash", "-euo", "pipefail", "-c", strings.Join(blocks[i].Lines, "\n"))
 		if code == 0 {
 			return nil
 		}
-		err := fmt.Errorf("docs/install.md#%s exits with %d:\n%s", anchor, code, out)
+		err := fmt.Errorf("%s#%s exits with %d:\n%s", file, anchor, code, out)
 		// Only after a conflict does the page say to run the commands again.
 		if !strings.Contains(out, "(Conflict)") {
 			s.t.Fatal(err)

@@ -62,11 +62,11 @@ func groups(text, expression string) (all []string) {
 	return all
 }
 
-// documentedHealth returns what the table in docs/gitops.md says of a reason. A whole name goes
+// documentedHealth returns what the table in docs/health.md says of a reason. A whole name goes
 // before a suffix such as …Missing.
 func documentedHealth(t *testing.T) func(reason string) health {
 	t.Helper()
-	table := matches(t, "docs/gitops.md", `\| Reason \| Argo CD \| Flux \|\n.*\n((?:\|.*\n)+)`)[0]
+	table := matches(t, "docs/health.md", `\| Reason \| Argo CD \| Flux \|\n.*\n((?:\|.*\n)+)`)[0]
 	rows, other := map[string]health{}, health{}
 	for row := range strings.Lines(table) {
 		cells := strings.Split(strings.Trim(row, "| \n"), " | ")

@@ -101,7 +101,7 @@ func says(condition, status, reason string) func(map[string]map[string]any) bool
 }
 
 // The example health checks for Argo CD and Flux rate real objects as
-// docs/gitops.md#health says.
+// docs/health.md says.
 func TestHealth(t *testing.T) {
 	w, ctx := theWorld(t), t.Context()
 	if err := w.clean(ctx); err != nil {

@@ -37,7 +37,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/page"
 )
 
-const troubleshooting = "docs/troubleshooting.md"
+const (
+	troubleshooting = "docs/troubleshooting.md"
+	conditionsPage  = "docs/conditions.md"
+)
 
 // inspect calls visit for every syntax node of the Go files below the folders, tests excepted.
 func inspect(t *testing.T, visit func(ast.Node), folders ...string) {
@@ -116,8 +119,9 @@ func inspectSchemas(t *testing.T, visit func(*apiextensionsv1.JSONSchemaProps)) 
 	}
 }
 
-// A span is a piece of inline code on the troubleshooting page.
+// A span is a piece of inline code on a page.
 type span struct {
+	file string
 	line int
 	// column is the heading of the table column, empty outside tables.
 	column string
@@ -126,10 +130,15 @@ type span struct {
 
 var inlineCode = regexp.MustCompile("`([^`]+)`")
 
-// spans returns all inline code of the troubleshooting page.
+// spans returns all inline code of the two pages that explain what the provider reports.
 func spans(t *testing.T) []span {
 	t.Helper()
-	content, err := os.ReadFile(filepath.Join(root(t), troubleshooting))
+	return slices.Concat(spansOf(t, conditionsPage), spansOf(t, troubleshooting))
+}
+
+func spansOf(t *testing.T, file string) []span {
+	t.Helper()
+	content, err := os.ReadFile(filepath.Join(root(t), file))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -149,7 +158,7 @@ func spans(t *testing.T) []span {
 				column = strings.TrimSpace(headings[c])
 			}
 			for _, m := range inlineCode.FindAllStringSubmatch(cell, -1) {
-				all = append(all, span{line: i + 1, column: column, text: m[1]})
+				all = append(all, span{file: file, line: i + 1, column: column, text: m[1]})
 			}
 		}
 	}
@@ -166,7 +175,7 @@ func quotes(quotation string, messages []string) bool {
 	return slices.ContainsFunc(messages, pattern.MatchString)
 }
 
-// Every message that the page quotes is in the provider's sources or in a CRD's validation rule.
+// Every message that the pages quote is in the provider's sources or in a CRD's validation rule.
 func TestMessages(t *testing.T) {
 	var messages []string
 	inspect(t, func(n ast.Node) {
@@ -181,11 +190,11 @@ func TestMessages(t *testing.T) {
 	})
 	quoted := slices.DeleteFunc(spans(t), func(s span) bool { return notAMessage.MatchString(s.text) })
 	if len(quoted) == 0 {
-		t.Fatalf("found no quoted message in %s", troubleshooting)
+		t.Fatalf("found no quoted message in %s", conditionsPage)
 	}
 	for _, q := range quoted {
 		if !quotes(q.text, messages) {
-			t.Errorf("%s:%d: the sources have no message %q", troubleshooting, q.line, q.text)
+			t.Errorf("%s:%d: the sources have no message %q", q.file, q.line, q.text)
 		}
 	}
 }
@@ -279,7 +288,7 @@ func reported(t *testing.T) vocabulary {
 
 var camelCase = regexp.MustCompile(`^([A-Z][a-z]+)+$`)
 
-// The page names every condition, reason and event in the sources, and no other.
+// The pages name every condition, reason and event in the sources, and no other.
 func TestReasons(t *testing.T) {
 	v, onPage := reported(t), spans(t)
 	// Those of Crossplane's runtime that the page explains.
@@ -303,7 +312,7 @@ func TestReasons(t *testing.T) {
 		for _, name := range slices.Sorted(maps.Keys(names)) {
 			// An event needs a row of its own; the reasons of healthy objects are in the text.
 			if !slices.ContainsFunc(onPage, func(s span) bool { return s.text == name && (s.column == "Event") == (column == "Event") }) {
-				t.Errorf("%s does not explain the %s %s", troubleshooting, strings.ToLower(column), name)
+				t.Errorf("%s does not explain the %s %s", conditionsPage, strings.ToLower(column), name)
 			}
 		}
 	}
@@ -311,9 +320,9 @@ func TestReasons(t *testing.T) {
 		names, listed := columns[s.column]
 		switch {
 		case listed && !names[s.text]:
-			t.Errorf("%s:%d: the sources have no %s %s", troubleshooting, s.line, strings.ToLower(s.column), s.text)
+			t.Errorf("%s:%d: the sources have no %s %s", s.file, s.line, strings.ToLower(s.column), s.text)
 		case camelCase.MatchString(s.text) && !known[s.text]:
-			t.Errorf("%s:%d: %s is no condition, reason, event or value of a field", troubleshooting, s.line, s.text)
+			t.Errorf("%s:%d: %s is no condition, reason, event or value of a field", s.file, s.line, s.text)
 		}
 	}
 }
