@@ -18,8 +18,11 @@ nav:
     - adopt.md
     - production.md
     - from-gateway-operator.md
+    - uninstall.md
   - Publish:
     - resources.md
+    - import.md
+    - retire.md
     - backends.md
     - graphql.md
     - ai-gateway.md
@@ -44,6 +47,8 @@ nav:
     - refused.md
     - troubleshooting.md
     - backup.md
+    - move.md
+    - upgrade-gateway.md
 - Concepts:
   - guarantees.md
   - security.md

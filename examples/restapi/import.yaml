@@ -1,6 +1,6 @@
 # Observe an existing API without changing it. The Drifted condition lists the fields in
 # which the spec differs from the gateway. Once Drifted is False, remove
-# managementPolicies to start managing the API. See docs/resources.md#import.
+# managementPolicies to start managing the API. See docs/import.md.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

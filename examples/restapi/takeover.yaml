@@ -1,6 +1,6 @@
 # Adopt and replace an existing API with this handle, even if another cluster owns it. The
 # provider never adopts an API that another RestApi in this cluster owns.
-# See docs/resources.md#adoption.
+# See docs/import.md#adoption.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:

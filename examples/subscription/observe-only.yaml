@@ -1,6 +1,6 @@
 # Observe a subscription without writing to the gateway. status.atProvider shows its
 # state, and the Drifted condition lists differences from the spec. Deleting this resource
-# leaves the subscription on the gateway. See docs/resources.md#observe-only.
+# leaves the subscription on the gateway. See docs/import.md#observe-only.
 #
 # Use this mode if the gateway is connected to a WSO2 control plane, which deletes plans
 # and subscriptions that it does not know.

@@ -406,7 +406,7 @@ func TestInstall(t *testing.T) {
 	}
 	same(t, "uninstalled", writes)
 	if err := shared.kube.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: release}, &coordinationv1.Lease{}); err != nil {
-		t.Errorf("docs/install.md tells of a Lease that is left: %v", err)
+		t.Errorf("docs/uninstall.md tells of a Lease that is left: %v", err)
 	}
 	bound := &rbacv1.ClusterRoleBindingList{}
 	if err := shared.kube.List(t.Context(), bound, client.MatchingLabels{"app.kubernetes.io/instance": release}); err != nil || len(bound.Items) > 0 {

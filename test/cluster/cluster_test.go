@@ -63,7 +63,7 @@ func TestCluster(t *testing.T) {
 		w.then("APIServerOutage", stopAPIServer)
 		w.then("Uninstall", func(w *world) {
 			deleteQuickstart(w)
-			w.play("docs/install.md#uninstall-with-helm")
+			w.play("docs/uninstall.md#uninstall-with-helm")
 			w.runs(0, version)
 		})
 	})
@@ -96,7 +96,7 @@ func TestCluster(t *testing.T) {
 			shop := w.webShop()
 			w.sh(`kubectl apply -f examples/subscription/generated-token.yaml; kubectl wait gwsub/reports --for=condition=Ready --timeout=5m`)
 			reports := w.caller("/books/books", "default", "reports-connection")
-			w.play("docs/install.md#stop-the-provider", "docs/install.md#save-tokens-and-resources", "docs/install.md#remove-the-finalizers")
+			w.play("docs/uninstall.md#stop-the-provider", "docs/uninstall.md#save-tokens-and-resources", "docs/uninstall.md#remove-the-finalizers")
 			w.isUninstalled()
 			w.passes(shop)
 			w.passes(reports)

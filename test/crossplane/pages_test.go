@@ -146,9 +146,9 @@ func TestHelm(t *testing.T) {
 	w := in(t)
 	w.play("docs/install.md#install-with-helm")
 	w.play("docs/install.md#upgrade-with-helm")
-	w.play("docs/install.md#uninstall-with-helm")
+	w.play("docs/uninstall.md#uninstall-with-helm")
 	w.play("cluster/charts/provider-apiplatform/README.md")
-	w.play("docs/install.md#uninstall-with-helm")
+	w.play("docs/uninstall.md#uninstall-with-helm")
 	w.uninstalled()
 }
 

@@ -258,9 +258,9 @@ spec:
 	// the provider first leaves alone what is at the gateway.
 	w.then("Uninstall", func(w *world) {
 		writes := w.writes()
-		w.play("docs/install.md#stop-the-provider")
+		w.play("docs/uninstall.md#stop-the-provider")
 		w.stopped()
-		w.play("docs/install.md#save-tokens-and-resources")
+		w.play("docs/uninstall.md#save-tokens-and-resources")
 		for _, o := range of(append(managed, "ClusterProviderConfig")...) {
 			w.eventually(fmt.Sprintf("%s %s waits to be deleted", o.GetKind(), o.GetName()), func() error {
 				if got := w.get(o); got.GetDeletionTimestamp() == nil || len(got.GetFinalizers()) == 0 {
@@ -278,7 +278,7 @@ spec:
 	w.then("InstallAnew", func(w *world) {
 		writes := w.writes()
 		tokens := map[string]string{"own": w.token("web-shop-token"), "generated": w.token("reports-connection")}
-		w.play("docs/install.md#remove-the-finalizers")
+		w.play("docs/uninstall.md#remove-the-finalizers")
 		w.uninstalled()
 		w.play("docs/install.md#install-with-crossplane")
 		w.eventually("all kinds are there anew", func() error {
@@ -301,7 +301,7 @@ spec:
 			w.served(o)
 		}
 		held := slices.Concat(ids(w.gw.APIs()), ids(w.gw.Plans()), ids(w.gw.Subscriptions()))
-		w.play("docs/install.md#resume-management-later")
+		w.play("docs/uninstall.md#resume-management-later")
 		w.has(ready, of("ClusterProviderConfig")...)
 		w.has(ready, of(managed...)...)
 		w.listed()
@@ -321,7 +321,7 @@ spec:
 		}
 	})
 
-	w.then("ProtectAnAPI", func(w *world) { w.play("docs/resources.md#protect-an-api") })
+	w.then("ProtectAnAPI", func(w *world) { w.play("docs/retire.md#protect-an-api") })
 
 	w.then("Bundle", bundle)
 

@@ -34,7 +34,7 @@ import (
 const (
 	installApps      = "docs/compositions.md#an-application-with-its-access"
 	createApp        = "docs/compositions.md#create-an-app"
-	moveProducts     = "docs/backup.md#move-products-and-accesses"
+	moveProducts     = "docs/move.md#move-products-and-accesses"
 	protectNamespace = "docs/self-service.md#protect-the-namespace"
 )
 

@@ -274,6 +274,7 @@ func TestFluxKeepsWhatRecipesWrite(t *testing.T) {
 	for file, command := range map[string]string{
 		"docs/gitops.md":   `kubectl .*patch (?:gwsub|kustomization) `,
 		"docs/api-keys.md": `kubectl .*patch gwkey `,
+		"docs/move.md":     `kubectl .*create .*-f `,
 		"docs/backup.md":   `kubectl .*create .*-f `,
 	} {
 		for _, line := range matches(t, file, "("+command+".*)") {

@@ -108,7 +108,7 @@ func checkProvenance(t *testing.T, raw []byte, builder string) map[string]string
 	return subjects
 }
 
-// TestSignWithKey signs a release, and verifies it as docs/install.md says.
+// TestSignWithKey signs a release, and verifies it as SECURITY.md says.
 func TestSignWithKey(t *testing.T) {
 	nightly.Only(t, "TestSignKeyless signs a release too")
 	const builder = "urn:provider-apiplatform:local-build"

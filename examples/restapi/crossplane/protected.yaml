@@ -1,6 +1,6 @@
 # Deleting an API also deletes its subscriptions and API keys on the gateway. This
 # Crossplane Usage blocks deletion of the API while the Subscription exists.
-# See docs/resources.md#protect-an-api.
+# See docs/retire.md#protect-an-api.
 apiVersion: protection.crossplane.io/v1beta1
 kind: Usage
 metadata:
