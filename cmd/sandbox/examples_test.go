@@ -68,7 +68,7 @@ func TestExamples(t *testing.T) {
 		t.Fatal(err)
 	}
 	// These are for tools that are not here; test/docs looks at them.
-	others := []string{"backup", "cert-manager", "ci", "environments", "gitops", "migration"}
+	others := []string{"backup", "cert-manager", "ci", "environments", "gitops", "migration", "openapi"}
 	for _, dir := range dirs {
 		if !dir.IsDir() || slices.Contains(others, dir.Name()) {
 			continue

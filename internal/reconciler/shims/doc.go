@@ -19,4 +19,16 @@ limitations under the License.
 // Each file has one shim, and says which behaviour it replaces and why. runtime_test.go runs the
 // unchanged runtime and asserts each of those behaviours. If a test there fails after an upgrade,
 // read the linked source: the shim may have to change, or may no longer be needed.
+//
+// Every controller has to allow for these behaviours of the runtime:
+//
+//   - It discards status changes made in Create, but keeps annotations. It keeps status changes made
+//     in Update.
+//   - An error from Observe blocks the resource's deletion.
+//   - When it updates a whole resource, it becomes the spec's field manager, and can lose the
+//     external name. The provider therefore patches resources.
+//   - It writes resolved references into the spec, and ignores later changes to a reference. The
+//     provider therefore resolves references in Observe.
+//   - It reads the connection Secret and writes status on every reconcile. The provider skips both
+//     for unchanged resources.
 package shims
