@@ -68,6 +68,12 @@ nav:
   - Kinds:
     - All kinds: reference.md
 
+# Released files name these pages, which only link to their successors.
+not_in_nav: |
+  /access.md
+  /benchmarks.md
+  /metrics.md
+
 # With --strict, each warning fails the build.
 validation:
   omitted_files: warn

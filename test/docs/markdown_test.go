@@ -81,7 +81,12 @@ func TestLinks(t *testing.T) {
 // The README lists every page of the manual, and the reference's index lists the pages of the kinds.
 func TestListed(t *testing.T) {
 	all := pages(t)
+	// Released files name these pages, which only link to their successors.
+	moved := []string{"docs/access.md", "docs/benchmarks.md", "docs/metrics.md"}
 	for name := range all {
+		if slices.Contains(moved, name) {
+			continue
+		}
 		index := "README.md"
 		if strings.HasPrefix(name, "docs/reference/") {
 			index = "docs/reference.md"
