@@ -18,6 +18,7 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"strings"
 	"time"
 
@@ -80,12 +81,8 @@ func (b *bench) measureBursts(ctx context.Context, sc scenario, ofFloor bool) ([
 			return err
 		}
 		for _, p := range phases() {
-			stop, err := e.startProfiles(ctx, strings.ReplaceAll(sc.name, "/", "-")+"-"+p.name)
+			measured, err := e.profileBurst(ctx, strings.ReplaceAll(sc.name, "/", "-")+"-"+p.name, p, f, all)
 			if err != nil {
-				return err
-			}
-			measured, err := e.measureBurst(ctx, p, f, all)
-			if err := errors.Join(err, stop()); err != nil {
 				return errors.Wrap(err, p.name)
 			}
 			b.logf("%s: %s %d in %.1f s", subjectName(f), p.name, sc.n, measured.took.Seconds())
@@ -102,6 +99,23 @@ func (e *environment) settle(ctx context.Context) error {
 		return nil
 	}
 	return e.waitQuiet(ctx, e.quiet)
+}
+
+// profileBurst is measureBurst with profiles under a name, if -profile asks for them.
+func (e *environment) profileBurst(ctx context.Context, name string, p phase, f *floor, all []*subscription) (burst, error) {
+	stop, err := e.startProfiles(ctx, name)
+	if err != nil {
+		return burst{}, err
+	}
+	measured, err := e.measureBurst(ctx, p, f, all)
+	return measured, errors.Join(err, stop())
+}
+
+// cpuPer says which processes a burst of n changes has kept busy.
+func (b burst) cpuPer(n int) string {
+	per := func(cpu time.Duration) float64 { return ms(cpu) / float64(n) }
+	return fmt.Sprintf("provider %.1f ms, API server %.1f ms, etcd %.1f ms, users, emulator and relays %.1f ms",
+		per(b.provider.CPU), per(b.cpu.of(apiServerName)), per(b.cpu.of(etcdName)), per(b.cpu.of(benchName)))
 }
 
 func (e *environment) measureBurst(ctx context.Context, p phase, f *floor, all []*subscription) (burst, error) {

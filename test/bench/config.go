@@ -114,7 +114,7 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.StringVar(&c.baseline, "baseline", "", "the provider binary that problems compares with")
 	f.DurationVar(&c.problemsWindow, "problems-window", c.problemsWindow, "time over which problems counts requests")
 	f.StringVar(&c.configPatch, "config", "", "JSON object to merge into the spec of each ProviderConfig")
-	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, hang and growth into this folder")
+	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, stream, rebuild, hang and growth into this folder")
 	f.StringVar(&c.outDir, "out", filepath.Join("docs", "benchmarks"), "folder of "+csvName+"; empty saves no figures")
 	f.Usage = func() {
 		fmt.Fprintln(f.Output(), "usage: bench [flags] [-- flags of the provider]")

@@ -35,7 +35,7 @@ func runRebuild(ctx context.Context, b *bench, sc scenario, r *result) error {
 		if err != nil {
 			return err
 		}
-		created, err := e.startAndApply(ctx, all)
+		created, err := e.startAndApply(ctx, "rebuild-create", all)
 		if err != nil {
 			return errors.Wrap(err, "create")
 		}
@@ -46,7 +46,7 @@ func runRebuild(ctx context.Context, b *bench, sc scenario, r *result) error {
 		if err := errors.Join(e.lose(ctx, all), e.patchConfig(ctx, e.tenant, `{"ownership":"Exclusive"}`)); err != nil {
 			return err
 		}
-		rebuilt, err := e.startAndApply(ctx, all)
+		rebuilt, err := e.startAndApply(ctx, "rebuild", all)
 		if err != nil {
 			return errors.Wrap(err, "rebuild")
 		}
@@ -65,13 +65,17 @@ func runRebuild(ctx context.Context, b *bench, sc scenario, r *result) error {
 		r.add("rebuild: subscriptions changed or replaced", "", float64(changed), atMost(0))
 		r.add("rebuild: gateway requests per object", "", float64(len(rebuilt.requests))/n, guard{})
 		r.add("rebuild: API-server writes per object", "", rebuilt.writes.total()/n, atMost(guardCreateWrites))
+		r.note("create, CPU per object: %s", created.cpuPer(sc.n))
+		r.note("rebuild, CPU per object: %s", rebuilt.cpuPer(sc.n))
+		r.note("create, API-server writes: %s", created.writes.per(n))
+		r.note("rebuild, API-server writes: %s", rebuilt.writes.per(n))
 		r.note("rebuild, gateway requests: %s", countBy(rebuilt.requests, request.label).per(n))
 		return err
 	})
 }
 
 // startAndApply starts a provider, and measures how it makes new Subscriptions ready.
-func (e *environment) startAndApply(ctx context.Context, all []*subscription) (burst, error) {
+func (e *environment) startAndApply(ctx context.Context, profile string, all []*subscription) (burst, error) {
 	e.tracker.forget()
 	if err := e.startProvider(ctx, defaultPoll); err != nil {
 		return burst{}, err
@@ -80,7 +84,7 @@ func (e *environment) startAndApply(ctx context.Context, all []*subscription) (b
 	if _, err := e.provision(ctx, e.tenant, fmt.Sprint("first-", e.process.PID()), 1); err != nil {
 		return burst{}, err
 	}
-	return e.measureBurst(ctx, createPhase(), nil, all)
+	return e.profileBurst(ctx, profile, createPhase(), nil, all)
 }
 
 // lose stops the provider, and removes Subscriptions so that the gateway keeps their subscriptions.

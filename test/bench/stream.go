@@ -39,11 +39,11 @@ func runStream(ctx context.Context, b *bench, sc scenario, r *result) error {
 		}
 		p := createPhase()
 		p.user = (*environment).applyAndWait
-		tenth, err := e.measureBurst(ctx, p, nil, all[:sc.n/10])
+		tenth, err := e.profileBurst(ctx, "stream-first-tenth", p, nil, all[:sc.n/10])
 		if err != nil {
 			return errors.Wrap(err, "first tenth")
 		}
-		rest, err := e.measureBurst(ctx, p, nil, all[sc.n/10:])
+		rest, err := e.profileBurst(ctx, "stream-rest", p, nil, all[sc.n/10:])
 		if err != nil {
 			return err
 		}
@@ -58,6 +58,10 @@ func runStream(ctx context.Context, b *bench, sc scenario, r *result) error {
 		r.add("create: time, relative to the first tenth", "", took.Seconds()/tenth.took.Seconds(), growthGuard)
 		r.add("create: gateway requests per object", "", float64(len(requests))/n, requestsGuard)
 		r.add("create: memory, peak", "MiB", mebibytes(rest.provider.Peak), guardMemory(sc.n))
+		r.note("first tenth, CPU per object: %s", tenth.cpuPer(sc.n/10))
+		r.note("rest, CPU per object: %s", rest.cpuPer(sc.n-sc.n/10))
+		r.note("first tenth, API-server writes: %s", tenth.writes.per(n/10))
+		r.note("rest, API-server writes: %s", rest.writes.per(n-n/10))
 		r.note("create, gateway requests: %s", countBy(requests, request.label).per(n))
 		return nil
 	})

@@ -21,10 +21,12 @@ package persist
 import (
 	"context"
 	"encoding/json"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -60,6 +62,19 @@ func ForceAnnotations(ctx context.Context, c client.Client, o client.Object) err
 func StoreAnnotations(ctx context.Context, c client.Client, o client.Object) error {
 	metadata := map[string]any{"annotations": ownAnnotationsPatch(o), "resourceVersion": o.GetResourceVersion()}
 	return errors.Wrap(PatchMetadata(ctx, c, o, metadata), "cannot update annotations")
+}
+
+// StoreWithFinalizer is StoreAnnotations that also adds the runtime's finalizer, which would take another write.
+func StoreWithFinalizer(ctx context.Context, c client.Client, o client.Object) error {
+	if meta.WasDeleted(o) || meta.FinalizerExists(o, managed.FinalizerName) {
+		return StoreAnnotations(ctx, c, o)
+	}
+	finalizers := append(slices.Clone(o.GetFinalizers()), managed.FinalizerName)
+	if err := PatchMetadata(ctx, c, o, map[string]any{"annotations": ownAnnotationsPatch(o), "finalizers": finalizers, "resourceVersion": o.GetResourceVersion()}); err != nil {
+		return errors.Wrap(err, "cannot update annotations")
+	}
+	o.SetFinalizers(finalizers)
+	return nil
 }
 
 func ownAnnotationsPatch(o client.Object) map[string]*string {

@@ -67,7 +67,7 @@ func (w Writer) StoreImport(ctx context.Context, b *record.Baseline) error {
 // StoreTakeover records the baseline of a predecessor's subscription. It fails if the resource is out of date.
 func (w Writer) StoreTakeover(ctx context.Context, b *record.Baseline) error {
 	setBaseline(w.CR, b, append(OperatorAnnotations(), v1alpha1.AnnotationCreateAttempt)...)
-	if err := persist.StoreAnnotations(ctx, w.Kube, w.CR); err != nil {
+	if err := persist.StoreWithFinalizer(ctx, w.Kube, w.CR); err != nil {
 		return errors.Wrapf(err, "cannot record the baseline of subscription %q", b.ID)
 	}
 	w.CR.Status.AtProvider = v1alpha1.SubscriptionObservation{Origin: originOf(b, v1alpha1.OriginAdopted), HandledRotation: w.CR.Status.AtProvider.HandledRotation}
