@@ -153,7 +153,12 @@ func (c accessFacts) chooseAPI(t *target, sub *resource) *condition {
 	case !atGateway || t.APIObject == current.APIObject || t.APIObject == deployedAPIHandle(sub):
 		return nil
 	}
-	return refusal(reasonImmutable, "the API cannot be changed from %q of product %s once the subscription exists; revert spec.api and spec.productRef, and request the other API with a second access of another name", current.API, current.Product)
+	remedy := "revert spec.api and spec.productRef, and request the other API with a second access of another name"
+	if c.Root.Name != c.CompositeName {
+		// The team edits the composite resource, which may have room for only one access.
+		remedy = fmt.Sprintf("revert the change in the composite resource %q, and request the other API with a copy of that resource under another name", cmp.Or(c.Root.Claim, c.Root.Name))
+	}
+	return refusal(reasonImmutable, "the API cannot be changed from %q of product %s once the subscription exists; %s", current.API, current.Product, remedy)
 }
 
 // choosePlan sets the target's plan. An access keeps a plan that its product has withdrawn.

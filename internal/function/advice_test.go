@@ -51,3 +51,10 @@ func TestAProductSaysHowToKeepADeletedPlan(t *testing.T) {
 		t.Errorf("got %q", got)
 	}
 }
+
+func TestNestedAccessIsToldToCopyItsComposite(t *testing.T) {
+	rsp := teamCase{access: []string{`{metadata: {labels: {crossplane.io/composite: karaoke}}, spec: {api: v2}}`}, subscription: []string{asIs}}.run(t, "access")
+	if got := rsp.GetConditions()[0].GetMessage(); !strings.Contains(got, `composite resource "karaoke", and request the other API with a copy`) {
+		t.Errorf("Accepted says: %s", got)
+	}
+}

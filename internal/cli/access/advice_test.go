@@ -125,4 +125,10 @@ func TestFullList(t *testing.T) {
 			t.Errorf("%s: got %+v", name, got)
 		}
 	}
+
+	w := newWorld(t, "", full(approvals, 1000, expired))
+	w.setRoster(grant.Roster{Accesses: []grant.Listing{{Request: grant.Request{Namespace: "shop", Name: "jukebox", Plan: "gold"}, State: grant.Requested}}})
+	if got := w.run("approve", "shop/jukebox"); got.Code != 2 || !strings.Contains(got.Stderr, "try again in a minute") {
+		t.Errorf("a list from before the last edit gives %+v", got)
+	}
 }

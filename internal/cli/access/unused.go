@@ -73,5 +73,8 @@ func (e edit) checkRoom(p product, now time.Time) error {
 	if e.in == denials {
 		return fmt.Errorf("%s; if the plan has approval: Manual, end the access by removing its approval, and otherwise ask the administrator to close the product to namespace %q", full, e.entry.Namespace)
 	}
+	if p.roster != nil && p.roster.Generation < p.Generation {
+		return fmt.Errorf("%s; its list of accesses is older than its last edit, so try again in a minute to learn which approvals are unused", full)
+	}
 	return fmt.Errorf("%s; ask the administrator for a second product", full)
 }
