@@ -54,7 +54,7 @@ func (o *options) run() error {
 	if metrics == "0" {
 		metrics = ""
 	}
-	return sdk.Serve(&function.Server{},
+	return sdk.Serve(&function.Function{},
 		sdk.Listen(o.Network, o.Address),
 		sdk.MTLSCertificates(o.TLSServerCertsDir),
 		sdk.Insecure(o.Insecure),

@@ -127,6 +127,8 @@ type product struct {
 	Excluded bool
 	Spec     productSpec
 	Status   productStatus
+	// object is the APIProduct, without the decisions about other namespaces.
+	object map[string]any
 }
 
 // productOf returns the product of the requested or the current target, or nil.

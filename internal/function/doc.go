@@ -31,7 +31,8 @@ limitations under the License.
 // A product with spec.llm composes an LlmProxy for each approval instead, and an access to it
 // composes an ApiKey for that proxy (model*.go).
 //
-// A product also composes a ConfigMap that lists its accesses for its owner (productroster.go).
+// A product also composes a ConfigMap that lists its accesses for its owner (productroster.go), and
+// another that settled accesses watch in its place (terms.go).
 //
 // decideProduct and decideAccess are pure functions of the facts that lookup.go reads from
 // the request. They do not use protocol buffers.

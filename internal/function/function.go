@@ -66,25 +66,6 @@ func (*Function) RunFunction(_ context.Context, req *fnv1.RunFunctionRequest) (*
 	return rsp, nil
 }
 
-// A Server is the Function as Crossplane calls it. It gives an edited product a head start on its accesses.
-type Server struct {
-	Function
-
-	headStarts headStarts
-}
-
-// RunFunction is Function.RunFunction, after the head start of the request's product.
-func (s *Server) RunFunction(ctx context.Context, req *fnv1.RunFunctionRequest) (*fnv1.RunFunctionResponse, error) {
-	for _, product := range req.GetRequiredResources()[requireProduct].GetItems() {
-		select {
-		case <-time.After(time.Until(s.headStarts.end(progressOfProduct(product.GetResource()), time.Now()))):
-		case <-ctx.Done():
-			return nil, ctx.Err()
-		}
-	}
-	return s.Function.RunFunction(ctx, req)
-}
-
 func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 	xr := req.GetObserved().GetComposite().GetResource().AsMap()
 	apiVersion, kind := text(xr, "apiVersion"), text(xr, "kind")
@@ -105,7 +86,9 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		if err != nil {
 			return err
 		}
-		return respond(req, rsp, decideWithMembers(facts))
+		v := decideWithMembers(facts)
+		lookup{req, rsp}.watchTerms(facts, v)
+		return respond(req, rsp, v)
 	default:
 		return errors.Errorf("function-apiplatform does not know %s %s; it composes %s and %s of %s/%s, and %s of %s/%s; name another function in the Composition's pipeline, or the right type in its compositeTypeRef",
 			apiVersion, kind, grant.KindProduct, grant.KindAccess, grant.Group, grant.Version, kindLegacyAccess, legacyGroup, grant.Version)

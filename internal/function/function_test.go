@@ -102,6 +102,8 @@ func TestRunFunction(t *testing.T) {
 			// Nearly every access has these two. TestMembersAreLookedUp checks them.
 			delete(got.GetRequirements().GetResources(), requireOwnSubscriptions)
 			delete(got.GetRequirements().GetResources(), requireOwnKeys)
+			// Every product has this one. TestTermsDigest checks it.
+			delete(got.GetDesired().GetResources(), nameTerms)
 			if diff := cmp.Diff(want, got, protocmp.Transform()); diff != "" {
 				t.Errorf("%s\nRunFunction(…) (-want +got):\n%s", tc.Reason, diff)
 			}

@@ -249,6 +249,12 @@ func (l lookup) withModel(c accessFacts) (_ accessFacts, err error) {
 // product is missing, and false while the lookup is incomplete.
 func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*product, bool, error) {
 	found, known := l.byName(requirement, compositeAPIVersion, grant.KindProduct, cmp.Or(ref.Namespace, namespace), ref.Name)
+	if requirement == requireProduct {
+		// Prefer the carried product. Crossplane may still send the older copy from the reconcile's first call.
+		if carried := l.takeCarriedProduct(); carried != nil {
+			found, known = &unstructured.Unstructured{Object: carried.AsMap()}, true
+		}
+	}
 	if found == nil {
 		return nil, known, nil
 	}
@@ -257,7 +263,7 @@ func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*p
 	if err := decode(found.Object, xr); err != nil {
 		return nil, false, err
 	}
-	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, Spec: xr.Spec, Status: xr.Status}
+	p := &product{Deleting: xr.Metadata.DeletionTimestamp != nil, Spec: xr.Spec, Status: xr.Status, object: found.Object}
 	if ref.Namespace == "" {
 		return p, true, nil
 	}
@@ -272,17 +278,6 @@ func (l lookup) product(requirement string, ref grant.Ref, namespace string) (*p
 	}
 	p.Excluded = !p.Spec.rules().Allows(labels)
 	return p, true, nil
-}
-
-// progressOfProduct reads a few fields of a required product, and spares the conversion of its approvals.
-func progressOfProduct(product *structpb.Struct) productProgress {
-	metadata, status := product.GetFields()["metadata"].GetStructValue().GetFields(), product.GetFields()["status"].GetStructValue().GetFields()
-	return productProgress{
-		Ref:                grant.Ref{Namespace: metadata["namespace"].GetStringValue(), Name: metadata["name"].GetStringValue()},
-		Generation:         int64(metadata["generation"].GetNumberValue()),
-		ObservedGeneration: int64(status["observedGeneration"].GetNumberValue()),
-		Accesses:           int64(status["accessCount"].GetNumberValue()),
-	}
 }
 
 // keepDecisionsAbout removes the approvals and denials of other namespaces from a product. Each access of a

@@ -110,6 +110,7 @@ func decideProduct(c productFacts) decision {
 	c.showCounts(&v, unmatched)
 	c.showOpenDenial(&v, listings)
 	c.composeRoster(&v, listings, unmatched.former)
+	c.composeTerms(&v)
 	c.warnOfEmptySelector(&v)
 	avoidInvalidNames(c.Root.Name, v.Composed)
 	return v

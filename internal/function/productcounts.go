@@ -29,7 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// Each change of a product's status reconciles all of its accesses. So the counts in status are updated
+// Each change of a product's status reconciles all unsettled accesses. So the counts in status are updated
 // only once no access has been added for countsQuiet, and at most every countsEvery. An edit of the product
 // changes its status anyway, and brings its counts at once.
 const (
@@ -232,7 +232,7 @@ func (c productFacts) showOpenDenial(v *decision, listings []grant.Listing) {
 	rules := c.Spec.rules()
 	for _, l := range listings {
 		if _, denied := rules.Denial(l.Request, c.Now); denied && l.State == grant.Active {
-			// The message names no access, because each change of a product's status reconciles all of its accesses.
+			// The message names no access, because each change of a product's status reconciles all unsettled accesses.
 			v.Withdrawing, v.Waiting = "the gateway may still admit an access in spec.denials; kubectl apiplatform access list names it", true
 			return
 		}

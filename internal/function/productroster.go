@@ -38,7 +38,7 @@ const nameRoster = "roster"
 const maxRosterSize = 900 << 10
 
 // composeRoster lists the accesses in a ConfigMap. The product's status cannot have the list, because each
-// change of that status reconciles all accesses.
+// reconcile of an access reads the whole product.
 func (c productFacts) composeRoster(v *decision, listings []grant.Listing, former grant.Former) {
 	var data map[string]any
 	switch observed := c.Observed[nameRoster]; {
@@ -49,10 +49,14 @@ func (c productFacts) composeRoster(v *decision, listings []grant.Listing, forme
 	default:
 		return
 	}
-	v.Composed[nameRoster] = desiredResource{Ready: true, Object: map[string]any{
+	v.Composed[nameRoster] = c.configMap(grant.RosterName(c.Name), data)
+}
+
+func (c productFacts) configMap(name string, data map[string]any) desiredResource {
+	return desiredResource{Ready: true, Object: map[string]any{
 		"apiVersion": "v1",
 		"kind":       "ConfigMap",
-		"metadata":   map[string]any{"name": grant.RosterName(c.Name), "namespace": c.Namespace, "labels": map[string]any{grant.LabelProduct: c.Name}},
+		"metadata":   map[string]any{"name": name, "namespace": c.Namespace, "labels": map[string]any{grant.LabelProduct: c.Name}},
 		"data":       data,
 	}}
 }

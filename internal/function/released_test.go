@@ -123,6 +123,9 @@ func TestReleasedComposites(t *testing.T) {
 			run.correct()
 			now := composedSpecs(t, run.Request)
 			maps.DeleteFunc(now, isForOwner)
+			// Releases up to v0.7.0 lack this ConfigMap.
+			delete(now, nameTerms)
+			delete(run.Specs, nameTerms)
 			if diff := cmp.Diff(run.Specs, now); diff != "" {
 				t.Errorf("%s: -released, +now:\n%s", run.Case, diff)
 			}

@@ -765,6 +765,16 @@ spec:
                 description: Last answer of the APIProduct, if an APIAccess composed
                   this resource.
                 properties:
+                  approvedUntil:
+                    description: End of the approval in force, if that approval has
+                      an end.
+                    type: string
+                  decisionsDigest:
+                    description: Digest of the product's approvals and denials that
+                      name the access. It is absent while the provider cannot enforce
+                      them, because it may not read the product or the namespace's
+                      labels. Each change makes Crossplane reconcile the access.
+                    type: string
                   manualPlans:
                     description: Plans of the access that need approval. They still
                       need it after they are removed from the product.

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 // TestManyDecisions measures an approval and a denial in a product whose accesses are all approved, for
@@ -46,6 +47,7 @@ func TestManyDecisions(t *testing.T) {
 	in(t).pushed()
 	shared.core.Stop()
 	shared.plane.Stop()
+	var smallest costs
 	for size := range strings.SplitSeq(os.Getenv("APPROVED"), ",") {
 		n, err := strconv.Atoi(size)
 		if err != nil || n < 2*approved || n > 1000 {
@@ -57,18 +59,73 @@ func TestManyDecisions(t *testing.T) {
 			e := m.offerToMany(n)
 			holders, waiting := e.asks[:n-2], e.asks[n-2:]
 			m.approveAll(e.product, holders, waiting)
-			now := m.decide("current", e.product, waiting[0], holders[0], len(holders))
-			baseline := os.Getenv("BASELINE")
-			if baseline == "" {
-				return
+			approval := m.decide("current", e.product, waiting[0], holders[0], len(holders))
+			if smallest.took == 0 {
+				smallest = approval
 			}
-			m.switchFunction(baseline)
-			before := m.decide("baseline", e.product, waiting[1], holders[1], len(holders))
-			if t.Logf("CPU seconds: %.0f, against %.0f with the baseline: ratio %.2f", now, before, now/before); now > 1.1*before {
-				t.Error("the decisions cost over 10 % more than with the baseline")
+			if n < 1000 { // The largest product has no room for a further approval.
+				m.requestAndApprove(e.product, m.variant(waiting[0], "newcomer", "plan: gold"))
+			}
+			wantRatio(t, "an approval's time to that in the first product", approval.took.Seconds()/smallest.took.Seconds(), 2)
+			wantRatio(t, "an approval's reconciles to those in the first product", approval.reconciles["apiaccesses"]/smallest.reconciles["apiaccesses"], 2)
+
+			if baseline := os.Getenv("BASELINE"); baseline != "" {
+				m.switchFunction(baseline)
+				before := m.decide("baseline", e.product, waiting[1], holders[1], len(holders))
+				wantRatio(t, "an approval's time to the baseline's", approval.took.Seconds()/before.took.Seconds(), 1.1)
 			}
 		})
 	}
+}
+
+// TestDecisionWakesOneAccess pins that Crossplane watches only the requirements of a function's last response.
+//
+// contract: R14
+func TestDecisionWakesOneAccess(t *testing.T) {
+	nightly.Only(t, "TestSettledAccessWatchesOnlyTheTerms, which calls the function as Crossplane does")
+	ownCluster.join(t)
+	const n, end = 30, "2099-01-01T00:00:00Z"
+	m := startAsInProduction(t, shared.packages, "--circuit-breaker-burst=1000000")
+	e := m.offerToMany(n)
+	m.approveAll(e.product, e.asks, nil)
+
+	used := m.measure("expiry", func() {
+		m.add(e.product, "/spec/approvals/0/expiresAt", strconv.Quote(end))
+		m.eventually("the access shows the end of its approval", func() error {
+			if got, _, _ := unstructured.NestedString(m.get(e.asks[0]).Object, "status", "expiresAt"); got != end {
+				return fmt.Errorf("it shows %q", got)
+			}
+			return nil
+		})
+	})
+	if got := used.reconciles["apiaccesses"]; got >= n {
+		t.Errorf("a decision about one of %d accesses causes %.0f reconciles", n, got)
+	}
+	// The provider does not act on a deprecation without a sunset, so only the terms can wake the accesses.
+	m.add(e.product, "/spec/apis/0/deprecation", "{}")
+	m.has("Deprecated", e.asks...)
+}
+
+func wantRatio(t *testing.T, of string, ratio, limit float64) {
+	t.Helper()
+	if t.Logf("the ratio of %s is %.2f", of, ratio); ratio > limit {
+		t.Errorf("that is above %.1f", limit)
+	}
+}
+
+// requestAndApprove measures a team's request together with its approval, and deletes the access afterwards.
+func (m *measurement) requestAndApprove(product, ask *unstructured.Unstructured) {
+	used := m.measure("request", func() {
+		m.apply(ask)
+		m.calm()
+		m.add(product, "/spec/approvals/-", entryFor(ask))
+		m.tokenPasses(ask, true)
+	})
+	if n := used.reconciles["apiaccesses"]; n >= 100 {
+		m.t.Errorf("a request and its approval cause %.0f reconciles", n)
+	}
+	m.delete(ask)
+	m.gone(ask)
 }
 
 // entryFor returns the approval or denial of an access, as JSON.
@@ -103,34 +160,37 @@ func (m *measurement) add(o *unstructured.Unstructured, path, value string) {
 	}
 }
 
-// decide approves one access and denies another. It returns the CPU seconds of all processes, until the
+// decide approves one access and denies another. It returns the approval's costs, until the
 // product shows the new count and the cluster is calm.
-func (m *measurement) decide(run string, product, waiting, holder *unstructured.Unstructured, holders int) (cpu float64) {
+func (m *measurement) decide(run string, product, waiting, holder *unstructured.Unstructured, holders int) (approval costs) {
 	for _, step := range []struct {
 		field  string
 		ask    *unstructured.Unstructured
 		passes bool
 		count  int
 	}{{"approvals", waiting, true, holders + 1}, {"denials", holder, false, holders}} {
+		var took time.Duration
 		used := m.measure(run+"-"+step.field, func() {
 			m.within(5*patience, "the router follows", func() {
+				started := time.Now()
 				m.add(product, "/spec/"+step.field+"/-", entryFor(step.ask))
 				m.tokenPasses(step.ask, step.passes)
+				took = time.Since(started)
 			})
 			m.calm()
 			m.counts(product, step.count)
 		})
-		for _, seconds := range used.cpu {
-			cpu += seconds
+		if step.passes {
+			approval, approval.took = used, took
 		}
 	}
-	return cpu
+	return approval
 }
 
 // tokenPasses waits until the router admits or refuses the token of an access, which may not have one yet.
 func (m *measurement) tokenPasses(ask *unstructured.Unstructured, want bool) {
 	m.t.Helper()
-	if err := wait.PollUntilContextTimeout(m.t.Context(), 200*time.Millisecond, 5*patience, true, func(ctx context.Context) (bool, error) {
+	if err := wait.PollUntilContextTimeout(m.t.Context(), 50*time.Millisecond, 5*patience, true, func(ctx context.Context) (bool, error) {
 		s := &corev1.Secret{}
 		err := m.kube.Get(ctx, client.ObjectKeyFromObject(ask), s)
 		return err == nil && m.gw.LetThrough("music.v1", string(s.Data["token"])) == want, client.IgnoreNotFound(err)

@@ -223,6 +223,16 @@ type ProductGrant struct {
 	// +optional
 	Reason string `json:"reason,omitempty"`
 
+	// End of the approval in force, if that approval has an end.
+	// +optional
+	ApprovedUntil string `json:"approvedUntil,omitempty"`
+
+	// Digest of the product's approvals and denials that name the access. It is absent
+	// while the provider cannot enforce them, because it may not read the product or the
+	// namespace's labels. Each change makes Crossplane reconcile the access.
+	// +optional
+	DecisionsDigest string `json:"decisionsDigest,omitempty"`
+
 	// Sunset of the API. It still counts after the API is removed from the product.
 	// +optional
 	Sunset string `json:"sunset,omitempty"`

@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -268,5 +269,27 @@ func TestVetoEndsWithTheProductLabel(t *testing.T) {
 	w.edit("s", func(cr *v1alpha1.Subscription) { cr.Labels = nil })
 	if cr := w.wantAfterReconcile(true); cr.Status.Grant != nil {
 		t.Errorf("status keeps the veto, which raises the alert: %+v", cr.Status.Grant)
+	}
+}
+
+// contract: R14
+func TestGrantShowsEachDecision(t *testing.T) {
+	w := newProductWorld(t, emulator.InPlace, "gold")
+	after := func(changes ...string) v1alpha1.ProductGrant {
+		w.product(changes...)
+		return *w.wantAfterReconcile(true).Status.Grant
+	}
+	first := after()
+	if g := after(`denials: [{namespace: other, name: app, plan: gold}]`); g.DecisionsDigest != first.DecisionsDigest {
+		t.Error("a decision about another access changes the digest")
+	}
+	const end = "2099-01-01T00:00:00Z"
+	if g := after(`approvals: [{ACCESS, plan: gold, expiresAt: "` + end + `"}]`); g.DecisionsDigest == first.DecisionsDigest || g.ApprovedUntil != end {
+		t.Errorf("the approval's end does not show: %+v", g)
+	}
+	product, _ := products.NameOf(w.stored("s"))
+	w.h.Products.Remove(product)
+	if g := w.wantAfterReconcile(true).Status.Grant; g.DecisionsDigest != "" || g.ApprovedUntil != end {
+		t.Errorf("without the product, want the last answer without a digest, got %+v", g)
 	}
 }

@@ -137,12 +137,12 @@ func (p *Products) stopTimer(name types.NamespacedName) {
 	}
 }
 
-// Remove an APIProduct. That changes no answer.
+// Remove an APIProduct. That opens and closes nothing, but its resources stop showing that the provider enforces it.
 func (p *Products) Remove(name types.NamespacedName) {
 	p.mu.Lock()
 	defer p.mu.Unlock()
 	delete(p.all, name)
-	p.stopTimer(name)
+	p.announce(name)
 }
 
 func (p *Products) snapshot() map[types.NamespacedName]product {
@@ -188,7 +188,7 @@ func (p *Products) Judge(ctx context.Context, o metav1.Object, at Observed) Veto
 	access, plan, composed := grant.AccessOf(o)
 	if !composed {
 		// A resource that has left its product drops the product's last answer.
-		return Veto{Outdated: at.Grant != nil}
+		return Veto{Outdated: at.Grant != nil, Misleading: at.Grant != nil}
 	}
 	if p == nil {
 		return Veto{}

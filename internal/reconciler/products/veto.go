@@ -50,6 +50,8 @@ type Veto struct {
 	// Grant is the value for status.grant, and Outdated is true if status has another.
 	Grant    *v1alpha1.ProductGrant
 	Outdated bool
+	// Misleading is Outdated, unless status only lacks the digest, as that of every new resource does.
+	Misleading bool
 	// Changed is true if the answer has just closed the resource, or stopped doing so.
 	Changed bool
 
@@ -77,7 +79,10 @@ type facts struct {
 func decideVeto(f facts) Veto {
 	last := cmp.Or(f.Grant, &v1alpha1.ProductGrant{})
 	if f.Product == nil {
-		return Veto{Cause: last.Withdrawn, Grant: f.Grant, of: &f}
+		// Without the digest, the access watches its product again.
+		kept := *last
+		kept.DecisionsDigest = ""
+		return Veto{Cause: last.Withdrawn, of: &f}.withGrant(kept, *last)
 	}
 	if f.LabelsUnknown {
 		// A namespace that was closed stays closed, and the product's other rules still count.
@@ -99,10 +104,22 @@ func decideVeto(f facts) Veto {
 			v.PlanCause = asked.Cause
 		}
 	}
-	if g := (v1alpha1.ProductGrant{Withdrawn: held.Cause, Reason: held.Withheld, Sunset: string(both.Sunset), ManualPlans: both.ManualPlans}); !reflect.ValueOf(g).IsZero() {
+	g := v1alpha1.ProductGrant{
+		Withdrawn: held.Cause, Reason: held.Withheld, ApprovedUntil: string(held.ApprovedUntil), Sunset: string(both.Sunset), ManualPlans: both.ManualPlans,
+	}
+	if !f.LabelsUnknown {
+		g.DecisionsDigest = f.Product.Spec.DecisionsDigest(f.Access.Namespace, f.Access.Name)
+	}
+	return v.withGrant(g, *last)
+}
+
+func (v Veto) withGrant(g, last v1alpha1.ProductGrant) Veto {
+	if !reflect.ValueOf(g).IsZero() {
 		v.Grant = &g
 	}
-	v.Outdated, v.Changed = !reflect.DeepEqual(v.Grant, f.Grant), (v.Cause == "") != (last.Withdrawn == "")
+	v.Outdated, v.Changed = !reflect.DeepEqual(g, last), (g.Withdrawn == "") != (last.Withdrawn == "")
+	last.DecisionsDigest = cmp.Or(last.DecisionsDigest, g.DecisionsDigest)
+	v.Misleading = !reflect.DeepEqual(g, last)
 	return v
 }
 

@@ -62,6 +62,12 @@ func (p *Products) Watch(c dynamic.Interface, possible func(context.Context) boo
 					return errors.Wrap(err, "cannot watch APIProducts")
 				}
 			}
+			if ctx.Err() == nil {
+				// At a shutdown, this would rewrite the status of every access's resource.
+				for name := range p.snapshot() {
+					p.Remove(name)
+				}
+			}
 			listed()
 			select {
 			case <-ctx.Done():
@@ -72,7 +78,7 @@ func (p *Products) Watch(c dynamic.Interface, possible func(context.Context) boo
 	}
 }
 
-// follow runs an informer until the API server refuses it. The products are unknown afterwards.
+// follow runs an informer until the API server refuses it.
 func (p *Products) follow(ctx context.Context, c dynamic.Interface, listed func(), log logr.Logger) error {
 	ctx, stop := context.WithCancel(logr.NewContext(ctx, log))
 	defer stop()
@@ -112,8 +118,5 @@ func (p *Products) follow(ctx context.Context, c dynamic.Interface, listed func(
 		}
 	}()
 	informer.RunWithContext(ctx)
-	for name := range p.snapshot() {
-		p.Remove(name)
-	}
 	return nil
 }
