@@ -18,6 +18,7 @@ package convert
 
 import (
 	"cmp"
+	"net/http"
 	"slices"
 	"strings"
 
@@ -69,29 +70,26 @@ func ChecksSubscriptions(s gateway.RestAPISpec) (everyOperation, everyCall bool)
 	return true, everyCall
 }
 
-// PublicOperations names the operations that need no subscription, if that looks intended: the API has
-// other operations, and each of them needs a subscription for every call.
+// maxPublicOperations is how many a message can name. More look like a forgotten policy.
+const maxPublicOperations = 10
+
+// PublicOperations names the operations that need no subscription, if that looks intended: they are few, and
+// each of the API's other operations needs a subscription for every call.
 func PublicOperations(s gateway.RestAPISpec) (names []string) {
 	for _, o := range s.Served() {
-		if g := subscriptionGuardOf(o); len(g) == 0 {
-			names = append(names, o.Method+" "+o.Path)
-		} else if !slices.Contains(g, always) {
+		switch g := subscriptionGuardOf(o); {
+		case slices.Contains(g, always):
+		case len(g) > 0, o.Path == "/*" && o.Method != http.MethodOptions:
+			// A condition or a catch-all route can let in any call.
 			return nil
+		default:
+			names = append(names, o.Method+" "+o.Path)
 		}
 	}
-	if len(names) == len(s.Operations) {
+	if len(names) == 0 || len(names) == len(s.Operations) || len(names) > maxPublicOperations || len(Bypassed(s)) > 0 {
 		return nil
 	}
 	return names
-}
-
-// ListOperations names the first operations in a message.
-func ListOperations(names []string) string {
-	const shown = 5
-	if len(names) > shown {
-		return strings.Join(names[:shown], ", ") + " and more"
-	}
-	return strings.Join(names, ", ")
 }
 
 func subscriptionGuardOf(o gateway.ServedOperation) guard {

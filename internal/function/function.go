@@ -86,8 +86,10 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		if err != nil {
 			return err
 		}
-		v := decideWithMembers(facts)
-		lookup{req, rsp}.watchTerms(facts, v)
+		l, v := lookup{req, rsp}, decideWithMembers(facts)
+		if l.watchTerms(facts, v); l.resumesWatch() {
+			v.Soon = true
+		}
 		return respond(req, rsp, v)
 	default:
 		return errors.Errorf("function-apiplatform does not know %s %s; it composes %s and %s of %s/%s, and %s of %s/%s; name another function in the Composition's pipeline, or the right type in its compositeTypeRef",

@@ -41,10 +41,11 @@ import (
 //
 // Every reconcile still decides by the product alone. If a digest is missing or differs, the access watches the product.
 const (
-	nameTerms      = "terms"
-	requireTerms   = "terms"
-	keyDigest      = "digest"
-	contextProduct = grant.Group + "/product"
+	nameTerms         = "terms"
+	requireTerms      = "terms"
+	keyDigest         = "digest"
+	contextProduct    = grant.Group + "/product"
+	contextWasSettled = grant.Group + "/was-settled"
 )
 
 func termsName(product string) string { return "apiplatform-terms-" + product }
@@ -106,6 +107,16 @@ func (l lookup) watchTerms(c accessFacts, v decision) {
 		response.SetContextKey(l.rsp, contextProduct, carried)
 		delete(l.rsp.GetRequirements().GetResources(), requireProduct)
 	}
+}
+
+// resumesWatch reports whether a settled access goes back to watching its product. Crossplane starts that watch at the
+// end of the reconcile, and so misses a change since the read, such as the status that follows a new digest.
+func (l lookup) resumesWatch() bool {
+	_, hasTerms := l.req.GetRequiredResources()[requireTerms]
+	if _, hasProduct := l.req.GetRequiredResources()[requireProduct]; hasTerms && !hasProduct {
+		response.SetContextKey(l.rsp, contextWasSettled, structpb.NewBoolValue(true))
+	}
+	return l.rsp.GetContext().GetFields()[contextWasSettled].GetBoolValue() && l.rsp.GetRequirements().GetResources()[requireProduct] != nil
 }
 
 // takeCarriedProduct returns the product that the previous call has read, or nil. Only watchTerms carries it further.

@@ -117,6 +117,9 @@ func TestSettledAccessWatchesOnlyTheTerms(t *testing.T) {
 				if watched := rsp.GetRequirements().GetResources(); (watched[requireProduct] == nil) != tc.settled || tc.settled && watched[requireTerms] == nil {
 					t.Errorf("settled: %t, but the access watches %v", tc.settled, watched)
 				}
+				if ttl := rsp.GetMeta().GetTtl().AsDuration(); (ttl == ttlSoon) != (last == wasSettled && !tc.settled) {
+					t.Errorf("only an access that starts to watch the product may have missed a change, but the TTL is %s", ttl)
+				}
 				if diff := cmp.Diff(first, rsp, protocmp.Transform(), protocmp.IgnoreFields(rsp, "meta", "context", "requirements")); diff != "" {
 					t.Errorf("the digests change the decision:\n%s", diff)
 				}

@@ -126,7 +126,7 @@ func takenHost(g Gateway, out ByArtifact) {
 			displaced = append(displaced, id)
 		}
 	}
-	if len(takers) == 0 || len(displaced) == 0 {
+	if len(takers) == 0 || len(displaced) == 0 || mayBeDefaultHost(g, fits) {
 		return
 	}
 	const correction = "name that host in all APIs or in none, unless it is the gateway's default host"
@@ -139,6 +139,21 @@ func takenHost(g Gateway, out ByArtifact) {
 			Correction: correction, Circumstantial: true,
 		})
 	}
+}
+
+// mayBeDefaultHost reports whether the gateway may have filled in a host by itself. A create stores both default
+// hosts, even for an API without a sandbox, and an update stores none.
+func mayBeDefaultHost(g Gateway, isHost func(string) bool) (filledIn bool) {
+	for _, spec := range g.Specs {
+		switch api, _ := spec.(gateway.RestAPISpec); {
+		case api.Vhosts == nil:
+		case api.Vhosts.Main == "*":
+			return false
+		case isHost(strings.ToLower(api.Vhosts.Main)) && api.Vhosts.Sandbox != "" && api.Upstream.Sandbox == nil:
+			filledIn = true
+		}
+	}
+	return filledIn
 }
 
 func hostField(spec gateway.AnySpec) string {

@@ -104,6 +104,7 @@ func TestBesideAnother(t *testing.T) {
 		"UndeployedRival":   {calling("https://b:1"), api(`deploymentState: undeployed, upstream: {main: {url: "http://b:1"}}`), ""},
 		"WildcardHost":      {provider(`vhost: "*.Example.org"`), api(`vhosts: {main: "*"}`), "vhost covers"},
 		"SandboxHost":       {api(``), api(`upstream: {sandbox: {}}, vhosts: {sandbox: api.example.org}`), "names no host"},
+		"DefaultHost":       {api(``), api(`vhosts: {main: api.example.org, sandbox: "sandbox-*"}`), ""},
 		"OtherHost":         {api(``), api(`vhosts: {main: b.example.org}`), ""},
 		"AllNameTheHost":    {provider(`vhost: api.example.org`), api(`vhosts: {main: api.example.org}`), ""},
 		"InnerProvider":     {proxy(behind + `, vhost: api.example.org`), provider(``), ""},

@@ -540,7 +540,7 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	SubscriptionValidation SubscriptionValidation `json:"subscriptionValidation,omitempty"`
 
 	// Operations that need no subscription, such as GET /health, if all other operations need
-	// one for every call. At most ten are listed.
+	// one for every call. Absent if there are more than ten, or one has the path /*.
 	// +optional
 	// +listType=atomic
 	PublicOperations []string `json:"publicOperations,omitempty"`

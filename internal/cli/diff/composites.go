@@ -241,8 +241,7 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 		}
 	}
 	// The function only hands forProvider on. Any other field can decide which resources it composes.
-	decidesParts := func(path string) bool { return affectsGateway(path) && !strings.Contains(path, ".forProvider.") }
-	if slices.ContainsFunc(open, decidesParts) || c.Action == Unknown {
+	if slices.ContainsFunc(open, isOutsideForProvider) || c.Action == Unknown {
 		c.Action, c.Notes = Unknown, append(unknown.notes, errOpaque.Error())
 	}
 	return admitted

@@ -86,6 +86,9 @@ func candidatesFor(text string, pattern *regexp.Regexp) []any {
 		return pattern.ReplaceAllStringFunc(text, func(placeholder string) string { return prefix + strconv.Itoa(numberOf(placeholder)) })
 	}
 	name := strings.ReplaceAll(with("unknown-"), ":unknown-", ":")
+	if scheme, rest, ok := strings.Cut(name, "://"); ok && strings.Contains(scheme, "unknown-") {
+		name = "https://" + rest
+	}
 	return []any{name, "https://" + name, "/" + name, with(""), with("v"), with("v") + ".0", numberOf(text)}
 }
 

@@ -33,11 +33,13 @@ func TestVariableHidesOnlyItsField(t *testing.T) {
 	api := resourceYAML("RestApi", "atlas", "", spec)
 	w := newWorld(t, emulator.InPlace)
 	w.offer(api + productYAML)
+	w.Gateway.AddAPI("taken")
 
 	for name, edit := range map[string][2]string{
 		"Host":    {backend, `"http://${HOST}:8080"`},
 		"Port":    {backend, `"http://maps:${PORT:=80}"`},
 		"URL":     {backend, `"${BACKEND}/v2"`},
+		"Scheme":  {backend, `"${SCHEME}://maps"`},
 		"Vault":   {backend, `"https://<path:kv/maps#host>"`},
 		"Version": {"version: v1.0", `version: "${MAJOR}.1"`},
 		"Timeout": {"operations:", `resilience: {timeout: "${TIMEOUT}"}, operations:`},
@@ -57,6 +59,9 @@ func TestVariableHidesOnlyItsField(t *testing.T) {
 			if r := predict(manifest, resource, "context: /atlas", "context: /maps", "context: /maps", "context: /atlas"); r.Action != Conflict {
 				t.Errorf("%s: %s takes a route, and gives %+v", name, resource, r)
 			}
+		}
+		if r := predict(api, "RestApi/taken", "atlas", "taken", "Atlas", "New"); r.Action != Conflict {
+			t.Errorf("%s: a new API takes a handle, and gives %+v", name, r)
 		}
 		if r := predict(api, "RestApi/new", "name: atlas", "name: new", "Atlas", "New"); r.Action != Conflict {
 			t.Errorf("%s: a new API takes a route, and gives %+v", name, r)

@@ -222,6 +222,10 @@ func affectsGateway(path string) bool {
 	return strings.HasPrefix(path, "spec.") || strings.HasPrefix(path, "metadata.name") || strings.Contains(path, "crossplane.io/")
 }
 
+func isOutsideForProvider(path string) bool {
+	return affectsGateway(path) && !strings.Contains(path, ".forProvider.")
+}
+
 // isAboutAny reports whether a problem is at one of the paths, or in a rule above one.
 func isAboutAny(problem schema.Problem, paths []string) bool {
 	ownFault := problem.Cause == "is required" || strings.HasPrefix(problem.Cause, "is not a field")
@@ -248,7 +252,9 @@ func (p *preview) admitUnknowns(it *item) {
 	}
 	_, isCertificate := it.mg.(*v1alpha1.Certificate)
 	aboutStandIn := u.standIn && (isCertificate || it.Reason == string(v1alpha1.ReasonLegacyGateway) || it.Action == Update || it.Action == Replace) && len(it.Changes) == 0
-	if it.Action == Unchanged || aboutStandIn || u.opaque || u.open && refused {
+	// A placeholder equals no name or route at the gateway. It can cause a conflict only by keeping an import from matching.
+	isTaken := it.Action == Conflict && it.hasNameOrRoute() && it.Reason != string(v1alpha1.ReasonAdoptionRefused) && !slices.ContainsFunc(u.paths, isOutsideForProvider)
+	if it.Action == Unchanged || aboutStandIn || u.opaque || u.open && refused && !isTaken {
 		if aboutStandIn {
 			it.Notes, it.unique, it.frees, it.result = nil, nil, nil, nil
 		}

@@ -175,7 +175,7 @@ func checkPolicies(out findings, f *facts) {
 		public := convert.PublicOperations(api.Spec)
 		switch everyOperation, everyCall := convert.ChecksSubscriptions(api.Spec); {
 		case len(public) > 0:
-			o.Detail = convert.ListOperations(public)
+			o.Detail = strings.Join(public, ", ")
 			partly = append(partly, o)
 		case !everyOperation:
 			open = append(open, o)

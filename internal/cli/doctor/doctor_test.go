@@ -179,19 +179,20 @@ func TestConditionalSubscriptionPolicy(t *testing.T) {
 
 func TestPublicOperation(t *testing.T) {
 	f := newFixture(t, emulator.Options{})
-	add := func(handle, condition string) {
+	add := func(handle, public, condition string) {
 		policy := fields{"name": "subscription-validation", "version": "v1", "executionCondition": condition}
 		f.addAPI(handle, "/"+handle, fields{"subscriptionPlans": []string{"Gold"}, "operations": []fields{
-			{"method": "GET", "path": "/health"}, {"method": "GET", "path": "/items", "policies": []fields{policy}},
+			{"method": "GET", "path": public}, {"method": "GET", "path": "/items", "policies": []fields{policy}},
 		}})
 	}
-	add("books", "")
+	add("books", "/health", "")
 	if run := clitest.Run[Command](t, f.Options, "--endpoint", f.gw.URL()); run.Code != 0 || !strings.Contains(run.Stdout, "RestApi/books (GET /health)") {
 		t.Errorf("got %+v", run)
 	}
-	add("never", "false")
+	add("never", "/health", "false")
+	add("wide", "/*", "")
 	_, lines := f.check(1)
-	f.want(lines, "policies error never", "policies note books")
+	f.want(lines, "policies error never wide", "policies note books")
 }
 
 func TestIdentityExpiry(t *testing.T) {

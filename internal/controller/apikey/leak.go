@@ -243,7 +243,7 @@ func (e *external) knownValues(ctx context.Context) (known []gateway.Secret, err
 			return nil, err
 		}
 	}
-	rules.NoteIssue(e.cr, e.cr.Status.Leaks, v.stored(keyValue), v.annotatedTime(v1alpha1.AnnotationTokenIssuedAt))
+	rules.RecordIssueTime(e.cr, e.cr.Status.Leaks, v.stored(keyValue), v.annotatedTime(v1alpha1.AnnotationTokenIssuedAt))
 	known = []gateway.Secret{v.stored(keyValue), v.stored(keyNext), v.stored(keyPrevious)}
 	if ref := e.cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 		s := &corev1.Secret{}

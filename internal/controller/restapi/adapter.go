@@ -124,8 +124,7 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 	}
 	if cmp.Or(at.State, observed.Spec.DeploymentState) != gateway.StateUndeployed {
 		at.SubscriptionValidation = subscriptionValidation(observed.Spec)
-		public := convert.PublicOperations(observed.Spec)
-		at.PublicOperations = public[:min(len(public), maxPublicOperations)]
+		at.PublicOperations = convert.PublicOperations(observed.Spec)
 		at.AcceptedCAs = mutualtls.AcceptedCAs(apiOf(observed), tlsOf(&mg.Spec.ForProvider), mg.Status.AtProvider.AcceptedCAs)
 	}
 	at.SubscriptionKeyHeader = new(convert.SubscriptionHeader(observed.Spec))

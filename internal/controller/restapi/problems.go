@@ -111,7 +111,7 @@ func openToAll(s gateway.RestAPISpec) string {
 	offersPlans, public := len(s.SubscriptionPlans) > 0, convert.PublicOperations(s)
 	switch version := convert.UnknownSubscriptionPolicy(s); {
 	case offersPlans && len(public) > 0:
-		return "these operations need no subscription, because they lack the policy subscription-validation: " + convert.ListOperations(public)
+		return "these operations need no subscription, because they lack the policy subscription-validation: " + strings.Join(public, ", ")
 	case offersPlans && !everyOperation:
 		return "the gateway lets everybody call the API, or some of its operations, without a subscription, because the policy subscription-validation is missing; add that policy to spec.forProvider.policies"
 	case offersPlans && !everyCall:
@@ -123,8 +123,6 @@ func openToAll(s gateway.RestAPISpec) string {
 	}
 	return ""
 }
-
-const maxPublicOperations = 10
 
 // subscriptionValidation is for status, where Subscriptions read it. They warn even if the API offers no plans.
 func subscriptionValidation(s gateway.RestAPISpec) v1alpha1.SubscriptionValidation {

@@ -188,7 +188,7 @@ func (p *Products) Judge(ctx context.Context, o metav1.Object, at Observed) Veto
 	access, plan, composed := grant.AccessOf(o)
 	if !composed {
 		// A resource that has left its product drops the product's last answer.
-		return Veto{Outdated: at.Grant != nil, Misleading: at.Grant != nil}
+		return Veto{Outdated: at.Grant != nil, NeedsReconcile: at.Grant != nil}
 	}
 	if p == nil {
 		return Veto{}

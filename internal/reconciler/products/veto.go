@@ -50,8 +50,8 @@ type Veto struct {
 	// Grant is the value for status.grant, and Outdated is true if status has another.
 	Grant    *v1alpha1.ProductGrant
 	Outdated bool
-	// Misleading is Outdated, unless status only lacks the digest, as that of every new resource does.
-	Misleading bool
+	// NeedsReconcile is Outdated, unless status only lacks the digest, as that of every new resource does.
+	NeedsReconcile bool
 	// Changed is true if the answer has just closed the resource, or stopped doing so.
 	Changed bool
 
@@ -119,7 +119,7 @@ func (v Veto) withGrant(g, last v1alpha1.ProductGrant) Veto {
 	}
 	v.Outdated, v.Changed = !reflect.DeepEqual(g, last), (g.Withdrawn == "") != (last.Withdrawn == "")
 	last.DecisionsDigest = cmp.Or(last.DecisionsDigest, g.DecisionsDigest)
-	v.Misleading = !reflect.DeepEqual(g, last)
+	v.NeedsReconcile = !reflect.DeepEqual(g, last)
 	return v
 }
 

@@ -76,7 +76,8 @@ func wasClosedAt(mg resource.Managed, b *record.Baseline) bool {
 	isClosed := func(status string) bool { return status != "" && status != string(v1alpha1.SubscriptionActive) }
 	at, second := &s.Status.AtProvider, s.Status.Replacement
 	describesGateway := at.Endpoint == b.Endpoint && at.GatewayID == b.GatewayID && !s.Status.UnansweredWrite
-	return describesGateway && isClosed(at.Status) && (second == nil || isClosed(second.SecondStatus))
+	hadOtherWayIn := at.UnprotectedAPI || len(s.Status.UnownedIDs) > 0
+	return describesGateway && !hadOtherWayIn && isClosed(at.Status) && (second == nil || isClosed(second.SecondStatus))
 }
 
 // StoreMove is SetMove with a patch, for Observe, whose annotations the runtime does not store.
@@ -107,9 +108,9 @@ func isAfterMove(mg resource.Managed, issuedAt time.Time) bool {
 	return err == nil && issuedAt.Truncate(time.Second).After(movedAt)
 }
 
-// NoteIssue records a value's time of issue in its leak, if the value is newer than the move. The connection
+// RecordIssueTime records a value's time of issue in its leak, if the value is newer than the move. The connection
 // Secret loses that time when the value is replaced.
-func NoteIssue(mg resource.Managed, leaks leak.Record, value gateway.Secret, issuedAt time.Time) {
+func RecordIssueTime(mg resource.Managed, leaks leak.Record, value gateway.Secret, issuedAt time.Time) {
 	for i, l := range leaks {
 		if l.IssuedAt == nil && isAfterMove(mg, issuedAt) && leak.Matches(l, value.Reveal()) {
 			leaks[i].IssuedAt = conditions.Seconds(issuedAt)

@@ -87,7 +87,7 @@ func (r *reconciler[T]) followProducts(ctx context.Context, q Queue) {
 // that is no longer the latest.
 func (r *reconciler[T]) enqueueOutdatedGrant() handler.EventHandler {
 	return handler.Funcs{UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q Queue) {
-		if mg, ok := e.ObjectNew.(T); ok && r.kind.judge(ctx, r.options, mg).Misleading {
+		if mg, ok := e.ObjectNew.(T); ok && r.kind.judge(ctx, r.options, mg).NeedsReconcile {
 			q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
 		}
 	}}

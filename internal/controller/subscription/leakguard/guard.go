@@ -172,7 +172,7 @@ func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o secrets.Seen)
 	v, err := g.tokens.Weigh(ctx, in, o)
 	f := facts{Seen: o, Verdicts: v, Leaks: g.CR.Status.Leaks, Generated: spec.GeneratesToken(g.CR), MayAsk: g.tokens.MayAsk() && !in.CheckFailed}
 	f.Leaks.NoteMatches(v.Spec.Value.Reveal(), v.Spec.Uncleaned.Reveal(), v.Published.Value.Reveal(), v.Previous.Value.Reveal())
-	rules.NoteIssue(g.CR, f.Leaks, v.Spec.Value, v.Spec.IssuedAt)
+	rules.RecordIssueTime(g.CR, f.Leaks, v.Spec.Value, v.Spec.IssuedAt)
 	return f, err
 }
 

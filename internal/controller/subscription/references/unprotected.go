@@ -19,6 +19,7 @@ package references
 import (
 	"context"
 	"fmt"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -27,7 +28,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -49,7 +49,7 @@ func openCalls(o client.Object) string {
 	}
 	switch at := &api.Status.AtProvider; {
 	case len(at.PublicOperations) > 0:
-		return fmt.Sprintf("these operations of API %q need no subscription: %s", at.ID, convert.ListOperations(at.PublicOperations))
+		return fmt.Sprintf("these operations of API %q need no subscription: %s", at.ID, strings.Join(at.PublicOperations, ", "))
 	case at.SubscriptionValidation == v1alpha1.SubscriptionValidationConditional:
 		return fmt.Sprintf("calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; "+
 			"remove the condition from the API's RestApi", at.ID)
