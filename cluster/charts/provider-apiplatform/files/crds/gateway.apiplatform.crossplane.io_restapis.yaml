@@ -882,8 +882,8 @@ spec:
                     type: string
                   publicOperations:
                     description: Operations that need no subscription, such as GET
-                      /health, if all other operations need one for every call. At
-                      most ten are listed.
+                      /health, if all other operations need one for every call. Absent
+                      if there are more than ten, or one has the path /*.
                     items:
                       type: string
                     type: array
