@@ -87,9 +87,7 @@ func setup(mgr ctrl.Manager, o scheduling.Options, changes *Changes, of string, 
 			return requests
 		})
 	}
-	// Usages change by the thousand, and each count takes time proportional to their number, so
-	// count at most once a second.
-	users := enqueueAfter(usersLag, func(o client.Object) []reconcile.Request {
+	users := enqueueAfter(r.usersLag, func(o client.Object) []reconcile.Request {
 		u, ok := o.(*v1alpha1.ProviderConfigUsage)
 		if !ok {
 			return nil
@@ -112,26 +110,31 @@ func setup(mgr ctrl.Manager, o scheduling.Options, changes *Changes, of string, 
 		Complete(r)
 }
 
-// usersLag is the delay between a change of usages and the next count.
-const usersLag = time.Second
+// usersLag returns the delay between a change of usages and the next count. Usages change by the thousand, and each
+// reconcile counts all users and unowned subscriptions. With a fixed delay, each new resource would cost more than the last.
+func (r *reconciler) usersLag(ctx context.Context, req reconcile.Request) time.Duration {
+	pc := r.new()
+	_ = r.client.Get(ctx, req.NamespacedName, pc) // A missing provider config has no users.
+	return max(time.Second, time.Duration(pc.GetUsers())*2*time.Millisecond)
+}
 
 // enqueueAfter enqueues requests after a delay, so that all events within it cause one reconcile.
-func enqueueAfter(lag time.Duration, requests func(client.Object) []reconcile.Request) handler.EventHandler {
-	add := func(o client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+func enqueueAfter(lag func(context.Context, reconcile.Request) time.Duration, requests func(client.Object) []reconcile.Request) handler.EventHandler {
+	add := func(ctx context.Context, o client.Object, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
 		for _, r := range requests(o) {
-			q.AddAfter(r, lag)
+			q.AddAfter(r, lag(ctx, r))
 		}
 	}
 	return handler.Funcs{
-		CreateFunc: func(_ context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-			add(e.Object, q)
+		CreateFunc: func(ctx context.Context, e event.CreateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+			add(ctx, e.Object, q)
 		},
-		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-			add(e.ObjectOld, q)
-			add(e.ObjectNew, q)
+		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+			add(ctx, e.ObjectOld, q)
+			add(ctx, e.ObjectNew, q)
 		},
-		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
-			add(e.Object, q)
+		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q workqueue.TypedRateLimitingInterface[reconcile.Request]) {
+			add(ctx, e.Object, q)
 		},
 	}
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package providerconfig
 
 import (
+	"context"
 	"testing"
 	"time"
 
@@ -47,7 +48,7 @@ func (q queue) AddAfter(r reconcile.Request, d time.Duration) { q.after[r.Name] 
 // contract: A10
 func TestEnqueueAfter(t *testing.T) {
 	q := queue{after: map[string]time.Duration{}}
-	h := enqueueAfter(usersLag, func(o client.Object) []reconcile.Request {
+	h := enqueueAfter(func(context.Context, reconcile.Request) time.Duration { return usersLag }, func(o client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: o.GetLabels()["uses"]}}}
 	})
 	usage := func(of string) client.Object {
