@@ -43,5 +43,5 @@ func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 		}
 		return lines, err
 	}}})
-	return errors.Wrapf(err, "something may be left at the gateway %s; delete it there", t.box.Gateway.URL)
+	return errors.Wrapf(err, "something may be left at the gateway %s; delete it there, unless an API uses it: a gateway cannot start without the secrets of its APIs", t.box.Gateway.URL)
 }

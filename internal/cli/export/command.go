@@ -54,7 +54,7 @@ type Command struct {
 
 // Help is the text of --help.
 func (*Command) Help() string {
-	return `Values that look like secrets are left out, and a warning names the other literal values for a backend. Objects that already have an owner are skipped, unless you pass --take-over and the owner is not in this cluster. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
+	return `Values that look like secrets are left out, and a warning names the other literal values for a backend, except in a URL's path. Objects that already have an owner are skipped, unless you pass --take-over and the owner is not in this cluster. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
 
 Examples:
 

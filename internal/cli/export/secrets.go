@@ -90,9 +90,17 @@ type remover struct {
 // sentValue matches the path of a header's or query parameter's value in a policy's params, in a pair or in a map.
 var sentValue = regexp.MustCompile(`(?i)\.value$|(headers|query|queryParams)\.[^.\[]+$`)
 
-func goesToBackend(path, text string) bool {
-	isLiteral := text != "" && !strings.Contains(text, convert.ExpressionStart)
-	return isLiteral && sentValue.MatchString(path) && !strings.Contains(path, ".params.response")
+// expressions matches the parts of a value that the gateway fills in, with the scheme of an Authorization header.
+var expressions = regexp.MustCompile(`(?i)(^(bearer|basic) +)?\{\{.*?\}\}`)
+
+// literalUserinfo matches a URL with text before its host, once expressions are removed.
+var literalUserinfo = regexp.MustCompile(`://[^/?#\s]*[^/?#\s:]:?@`)
+
+// hasLiteralForBackend reports whether a value may send a literal credential, also beside an expression.
+func hasLiteralForBackend(path, text string, inParams bool) bool {
+	literal := expressions.ReplaceAllString(text, "")
+	isSent := inParams && sentValue.MatchString(path) && !strings.Contains(path, ".params.response")
+	return isSent && literal != "" || convert.HasQueryLiteral(text) || literalUserinfo.MatchString(literal)
 }
 
 func (r *remover) flawf(format string, args ...any) {
@@ -115,7 +123,7 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 		if cleaned != v {
 			r.flawf("%s has a user, key or password in a URL, which is left out; send the credential with a policy, from a Secret", path)
 		}
-		if convert.HasQueryLiteral(cleaned) || at != nil && goesToBackend(path, v) {
+		if hasLiteralForBackend(path, cleaned, at != nil) {
 			r.literals = append(r.literals, path)
 		}
 		return cleaned
