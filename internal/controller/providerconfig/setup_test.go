@@ -17,15 +17,16 @@ limitations under the License.
 package providerconfig
 
 import (
-	"context"
 	"testing"
 	"time"
 
 	"github.com/google/go-cmp/cmp"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
@@ -48,7 +49,11 @@ func (q queue) AddAfter(r reconcile.Request, d time.Duration) { q.after[r.Name] 
 // contract: A10
 func TestEnqueueAfter(t *testing.T) {
 	q := queue{after: map[string]time.Duration{}}
-	h := enqueueAfter(func(context.Context, reconcile.Request) time.Duration { return usersLag }, func(o client.Object) []reconcile.Request {
+	scheme, large := runtime.NewScheme(), &v1alpha1.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "created"}}
+	scheme.AddKnownTypes(v1alpha1.SchemeGroupVersion, large)
+	large.SetUsers(5000)
+	r := &reconciler{client: fake.NewClientBuilder().WithScheme(scheme).WithObjects(large).Build(), new: func() config { return &v1alpha1.ClusterProviderConfig{} }}
+	h := enqueueAfter(r.usersLag, func(o client.Object) []reconcile.Request {
 		return []reconcile.Request{{NamespacedName: types.NamespacedName{Name: o.GetLabels()["uses"]}}}
 	})
 	usage := func(of string) client.Object {
@@ -57,7 +62,7 @@ func TestEnqueueAfter(t *testing.T) {
 	h.Create(t.Context(), event.CreateEvent{Object: usage("created")}, q)
 	h.Update(t.Context(), event.UpdateEvent{ObjectOld: usage("was"), ObjectNew: usage("is")}, q)
 	h.Delete(t.Context(), event.DeleteEvent{Object: usage("deleted")}, q)
-	if diff := cmp.Diff(map[string]time.Duration{"created": usersLag, "was": usersLag, "is": usersLag, "deleted": usersLag}, q.after); diff != "" {
+	if diff := cmp.Diff(map[string]time.Duration{"created": 10 * time.Second, "was": time.Second, "is": time.Second, "deleted": time.Second}, q.after); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 }
