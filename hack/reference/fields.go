@@ -37,8 +37,8 @@ var embedded = map[string]map[string]string{
 // descriptions in the CRDs are Crossplane's, and do not say what this provider does.
 var inherited = map[string]string{
 	"spec.managementPolicies": "Actions that the provider may take on the gateway. `*` allows all of them. " +
-		"With only `Observe`, the provider [never writes to the gateway](../resources.md#observe-only). " +
-		"Without `Delete`, [deleting the resource](../resources.md#deletion) leaves its object on the gateway. There is no `deletionPolicy`.",
+		"With only `Observe`, the provider [never writes to the gateway](../import.md#observe-only). " +
+		"Without `Delete`, [deleting the resource](../retire.md) leaves its object on the gateway. There is no `deletionPolicy`.",
 	"spec.providerConfigRef":      "Provider config of the gateway to use.",
 	"spec.providerConfigRef.kind": "`ClusterProviderConfig`, or `ProviderConfig` for a config in the same namespace.",
 	"spec.providerConfigRef.name": "Name of the provider config.",
@@ -128,7 +128,7 @@ func fields(path string, s *apiextensionsv1.JSONSchemaProps, required bool) ([]r
 	}
 	rows := []row{{path: path, kind: typeOf(s), preset: preset, limits: strings.Join(limits(s, element, required), "; "), meaning: meaning(s, element)}}
 	if isConditions(path, element) {
-		rows[0].meaning = "Current conditions of the resource. See [Conditions](../troubleshooting.md#conditions)."
+		rows[0].meaning = "Current conditions of the resource. See [Conditions](../conditions.md)."
 		return rows, nil
 	}
 	for _, name := range slices.Sorted(maps.Keys(element.Properties)) {
