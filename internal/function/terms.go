@@ -24,8 +24,6 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/function-sdk-go/response"
-	"google.golang.org/protobuf/types/known/structpb"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
@@ -90,38 +88,4 @@ func (c accessFacts) isSettled(v decision) bool {
 	ready := !v.NotReady && !v.Waiting && (v.Composed[nameSubscription].Ready || v.Composed[nameKey].Ready)
 	enforced := granted.veto().DecisionsDigest == c.Product.Spec.rules().DecisionsDigest(c.Namespace, c.Name)
 	return accepted && ready && enforced
-}
-
-// watchTerms has a settled access watch its product's terms in place of the product.
-func (l lookup) watchTerms(c accessFacts, v decision) {
-	// Without watches there is nothing to save, as under crossplane render and before Crossplane 2.4.
-	if !c.isSettled(v) || unwatched(l.req, l.rsp) {
-		return
-	}
-	ref := c.Spec.ProductRef
-	terms, _ := l.byName(requireTerms, "v1", "ConfigMap", cmp.Or(ref.Namespace, c.Namespace), termsName(ref.Name))
-	if terms == nil || text(terms.Object, "data", keyDigest) != termsDigest(c.Product.Spec, c.Product.Status) {
-		return
-	}
-	if carried, err := structpb.NewValue(c.Product.object); err == nil {
-		response.SetContextKey(l.rsp, contextProduct, carried)
-		delete(l.rsp.GetRequirements().GetResources(), requireProduct)
-	}
-}
-
-// resumesWatch reports whether a settled access goes back to watching its product. Crossplane starts that watch at the
-// end of the reconcile, and so misses a change since the read, such as the status that follows a new digest.
-func (l lookup) resumesWatch() bool {
-	_, hasTerms := l.req.GetRequiredResources()[requireTerms]
-	if _, hasProduct := l.req.GetRequiredResources()[requireProduct]; hasTerms && !hasProduct {
-		response.SetContextKey(l.rsp, contextWasSettled, structpb.NewBoolValue(true))
-	}
-	return l.rsp.GetContext().GetFields()[contextWasSettled].GetBoolValue() && l.rsp.GetRequirements().GetResources()[requireProduct] != nil
-}
-
-// takeCarriedProduct returns the product that the previous call has read, or nil. Only watchTerms carries it further.
-func (l lookup) takeCarriedProduct() *structpb.Struct {
-	carried := l.req.GetContext().GetFields()[contextProduct].GetStructValue()
-	delete(l.rsp.GetContext().GetFields(), contextProduct)
-	return carried
 }

@@ -291,7 +291,7 @@ func (w *world) countUnowned() {
 	for _, c := range w.consumers {
 		all = append(all, asSubscription(w.get(c)))
 	}
-	survey := owner.Survey{Registry: &owner.Registry{}, Now: w.Clock.Now, Resources: slices.Values(all)}
+	survey := owner.Survey{Registry: &owner.Registry{}, Now: w.Now, Resources: slices.Values(all)}
 	w.Pool.SetSubscriptionOwners(survey)
 	if w.Pool.CountUnowned(w.t.Context(), w.Connection().Ref(), nil); len(survey.Outdated(w.Connection())) > 0 {
 		w.catchUp()

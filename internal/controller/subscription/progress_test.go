@@ -360,7 +360,7 @@ func TestObservedSubscriptionIsGoneBeforeItsImport(t *testing.T) {
 	id := w.byHand(byHandLike(secretToken, "app", ""))
 	w.edit("a", annotated(meta.AnnotationKeyExternalName, id))
 	w.h.Run(clientKey("a"))
-	w.Gateway.DeleteSubscription(id)
+	w.DeleteSubscription(id)
 	// The missing plan keeps the subscription from being created.
 	w.edit("a", policies(xpv2.ManagementActionAll), planName("Tin"))
 	if at := w.h.Run(clientKey("a")).Stored.Status.AtProvider; at.ID != id || !at.Missing {

@@ -22,8 +22,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // FoundCreated returns the event for finding the result of a create whose response was lost. It
