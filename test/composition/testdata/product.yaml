@@ -62,6 +62,9 @@ spec:
     - apiVersion: v1
       kind: ConfigMap
       name: apiplatform-accesses-books
+    - apiVersion: v1
+      kind: ConfigMap
+      name: apiplatform-terms-books
   denials: []
   ownTokens: Deny
   plans:
@@ -296,6 +299,26 @@ metadata:
     access.apiplatform.crossplane.io/product: books
     crossplane.io/composite: books
   name: apiplatform-accesses-books
+  namespace: default
+  ownerReferences:
+  - apiVersion: access.apiplatform.crossplane.io/v1alpha1
+    blockOwnerDeletion: true
+    controller: true
+    kind: APIProduct
+    name: books
+    uid: d55dad60-cd83-5979-b63d-1b73b2f8978b
+---
+apiVersion: v1
+data:
+  digest: 72dcfe1e376c8390308ef3f3b890879e432ad474d9663279d8e82c589829d20c
+kind: ConfigMap
+metadata:
+  annotations:
+    crossplane.io/composition-resource-name: terms
+  labels:
+    access.apiplatform.crossplane.io/product: books
+    crossplane.io/composite: books
+  name: apiplatform-terms-books
   namespace: default
   ownerReferences:
   - apiVersion: access.apiplatform.crossplane.io/v1alpha1
