@@ -21,6 +21,9 @@ import (
 	"context"
 	"os"
 
+	"github.com/go-logr/logr"
+	"sigs.k8s.io/controller-runtime/pkg/log"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -30,6 +33,8 @@ import (
 var version string
 
 func main() {
+	// Without a logger, controller-runtime prints a stack trace once a command has run for 30 seconds.
+	log.SetLogger(logr.Discard())
 	os.Exit(cli.Run(context.Background(), command.Process{
 		Version: buildinfo.Version(version), Args: os.Args[1:], Getenv: os.Getenv,
 		Stdin: os.Stdin, Stdout: os.Stdout, Stderr: os.Stderr,

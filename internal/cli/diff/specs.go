@@ -45,9 +45,10 @@ func (p *preview) noteSpecs(ctx context.Context) {
 	}
 	for v, items := range views {
 		at := items[0].connection
+		_, noAgents := at.ListArtifacts(ctx, gateway.KindAgent) // The snapshot has this list.
 		g := specnote.Gateway{
 			Specs: p.specsAfter(ctx, v.site, at.Client), InvocationURL: v.invocationURL,
-			OtherVersion: at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
+			OtherVersion: noAgents == nil || at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
 		}
 		notes := g.Notes()
 		for _, it := range items {

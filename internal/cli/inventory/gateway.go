@@ -53,6 +53,8 @@ type Gateway struct {
 
 	// Failed has an error for each kind whose list may be incomplete, usually for lack of a role.
 	Failed map[gateway.Kind]error
+	// Lacks has the kinds that are newer than the gateway.
+	Lacks []gateway.Kind
 }
 
 // A Subscription comes with the handle of its API, which the gateway's response lacks.
@@ -155,7 +157,9 @@ func (r *reader) fail(kind gateway.Kind, err error) {
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	// An object that was deleted since its list is no failure, and nor is a kind that the gateway lacks.
-	if err != nil && r.Failed[kind] == nil && gateway.ReasonOf(err) != gateway.ReasonMissingDependency && !gateway.LacksKind(err) {
+	if gateway.LacksKind(err) {
+		r.Lacks = append(r.Lacks, kind)
+	} else if err != nil && r.Failed[kind] == nil && gateway.ReasonOf(err) != gateway.ReasonMissingDependency {
 		r.Failed[kind] = err
 	}
 }
