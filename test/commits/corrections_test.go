@@ -38,10 +38,13 @@ type correction struct {
 func corrections() map[string][]correction {
 	// Those releases lose the token only if the old Subscription goes at the wrong moment.
 	keptToken := correction{"a renamed Subscription always keeps its generated token", "Rename-the-shop.*", "former call of the-shop: refused -> the-api"}
+	variables := correction{"a variable hides only its own field", "Variable-.*", `diff --fail-on \w+: 0 -> 1|diff of .*: unknown -> (conflict|update, open)`}
+	notes := correction{"a closed plan and a public operation are notes", "Close-plan|Revoke-beside-a-public-operation", "doctor: 1 -> 0"}
+	resumes := correction{"diff says that an ended token or key works again", "Redeploy-.*", "diff of .*: update -> update, resume"}
 	const deploys = "kstatus: Failed -> Current"
 	return map[string][]correction{
 		"v0.5.0": {
-			keptToken,
+			keptToken, variables, notes, resumes,
 			{"a commit that needs an edit fails", "Wrong-.*", "kstatus: (Current|InProgress) -> Failed"},
 			{"doctor reports the resources that fail", "Wrong-.*", "doctor: 0 -> 1"},
 			{"diff refuses a withdrawal without effect", "Wrong-(observed|paused)-revocation", "diff: 0 -> 1"},
@@ -49,14 +52,19 @@ func corrections() map[string][]correction {
 			{"a removed CA is locked out", "Wrong-ca-name", "call to payments at default: 200 -> 401"},
 		},
 		"v0.6.0": {
-			keptToken,
+			keptToken, variables, notes, resumes,
 			{"a problem that passes by itself fails no deployment", "(Rename|ServerError)-.*", deploys},
 			{
 				"a resource that may not write fails only for a withdrawal or rotation",
 				"Pause-by-policies|Example-(llmprovidertemplate-built-in|restapi-import|subscription-observe-only)", deploys + "|doctor: 1 -> 0",
 			},
-			{"two keys can swap their values", "Swap-two-keys", deploys + "|doctor: 1 -> 0|.*: False .* -> True .*|(former )?call of .* -> the-.*"},
+			{"two keys can swap their values", "Swap-two-keys", deploys + "|doctor: 1 -> 0|.*: False .* -> True .*|(former )?call of .* -> the-.*|diff of .*: conflict -> update"},
 			{"a mistyped CA fails the deployment before it refuses callers", "Wrong-ca-name", "kstatus: InProgress -> Failed|call to payments at default: 401 -> 200"},
+		},
+		"v0.7.0": {
+			variables, notes,
+			{"an undeploy leaves apiUrl unchanged", "Undeploy-the-graph", `apiUrl in Secret .*\.invalid/countries -> https://api.example.org/countries`},
+			{"an observe-only resource that needs an edit fails", "Wrong-observed-subscription", "kstatus: InProgress -> Failed"},
 		},
 	}
 }
