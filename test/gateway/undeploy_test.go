@@ -54,6 +54,7 @@ func TestUndeployBesideMissingSecret(t *testing.T) {
 	var users []backendUser
 	t.Cleanup(func() { w.tidyBackendUsers(users) }) // This runs after the provider has stopped.
 	w.start(optionsFromEnvironment(t))
+	w.configure(w.Gateway.URL)
 	users = w.backendUsers()
 	w.writeSecret("backend", "token", "stolen")
 	for _, u := range users {
