@@ -70,6 +70,14 @@ limitations under the License.
 // Counts carry over to other machines. Times do not, because the API server, etcd, gateways,
 // users and relays share the machine with the provider. etcd does not sync to disk, so writes
 // are slower on a real cluster. A p99 depends on a few edits; repeat an odd result with -runs.
+//
+// The ratios of stream and rebuild compare two phases that follow each other, so they also show any
+// change in the machine's speed. Such a change moves the CPU per object of all processes alike. To
+// compare with a release, run both builds at once, and compare the provider's CPU per object:
+//
+//	make _output/41cc773/programs FROM=v0.7.0
+//	make bench ARGS='-only stream -provider _output/41cc773/programs/provider' &
+//	make bench ARGS='-only stream -out='
 package main
 
 import (
