@@ -46,8 +46,8 @@ func corrections() map[string][]correction {
 		"v0.5.0": {
 			keptToken, variables, notes, resumes,
 			{"a commit that needs an edit fails", "Wrong-.*", "kstatus: (Current|InProgress) -> Failed"},
-			{"doctor reports the resources that fail", "Wrong-.*", "doctor: 0 -> 1"},
-			{"diff refuses a withdrawal without effect", "Wrong-(observed|paused)-revocation", "diff: 0 -> 1"},
+			{"doctor reports the resources that fail", "(Wrong|Variable-takes-route)-.*", "doctor: 0 -> 1"},
+			{"diff refuses a withdrawal without effect", "Wrong-(observed|paused)-revocation", "diff: 0 -> 1|diff of Subscription/the-partner: unchanged -> refused"},
 			// This shows only if the test calls more than a minute after the commit.
 			{"a removed CA is locked out", "Wrong-ca-name", "call to payments at default: 200 -> 401"},
 		},
