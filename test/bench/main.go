@@ -73,11 +73,13 @@ limitations under the License.
 //
 // The ratios of stream and rebuild compare two phases that follow each other, so they also show any
 // change in the machine's speed. Such a change moves the CPU per object of all processes alike. To
-// compare with a release, run both builds at once, and compare the provider's CPU per object:
+// compare with a release, build all programs first, so that both runs start together. Then compare
+// the provider's CPU per object. With fewer objects, the first tenths are too short to overlap.
 //
 //	make _output/41cc773/programs FROM=v0.7.0
-//	make bench ARGS='-only stream -provider _output/41cc773/programs/provider' &
-//	make bench ARGS='-only stream -out='
+//	go build -o _output/current/ ./cmd/provider ./test/bench
+//	_output/current/bench -only stream -n 10000 -provider _output/41cc773/programs/provider &
+//	_output/current/bench -only stream -n 10000 -provider _output/current/provider
 package main
 
 import (
