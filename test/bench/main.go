@@ -74,7 +74,8 @@ limitations under the License.
 // The ratios of stream and rebuild compare two phases that follow each other, so they also show any
 // change in the machine's speed. Such a change moves the CPU per object of all processes alike. To
 // compare with a release, build all programs first, so that both runs start together. Then compare
-// the provider's CPU per object. With fewer objects, the first tenths are too short to overlap.
+// the provider's CPU per object. Use 10,000 subscriptions: with 1,000, the first phase lasts only
+// seconds, and may end in one run before it begins in the other.
 //
 //	make _output/41cc773/programs FROM=v0.7.0
 //	go build -o _output/current/ ./cmd/provider ./test/bench
