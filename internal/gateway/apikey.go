@@ -189,7 +189,7 @@ func apiKeysOf[T any](c *Client, p APIKeyParent, verb Verb, name func(*T) string
 		return resource[T]{}, c.unsafeIDError(Call{Kind: KindAPIKey, Verb: verb}, err)
 	}
 	return resource[T]{
-		kind: KindAPIKey, parent: p.Kind, path: p.Kind.ArtifactPath() + "/" + url.PathEscape(p.Handle) + "/api-keys", list: "apiKeys",
+		kind: KindAPIKey, parent: p.Kind, path: p.keysPath(), list: "apiKeys",
 		id: name, gatewayInfo: func(*T) Outcome { return Outcome{} },
 	}, nil
 }
@@ -250,6 +250,15 @@ func IsAPIKeyQuotaFull(failure *Error, keys []APIKey) bool {
 		}
 	}
 	return strings.Contains(failure.Message, "API key limit exceeded")
+}
+
+func (p APIKeyParent) keysPath() string {
+	return p.Kind.ArtifactPath() + "/" + url.PathEscape(p.Handle) + "/api-keys"
+}
+
+// APIKeyURL returns the URL at which a user can delete a key.
+func (c *Client) APIKeyURL(p APIKeyParent, name string) string {
+	return c.Location().String() + "/" + p.keysPath() + "/" + url.PathEscape(name)
 }
 
 // DeleteAPIKey deletes a key. It also succeeds if the parent has no key with that name.

@@ -37,8 +37,9 @@ func ofCertificate(c *v1alpha1.Certificate) string {
 }
 
 func ofArtifact(mg v1alpha1.Managed) string {
-	status := mg.CommonStatus()
-	mayServe := status.ID != "" && !isGone(mg) || isUnanswered(mg) && mayOwn(mg)
+	status, check := mg.CommonStatus(), checkOf(mg)
+	provenOffline := isGone(mg) || status.ID == "" && check != nil && check.Ended
+	mayServe := hasObject(mg) && !provenOffline
 	return cmp.Or(describe("serve calls", mayOwn(mg), deletion(mg).Cause),
 		describe("serve calls", status.UndeployPending && mayServe, "spec.forProvider.deploymentState is undeployed"))
 }

@@ -22,7 +22,6 @@ import (
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -45,8 +44,10 @@ func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Rec
 	switch {
 	case hasLeak && !isGone(mg):
 		v.Pending = prefix + "accept a " + noun + " that has leaked"
-	case isUnanswered(mg) && !mayOwn(mg) && !isStale(mg):
+	case v.State == grant.Unknown && !hasObject(mg):
 		// A new resource that begins suspended has nothing to withdraw, although its state is still unknown.
+	case v.State == grant.Unknown && v.End.Reason == xpv2.ReasonDeleting && !mayOwn(mg) && !isGone(mg):
+		// A deletion ends only a subscription or key that the resource owns.
 	case v.End.Reason == v1alpha1.ReasonWithdrawn:
 		// The product's own cause ends with advice on how to get the access back.
 		v.Pending = describe("accept the "+noun, v.State != grant.Inactive, "the APIProduct no longer grants the access")
@@ -73,31 +74,6 @@ func tokenEnd(s *v1alpha1.Subscription, now time.Time) End {
 	return End{}
 }
 
-func tokenState(s *v1alpha1.Subscription) grant.State {
-	at, second := &s.Status.AtProvider, s.Status.Replacement
-	switch {
-	case isGone(s):
-		return grant.Inactive
-	case s.Status.RefusedID != "":
-		// The subscription is another resource's.
-		return grant.Inactive
-	case at.Status == active && !at.Missing, second != nil && second.SecondStatus == active:
-		return grant.Active
-	case s.Status.UnansweredWrite:
-		// Reads show the gateway's database, and a router may have missed the change.
-		return grant.Unknown
-	case s.Status.CreateAttempt != nil:
-		// A create whose response was lost may have made an active subscription.
-		return grant.Unknown
-	case second != nil && second.SecondStatus == "" && s.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue:
-		// Only a reconcile that succeeds is sure to have given both subscriptions the same status.
-		return grant.Unknown
-	case isUnanswered(s):
-		return grant.Unknown
-	}
-	return grant.Inactive
-}
-
 func keyEnd(k *v1alpha1.ApiKey, now time.Time) End {
 	issuedAt := ptr.Deref(k.Status.AtProvider.IssuedAt, metav1.NewTime(now))
 	switch expiry := convert.APIKeyExpiry(k.Spec.ForProvider, issuedAt.Time); {
@@ -109,29 +85,4 @@ func keyEnd(k *v1alpha1.ApiKey, now time.Time) End {
 	return End{}
 }
 
-func keyState(k *v1alpha1.ApiKey, now time.Time) grant.State {
-	switch at := &k.Status.AtProvider; {
-	case !isGone(k) && at.CreationStamp != nil && !hasPassed(at.ExpiresAt, now):
-		// The gateway enforces its own expiry time, and not the spec's.
-		return grant.Active
-	case isStale(k), len(at.DeletedEarly) > 0:
-		// The router can keep an overwritten or very new value after the gateway has deleted the key.
-		return grant.Unknown
-	case !isGone(k) && isUnanswered(k):
-		return grant.Unknown
-	}
-	return grant.Inactive
-}
-
-func isStale(mg v1alpha1.Managed) bool {
-	return mg.GetCondition(v1alpha1.TypeStaleAtRouter).Status == corev1.ConditionTrue
-}
-
 func hasPassed(t *metav1.Time, now time.Time) bool { return t != nil && !now.Before(t.Time) }
-
-// isUnanswered reports whether status is empty only because the gateway has not answered about the
-// resource yet, as after its creation or a restore.
-func isUnanswered(mg v1alpha1.Managed) bool {
-	applied := mg.GetCondition(v1alpha1.TypeApplied)
-	return mg.CommonStatus().ID == "" && (applied.Status == corev1.ConditionUnknown || applied.Reason == v1alpha1.ReasonGatewayChanged)
-}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 )
 
 // This file reads the facts that the provider stores for other programs. Up to v0.6.0 it stored them only as
@@ -55,6 +56,12 @@ func IsExclusion(g *v1alpha1.ProductGrant) bool {
 func IsIgnored(s *v1alpha1.Subscription) bool {
 	at := &s.Status.AtProvider
 	return at.UnprotectedAPI || strings.Contains(s.GetCondition(v1alpha1.TypeApplied).Message, "the subscription is "+at.Status+", but calls to API")
+}
+
+// endedInEarlierRelease reports whether a release up to v0.8.0 has found no key for a suspended or expired ApiKey
+// that had none in status. Those releases stored no status.accessCheck.
+func endedInEarlierRelease(k *v1alpha1.ApiKey) bool {
+	return k.Status.AccessCheck == nil && k.Status.AtProvider.ID == "" && progress.EndsAccess(k.GetCondition(v1alpha1.TypeApplied).Reason)
 }
 
 var (

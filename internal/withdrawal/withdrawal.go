@@ -42,7 +42,7 @@ type Verdict struct {
 	// End says why access should have ended. It is zero if the resource grants access.
 	End End
 	// State says whether the gateway accepts a token or key of the resource, as the provider last saw it. It is
-	// Active, Inactive or Unknown, and Inactive only if the gateway has shown that.
+	// Active, Inactive or Unknown, and Inactive only with one of the proofs in proofs.go.
 	State grant.State
 	// Pending describes a withdrawal that the gateway may not have yet, or is empty. A leak withdraws
 	// one value, and so can be pending without an End.

@@ -50,7 +50,10 @@ func TestJudge(t *testing.T) {
 		undeploys = `spec: {forProvider: {deploymentState: undeployed}}`
 		deleted   = `metadata: {deletionTimestamp: "2020-01-01T00:00:00Z"}`
 		gone      = `status: {deletedAtGateway: true}`
-		stale     = `status: {conditions: [{type: StaleAtRouter, status: "True"}]}`
+		stale     = `status: {atProvider: {stale: [{id: a}]}}`
+		named     = `metadata: {annotations: {crossplane.io/external-name: a}}`
+		checked   = `status: {accessCheck: {name: a, ended: true}}`
+		conflict  = `status: {conditions: [{type: Applied, status: "False", reason: Conflict}]}`
 	)
 	token, key, api := parse[v1alpha1.Subscription], parse[v1alpha1.ApiKey], parse[v1alpha1.RestApi]
 	for name, tc := range map[string]struct {
@@ -71,6 +74,14 @@ func TestJudge(t *testing.T) {
 		"StaleKey":         {key(t, owns, suspended, stale), v1alpha1.ReasonSuspended, grant.Unknown, "is true"},
 		"StaleWithoutID":   {key(t, suspended, stale), v1alpha1.ReasonSuspended, grant.Unknown, "is true"},
 		"DeletedStaleKey":  {key(t, owns, deleted, gone, stale), xpv2.ReasonDeleting, grant.Unknown, "being deleted"},
+		"Named":            {token(t, named, revoked, conflict), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
+		"NamedInSpec":      {token(t, revoked, conflict, `spec: {forProvider: {externalRefId: a}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
+		"NamedAndAbsent":   {token(t, named, revoked, checked), v1alpha1.ReasonSuspended, grant.Inactive, ""},
+		"NamedAnother":     {token(t, named, revoked, checked, `status: {accessCheck: {name: b}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
+		"ObservedAnother":  {token(t, named, revoked, `status: {atProvider: {id: b, status: REVOKED}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
+		"NamedAndDeleted":  {token(t, named, deleted, conflict), xpv2.ReasonDeleting, grant.Unknown, ""},
+		"NamedKey":         {key(t, named, suspended, conflict), v1alpha1.ReasonSuspended, grant.Unknown, "is true"},
+		"KeyOfARelease":    {key(t, named, suspended, `status: {conditions: [{type: Applied, status: "False", reason: Suspended}]}`), v1alpha1.ReasonSuspended, grant.Inactive, ""},
 		"StillDeployed":    {api(t, owns, undeploys, `status: {atProvider: {state: deployed}}`), "", "", "is undeployed"},
 		"Undeployed":       {api(t, owns, undeploys, `status: {atProvider: {state: undeployed}}`), "", "", ""},
 		"NewUndeployed":    {api(t, undeploys), "", "", ""},

@@ -23,6 +23,7 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+	"sync"
 	"sync/atomic"
 	"testing"
 	"time"
@@ -58,7 +59,7 @@ type adoption struct {
 	writes atomic.Int64
 }
 
-// contract: E2, E4
+// contract: E2, E4, A17
 func TestAdoption(t *testing.T) {
 	o := optionsFromEnvironment(t)
 	generations := nightly.AllOr(map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace}, "Legacy")
@@ -90,7 +91,7 @@ func (a *adoption) run() {
 	}
 	a.customers.config = a.settle()
 	hosts := a.storedHosts()
-	stop := a.customers.keepCalling(a.world)
+	stop := sync.OnceFunc(a.customers.keepCalling(a.world))
 	defer stop()
 
 	a.withoutWrites("look", "export-and-observe", "compare")
@@ -137,6 +138,10 @@ func (a *adoption) run() {
 		"! grep -r hidden- gateway again next")
 	a.settle()
 	a.must(a.customers.judge(a.world))
+
+	stop()
+	a.suspendUnownedKey()
+	a.revokeWhileAPIWaits()
 }
 
 func (a *adoption) openPage() {
@@ -151,6 +156,7 @@ func (a *adoption) openPage() {
 		"PATH=" + strings.Join([]string{filepath.Dir(kubectl), filepath.Dir(plugin), os.Getenv("PATH")}, string(os.PathListSeparator)),
 		"HOME=" + a.t.TempDir(), "KUBECONFIG=" + a.ControlPlane.Kubeconfig(),
 		"VENDOR_KEY=hidden-vendor", "PARTNER_KEY=" + partnerKey, "WEB_SHOP_TOKEN=hidden-web-shop",
+		"LOGIN=" + a.Gateway.Username + ":" + a.Gateway.Password,
 	}}
 	a.typeIn("kubectl wait gwcpc/default --for=condition=Ready")
 }

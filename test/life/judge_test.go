@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -28,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
@@ -56,6 +58,7 @@ func (w *world) judge() {
 		w.wantLeaksRefused(c)
 		w.wantReadyToWork(c)
 		w.wantOpenWithdrawalsShown(c)
+		w.wantNamedAccessPending(c)
 		w.wantValidToRest(c)
 		w.wantGoodValuesKept(c)
 		w.wantNoTokenCheck(c)
@@ -203,6 +206,28 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 	if pending != "" && isReady(o) && mayDelete(o) && o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 		w.fail(c, "the resource is in sync, and still raises the alert: "+pending)
 	}
+}
+
+// wantNamedAccessPending checks that a withdrawal is pending if the manifest ends access, and the router admits a
+// caller by the subscription or key that the manifest names. The resource need not own that subscription or key.
+func (w *world) wantNamedAccessPending(c *consumer) {
+	o := w.get(c)
+	name := meta.GetExternalName(o)
+	if name == "" || !w.kind.view(o).closed || w.pending(o) != "" {
+		return
+	}
+	for _, value := range w.values {
+		s, _ := w.holder(c, value)
+		k, _ := w.Gateway.APIKeyWithValue(value)
+		if (s.ID == name || gateway.APIKeyFamily(k.Name) == name) && w.passes(c, value) {
+			w.fail(c, "the manifest ends access, the router admits the caller, and no withdrawal is pending", value)
+		}
+	}
+}
+
+func (w *world) pending(o object) string {
+	mg, _ := o.(v1alpha1.Managed)
+	return withdrawal.Judge(mg, "", w.Now()).Pending
 }
 
 // expectOthersSpared expects a report to end none of the other values in a resource's Secrets.

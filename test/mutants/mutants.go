@@ -61,7 +61,12 @@ var mutants = []mutant{
 	// A withdrawal is pending until the gateway has shown that it has arrived.
 	{
 		name: "stale-key-counts-as-ended", promise: "A17",
-		pkg: withdrawal, fn: "isStale", edit: returns("false"),
+		pkg: withdrawal, fn: "routerHasFollowed", edit: returns("true"),
+		test: "TestJudge",
+	},
+	{
+		name: "named-object-counts-as-absent", promise: "A17",
+		pkg: withdrawal, fn: "nameOf", edit: returns(`""`),
 		test: "TestJudge",
 	},
 	{

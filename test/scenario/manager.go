@@ -54,6 +54,8 @@ type Manager struct {
 
 	// Around is called in place of each reconcile, and has to call it.
 	Around func(kind string, key client.ObjectKey, reconcile func())
+	// ClusterID takes effect at the next Restart.
+	ClusterID string
 
 	kinds   []ScheduledKind
 	running []runningKind
@@ -104,7 +106,7 @@ func NewManager(t TB, o Options, kinds ...ScheduledKind) *Manager {
 
 // Schedule restarts the provider under a Manager. The scenario must have been started with these kinds.
 func (e *Env) Schedule(kinds ...ScheduledKind) *Manager {
-	m := &Manager{Env: e, kinds: kinds, Around: func(_ string, _ client.ObjectKey, reconcile func()) { reconcile() }}
+	m := &Manager{Env: e, ClusterID: ClusterID, kinds: kinds, Around: func(_ string, _ client.ObjectKey, reconcile func()) { reconcile() }}
 	// On a clock that stands still, the cache would serve a live read.
 	e.DriftInterval, e.requestTime, e.tracker.watched = Poll, time.Microsecond, true
 	m.Restart()
@@ -143,7 +145,7 @@ func (m *Manager) Restart() {
 			// The provider's rate limit reads the real clock.
 			GlobalRateLimiter: workqueue.NewTypedMaxOfRateLimiter[string](),
 		},
-		ResyncInterval: time.Hour, ClusterID: ClusterID, NamespaceLabels: true, Clock: m.Clock, Jitter: func() float64 { return 0.5 },
+		ResyncInterval: time.Hour, ClusterID: m.ClusterID, NamespaceLabels: true, Clock: m.Clock, Jitter: func() float64 { return 0.5 },
 		Gateways: m.Pool, Products: m.Products, Enqueuer: m.enqueuer, Metrics: m.enqueuer.Metrics, Writes: &scheduling.Writes{},
 	}
 	o.Features.Enable(feature.EnableBetaManagementPolicies)

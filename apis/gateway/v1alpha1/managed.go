@@ -65,6 +65,22 @@ type WithdrawalStatus struct {
 	// waits only for the removal of its finalizer.
 	// +optional
 	DeletedAtGateway bool `json:"deletedAtGateway,omitempty"`
+
+	// Whether access has ended, if atProvider cannot show that, as before an import.
+	// For the provider's own use.
+	// +optional
+	AccessCheck *AccessCheck `json:"accessCheck,omitempty"`
+}
+
+// An AccessCheck is the gateway's last answer about a subscription, key or API that a
+// resource names, and that status.atProvider does not describe.
+type AccessCheck struct {
+	// External name of the resource at that time. The check does not count for another name.
+	// +optional
+	Name string `json:"name,omitempty"`
+
+	// True if the object is absent, admits no caller, or belongs to another resource.
+	Ended bool `json:"ended"`
 }
 
 // CommonStatus points at the fields of status that the kinds have in common, and has copies of

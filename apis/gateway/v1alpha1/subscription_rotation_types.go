@@ -101,7 +101,8 @@ type Replacement struct {
 	// +optional
 	SecondCreationStamp *metav1.MicroTime `json:"secondCreationStamp,omitempty"`
 
-	// Status of the second subscription at the gateway. Unset while it is unknown.
+	// Status of the second subscription at the gateway, or INACTIVE if it is gone.
+	// Unset while it is unknown.
 	// +optional
 	SecondStatus string `json:"secondStatus,omitempty"`
 

@@ -78,6 +78,7 @@ func (e *external) closeAll(ctx context.Context) error {
 	if s.keys.current() == nil {
 		e.showNoKey()
 	}
+	e.checkAccess(ctx, s.location)
 	// Only report the stale names. A repair would update the parent, which an excluded namespace must not do.
 	e.planRepair(ctx, s)
 	if slices.ContainsFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return !n.Ended }) {

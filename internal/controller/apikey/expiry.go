@@ -59,7 +59,7 @@ func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) ste
 	e.found.problem = p
 	switch {
 	case valid:
-		p.Message += ", but is valid until it is deleted at the gateway; that needs Delete and Update in spec.managementPolicies"
+		p.Message += ", but is valid until it is deleted at the gateway; " + e.howToEnd(s.location, s.keys.all())
 	case e.found.stale.mayPass():
 		p.Message += ", but the router may still accept it; see the condition StaleAtRouter"
 	default:

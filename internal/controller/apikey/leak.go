@@ -116,7 +116,9 @@ func (e *external) planWithLeaks(ctx context.Context, l location, located error)
 	if err = located; err == nil {
 		s, err = e.planAction(ctx, l)
 	}
-	if note := e.found.leakElsewhere; note != "" && errors.As(err, &p) {
+	// refuseKey has more exact advice for the key that the resource names.
+	refusedKey := located == nil && !e.cr.Status.Deployed && len(e.validKeys(l)) > 0
+	if note := e.found.leakElsewhere; note != "" && errors.As(err, &p) && !refusedKey {
 		p.Message = note + "; " + p.Message
 	}
 	if !errors.As(err, &p) || !e.cr.Status.Deployed {
@@ -171,7 +173,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 			e.trackStale(s)
 			_ = e.show(ctx, s) // The leak matters more than another problem.
 		}
-		return step{}, rules.Problemf(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; add Update and Delete to spec.managementPolicies", names(f.keys))
+		return step{}, rules.Problemf(v1alpha1.ReasonCredentialLeaked, "a leaked value may still be valid, because the provider may not delete the keys %q at the gateway; %s", names(f.keys), e.howToEnd(l, f.keys))
 	}
 	if err := e.storeStale(ctx, s); err != nil {
 		return step{}, err

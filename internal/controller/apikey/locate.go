@@ -58,7 +58,9 @@ type location struct {
 	// resource owns, adopts or watches. Both are empty if the parent is missing.
 	family, keys  []gateway.APIKey
 	parentMissing bool
-	action        action
+	// rival is true if another ApiKey in this cluster owns the name.
+	rival  bool
+	action action
 }
 
 // loadRecords returns where the baseline annotation, status or a pending create says that the key is.
@@ -109,7 +111,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 		e.clearStatus()
 	}
 	if l.spec.problem != nil {
-		return l, l.spec.problem
+		return e.locateUnderAwaited(ctx, l.spec, desired)
 	}
 	if !convert.IsAPIKeyName(desired.Name) {
 		return l, rules.Problemf(v1alpha1.ReasonRefused, "%q cannot be the name of a key; set the annotation crossplane.io/external-name to 3 to 63 lower-case letters and digits, with single hyphens or underscores between them", desired.Name)
@@ -153,7 +155,8 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		// the rotated key, as after a rebuild under another cluster ID. Long names are exempt: they are cut to
 		// make room for the suffix, so the rotated key may be unrelated.
 		rotated := l.baseline.ID == "" && gateway.APIKeyFamily(l.id.Name) == l.id.Name && key == nil && slices.ContainsFunc(family, hasRecord)
-		f.foreign = f.foreign || rotated || slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != e.cr.UID })
+		l.rival = slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != e.cr.UID })
+		f.foreign = f.foreign || rotated || l.rival
 	}
 	if l.action = decide(f); !own && (l.action == adopt || l.action == watch) {
 		l.keys = []gateway.APIKey{*key}

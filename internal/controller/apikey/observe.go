@@ -96,6 +96,7 @@ func (e *external) planNext(ctx context.Context) error {
 	if secretaccess.IsDenied(err) {
 		e.next, err = e.planWithoutSecrets(ctx, l, err)
 	}
+	e.checkAccess(ctx, l)
 	if !e.next.sendsValueFirst {
 		e.waiters.forget(e.cr.UID)
 	}
@@ -111,8 +112,8 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		return e.planDeletion(ctx, l)
 	case l.leaving:
 		return e.planLeaving(ctx, l)
-	case l.action == conflict:
-		return step{}, e.nameTaken(l.id, l.family)
+	case l.action == conflict, l.action == ignore && len(e.validKeys(l)) > 0 && e.withdraws():
+		return step{}, e.refuseKey(l, value{})
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
 		e.clearStatus()
 		e.found.problem = rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id)
@@ -134,7 +135,7 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		known = v.stored(keyValue)
 	}
 	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !convert.EndsLikeAPIKey(known, &l.keys[0])) {
-		return step{}, cmp.Or(v.problem, e.nameTaken(l.id, l.family))
+		return step{}, e.refuseKey(l, v)
 	}
 	return e.planFor(ctx, l, v)
 }

@@ -17,9 +17,11 @@ limitations under the License.
 package apikey
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -64,6 +66,8 @@ type resolvedParent struct {
 
 	// problem is set while a reference leads nowhere. The handle is then the recorded one, if any.
 	problem *rules.Problem
+	// awaited is the handle that the parent's resource asks for, while that resource is not deployed.
+	awaited string
 	// note is the message of the condition Applied.
 	note string
 }
@@ -92,6 +96,7 @@ func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyPar
 	case isUnsupported:
 		p.problem = &rules.Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: message}
 	case at.ID == "":
+		p.awaited = cmp.Or(meta.GetExternalName(mg), mg.GetName())
 		p.problem = rules.Problemf(reason, "waiting for %s %q to be deployed; see its condition Applied", spec.Kind, mg.GetName())
 	case !e.Target.Matches(at.Endpoint, at.GatewayID):
 		p.problem = rules.Problemf(reason, "%s %q is not deployed on the gateway at %s, which this ApiKey uses; give both a provider config with the same endpoint", spec.Kind, mg.GetName(), e.Target.Endpoint)

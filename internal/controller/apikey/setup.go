@@ -24,6 +24,7 @@ limitations under the License.
 //	value.go       reads and writes the Secrets; writes valueChecksum, handledRotation and pastRotations
 //	rotate.go      times a rotation; writes nextRotationAt, pending and retiring
 //	expiry.go      ends access (excluded.go does so in an excluded namespace)
+//	named.go       withdraws a key that status does not show; writes accessCheck, which a POST reopens
 //	leak.go        ends leaked values; writes the states in leaks
 //	stale.go       repairs the names that the router ignores; writes stale
 //	write.go       sends a step; has persist set expiryChanging, which the next observation clears

@@ -112,6 +112,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 		n := &e.cr.Status.AtProvider.Stale[i]
 		switch key := named(s.family, n.ID); {
 		case n.Ended, s.parentMissing:
+			n.Ended = true // The router drops the keys of a deleted parent.
 		case n.RestartNeeded, !e.Policies.ShouldUpdate():
 			found.unrepaired = append(found.unrepaired, n.ID)
 		case key == nil || !hasStamp(*key, n.RepairedStamp):

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // Create creates the key. Crossplane stores the annotations whatever happens next.
@@ -107,6 +108,14 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 	}
 	if s.name != "" && hasLeaked(e.cr, s.value.secret) {
 		return false, errors.New("a leaked value has come back to the connection Secret; retrying")
+	}
+	if s.name != "" {
+		// Until the next read, status does not show the key that this step may make or extend.
+		defer func() {
+			if err == nil || unknown || e.cr.Status.AtProvider.ExpiryChanging {
+				withdrawal.SetCheck(e.cr, false)
+			}
+		}()
 	}
 	if done, unknown, err := e.putExpiry(ctx, s); done || err != nil {
 		return unknown, err

@@ -38,6 +38,7 @@ limitations under the License.
 //
 // Exceptions: kubestore resets status.atProvider, with handledRotation, when the resource gets or loses a subscription,
 // and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
+// named.go writes accessCheck.
 //
 // The gateway never returns a token. Whether a subscription has a token is decided in one place, package verdict:
 // verify.go gets the verdicts for leaks and takeovers, and restored.go those for a restored Secret.

@@ -51,7 +51,7 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		// Recover the pending create even without the API, because its subscription may have to be revoked.
 		return nil, nil
 	case in.Desired.APIProblem != nil:
-		return nil, in.Desired.APIProblem
+		return e.importToRevoke(ctx, in, id)
 	case !e.namesImport() && spec.OnlyTakesOver(e.CR, e.Policies):
 		kubestore.ClearOwned(e.CR)
 		return e.reportNothingToTakeOver(in.Desired), nil

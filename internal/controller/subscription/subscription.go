@@ -52,6 +52,7 @@ import (
 func (e *external) Observe(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalObservation, error) {
 	e.leaks.Store(ctx)
 	o, err := e.observe(ctx)
+	e.checkAccess(ctx, err)
 	if err := e.finish(ctx, err, false); err != nil {
 		return managed.ExternalObservation{}, err
 	}

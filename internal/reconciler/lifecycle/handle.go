@@ -129,7 +129,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 	if f.rival, err = s.hasRival(ctx, mg, o); err != nil {
 		return o, err
 	}
-	if f.rival {
+	if o.rival = f.rival; f.rival {
 		f.holder = s.holder(ctx, mg, o.key, o.gateway.Endpoint)
 	}
 	if f.succeeds, err = s.succeeds(ctx, mg, o, o.object); err != nil {

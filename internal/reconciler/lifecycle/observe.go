@@ -81,6 +81,7 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 		return managed.ExternalObservation{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	s, err := e.act(ctx, mg, o)
+	checkUndeploy(mg, o)
 	if err != nil {
 		return managed.ExternalObservation{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, err))
 	}

@@ -108,6 +108,8 @@ type observation[M resource.ModernManaged, O any] struct {
 	object   *O
 	identity Identity
 	foundBy  foundBy
+	// rival is true if another resource in this cluster owns the handle.
+	rival bool
 
 	// otherCreate is how much longer a create under another name, or at another endpoint, may take effect.
 	// Until then a new create must not overwrite its record, or its result would be orphaned.

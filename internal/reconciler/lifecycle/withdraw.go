@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 var _ scheduling.Withdrawer[resource.ModernManaged] = (*external[resource.ModernManaged, struct{}, struct{}])(nil)
@@ -140,6 +141,28 @@ func (e *external[M, O, D]) withdrawal(ctx context.Context, mg M, o observation[
 func isUndeployPending(mg resource.Managed) bool {
 	ours, ok := mg.(v1alpha1.Managed)
 	return ok && ours.CommonStatus().UndeployPending
+}
+
+// checkUndeploy notes whether an artifact that the spec undeploys still serves calls, if status does not describe
+// the artifact, as before a takeover.
+func checkUndeploy[M resource.ModernManaged, O any](mg M, o observation[M, O]) {
+	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
+	artifact, isArtifact := any(o.object).(interface{ Routed() gateway.Routed })
+	if !ok || !isArtifact {
+		return
+	}
+	namesArtifact := o.preset || o.baseline != nil || o.action == adopt || o.action == manage
+	switch status := ours.CommonStatus(); {
+	case !status.UndeployPending, status.ID != "", !namesArtifact:
+		status.Withdrawal.AccessCheck = nil
+	case o.reason == v1alpha1.ReasonGatewayChanged, o.reason == v1alpha1.ReasonImmutableField:
+		// The resource's own artifact was not read.
+	case o.object == nil:
+		// A create deploys the artifact, whatever its spec says.
+		withdrawal.SetCheck(ours, !pending(o.attempt))
+	default:
+		withdrawal.SetCheck(ours, o.rival && o.action != adopt || !artifact.Routed().Deployed)
+	}
 }
 
 // UndeployIsUnanswered reports whether the spec undeploys an artifact that status shows as deployed. Only the

@@ -60,6 +60,15 @@ func (r RestoredSecret) Predates(s gateway.Subscription) bool { return s.Created
 
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
 func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (RestoredSecret, error) {
+	r, err := w.ReadSecretIDs(ctx)
+	if r.secret == nil || string(r.secret.Data[KeyAPIID]) != in.Desired.APIID {
+		return RestoredSecret{}, err
+	}
+	return r, nil
+}
+
+// ReadSecretIDs is ReadRestoredSecret for a Secret of any API.
+func (w Writer) ReadSecretIDs(ctx context.Context) (RestoredSecret, error) {
 	name := connectionsecret.Name(w.CR)
 	if name == "" {
 		return RestoredSecret{}, nil
@@ -72,8 +81,7 @@ func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (Restore
 		return RestoredSecret{}, err
 	}
 	id, controlledBy := string(s.Data[KeySubscriptionID]), metav1.GetControllerOf(s)
-	if s.Type != resource.SecretTypeConnection || id == "" || string(s.Data[KeyAPIID]) != in.Desired.APIID ||
-		controlledBy != nil && controlledBy.Kind != v1alpha1.SubscriptionKind {
+	if s.Type != resource.SecretTypeConnection || id == "" || controlledBy != nil && controlledBy.Kind != v1alpha1.SubscriptionKind {
 		return RestoredSecret{}, nil
 	}
 	r := RestoredSecret{ID: id, secret: s}

@@ -22,6 +22,7 @@ import (
 	"context"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -109,6 +110,15 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), r.Target.Endpoint)
 	}
 	return api.Status.AtProvider.ID, nil, nil
+}
+
+// AwaitedAPI returns the handle that the spec's RestApi asks for, while that RestApi is not deployed. Otherwise it returns "".
+func (r Resolver) AwaitedAPI(ctx context.Context) string {
+	api, err := rules.Resolve(ctx, r.Kube, API(), r.CR, func(*v1alpha1.RestApi) bool { return false })
+	if err != nil || api == nil || api.Status.AtProvider.ID != "" {
+		return ""
+	}
+	return cmp.Or(meta.GetExternalName(api), api.GetName())
 }
 
 // ResolvePlan returns the plan that a spec names.

@@ -267,7 +267,7 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 		}
 		r.endCreate()
 		return r.save(ctx, step.Baseline, &v1alpha1.Replacement{
-			SecondID: s.ID, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(r.Now()),
+			SecondID: s.ID, SecondStatus: s.Status, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(r.Now()),
 			RouterBacklog: r.routerBacklog(), Token: replaces.Token, Rotation: replaces.Rotation,
 		})
 	}

@@ -45,7 +45,7 @@ func (r *Replacer) ReadSecond(ctx context.Context, b *record.Baseline, urgent bo
 		// No read has shown the subscription yet, so the 404 may be read lag.
 		return nil, rules.AwaitFirstRead(state.Since.Time, r.Now())
 	case gateway.IsAbsent(err):
-		state.SecondStatus = ""
+		state.SecondStatus = gateway.SubscriptionInactive
 		return nil, nil
 	case err != nil:
 		return nil, err

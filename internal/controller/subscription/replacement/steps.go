@@ -122,6 +122,7 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 	state, second, t := r.CR.Status.Replacement, step.second, step.sent
 	next := &v1alpha1.Replacement{SecondID: state.SecondID, SecondCreationStamp: state.SecondCreationStamp, Phase: v1alpha1.ReplacementRetiring, Since: *conditions.Microseconds(r.Now())}
 	b, ownedID := step.Baseline, step.Baseline.ID
+	next.SecondStatus = state.SecondStatus
 	switch {
 	case state.Phase == v1alpha1.ReplacementRotating:
 	case r.Gateway.UpdatesToken() && second.ExternalRefID != "":
@@ -129,6 +130,7 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 		next.Phase = v1alpha1.ReplacementBridging
 	default:
 		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, r.CR.Status.AtProvider.CreationStamp
+		next.SecondStatus = r.CR.Status.AtProvider.Status
 	}
 
 	version, err := r.tokens.PublishReplacement(ctx, b.Fields[spec.FieldAPIID], ownedID, t, state.Since.Time)

@@ -831,6 +831,21 @@ spec:
               observedGeneration: -1
             description: Observed state of the API.
             properties:
+              accessCheck:
+                description: Whether access has ended, if atProvider cannot show that,
+                  as before an import. For the provider's own use.
+                properties:
+                  ended:
+                    description: True if the object is absent, admits no caller, or
+                      belongs to another resource.
+                    type: boolean
+                  name:
+                    description: External name of the resource at that time. The check
+                      does not count for another name.
+                    type: string
+                required:
+                - ended
+                type: object
               atProvider:
                 description: State of the API as observed on the gateway.
                 properties:

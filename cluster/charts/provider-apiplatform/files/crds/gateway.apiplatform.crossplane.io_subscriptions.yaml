@@ -503,6 +503,21 @@ spec:
               observedGeneration: -1
             description: Observed state of the subscription.
             properties:
+              accessCheck:
+                description: Whether access has ended, if atProvider cannot show that,
+                  as before an import. For the provider's own use.
+                properties:
+                  ended:
+                    description: True if the object is absent, admits no caller, or
+                      belongs to another resource.
+                    type: boolean
+                  name:
+                    description: External name of the resource at that time. The check
+                      does not count for another name.
+                    type: string
+                required:
+                - ended
+                type: object
               atProvider:
                 description: State of the subscription as observed on the gateway.
                 properties:
@@ -903,8 +918,8 @@ spec:
                     description: ID of the second subscription.
                     type: string
                   secondStatus:
-                    description: Status of the second subscription at the gateway.
-                      Unset while it is unknown.
+                    description: Status of the second subscription at the gateway,
+                      or INACTIVE if it is gone. Unset while it is unknown.
                     type: string
                   since:
                     description: Time when the phase began.

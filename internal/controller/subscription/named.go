@@ -1,0 +1,120 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"context"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+)
+
+// This file handles the withdrawal of a subscription that the resource names, and does not own yet.
+
+// importToRevoke imports the named subscription although its RestApi is not deployed, because a revocation must not
+// wait for that. The import makes the same checks as for a spec that gives the RestApi's handle in apiId.
+func (e *external) importToRevoke(ctx context.Context, in spec.Inputs, id string) (*observation, error) {
+	unresolved := in.Desired.APIProblem
+	if !e.namesImport() || !in.Desired.Revokes() || !e.Policies.ShouldUpdate() {
+		return nil, unresolved
+	}
+	live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
+	if err != nil || live.Status != gateway.SubscriptionActive {
+		return nil, unresolved
+	}
+	if in.Desired.APIID = e.references.AwaitedAPI(ctx); in.Desired.APIID == "" {
+		return nil, unresolved
+	}
+	o, err := e.importSubscription(ctx, in, id)
+	if err != nil {
+		// A refusal would tell a tenant that another owner's subscription is active.
+		return nil, unresolved
+	}
+	return o, nil
+}
+
+// checkAccess notes in status whether a withdrawal has arrived, if Observe has not got as far as showing the
+// subscription. observed is the error of Observe. If the gateway does not answer, its last answer stays.
+func (e *external) checkAccess(ctx context.Context, observed error) {
+	inStatus := e.CR.Status.Deployed || e.Found.Outcome == spec.Observed || e.Found.Outcome == spec.Disowned
+	if inStatus || withdrawal.Judge(e.CR, e.Veto.Cause, e.Now()).End.Reason == "" {
+		e.CR.Status.AccessCheck = nil
+		return
+	}
+	b, err := kubestore.LoadBaseline(e.CR)
+	if p := problemOf(observed); err != nil || meta.WasDeleted(e.CR) || p != nil && p.Reason == v1alpha1.ReasonGatewayUnavailable {
+		return
+	}
+	ids := e.namedIDs(ctx, b)
+	if len(ids) == 0 {
+		e.CR.Status.AccessCheck = nil
+		return
+	}
+	active, err := e.isAnyActive(ctx, b, ids)
+	if err != nil {
+		scheduling.KeepPolling(ctx)
+		return
+	}
+	withdrawal.SetCheck(e.CR, !active)
+}
+
+// namedIDs returns the IDs in the manifest, in the baseline and in a restored connection Secret.
+func (e *external) namedIDs(ctx context.Context, b *record.Baseline) []string {
+	secret, _ := e.records.ReadSecretIDs(ctx) // An unreadable Secret must not hide the other IDs.
+	ids := []string{meta.GetExternalName(e.CR), spec.Value(e.CR.Spec.ForProvider.ExternalRefID), kubestore.SecondID(e.CR), secret.ID, secret.SecondID}
+	if b != nil {
+		ids = append(ids, b.ID)
+	}
+	slices.Sort(ids)
+	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return id == "" })
+}
+
+// isAnyActive counts another resource's subscription like an absent one, so that a tenant learns nothing about it.
+func (e *external) isAnyActive(ctx context.Context, b *record.Baseline, ids []string) (bool, error) {
+	if len(ids) > 1 {
+		// The gateway's cache follows only the ID that was read last.
+		scheduling.KeepPolling(ctx)
+	}
+	for _, id := range ids {
+		live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
+		switch {
+		case gateway.IsAbsent(err):
+		case err != nil:
+			return false, err
+		case live.Status == gateway.SubscriptionActive:
+			if others, err := e.owners.Loses(ctx, spec.Inputs{}, owner.Imported, live); err != nil || !others {
+				return true, err
+			}
+			// The other resource may go, and leave its subscription behind.
+			scheduling.KeepPolling(ctx)
+		}
+	}
+	if b != nil {
+		// Another gateway's answers prove nothing.
+		return false, e.ConfirmGone(ctx, b)
+	}
+	return false, nil
+}
