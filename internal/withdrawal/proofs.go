@@ -59,8 +59,9 @@ func keyState(k *v1alpha1.ApiKey, now time.Time) grant.State {
 	at, check := &k.Status.AtProvider, checkOf(k)
 	var (
 		// The gateway enforces its own expiry time, and not the spec's.
-		valid = at.CreationStamp != nil && !hasPassed(at.ExpiresAt, now)
-		ended = isGone(k) || !valid && isInStatus(k) && !hasPendingCreate(k) || neverHadObject(k) || endedInEarlierRelease(k)
+		valid            = at.CreationStamp != nil && !hasPassed(at.ExpiresAt, now)
+		statusIsComplete = isInStatus(k) && !hasPendingCreate(k) || neverHadObject(k) || endedInEarlierRelease(k)
+		ended            = isGone(k) || !valid && statusIsComplete
 	)
 	if check != nil {
 		ended = isGone(k) || check.Ended

@@ -83,7 +83,11 @@ func TestForeignKeyIsLeftAlone(t *testing.T) {
 			k := newKey(change)
 			w := start(t, k, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "theirs"}, Data: map[string][]byte{"apiKey": []byte(theirs)}})
 			w.Gateway.AddAPIKey(books, "shop", theirs)
-			w.refused(k, 0, v1alpha1.ReasonConflict, "does not own it")
+			want := "does not own it"
+			if name == "OtherValue" {
+				want = `the value in Secret "own" is wrong`
+			}
+			w.refused(k, 0, v1alpha1.ReasonConflict, want)
 			w.DeleteAndWait(k)
 			w.holder(theirs)
 		})
@@ -387,7 +391,7 @@ func TestExpiresAt(t *testing.T) {
 	}
 
 	w.Edit(k, expiresAt(w.Now()), policies(xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate))
-	w.refused(k, 0, v1alpha1.ReasonExpired, "needs Delete")
+	w.refused(k, 0, v1alpha1.ReasonExpired, "add Update and Delete")
 	w.wantCalls(true, value)
 	w.Edit(k, policies(xpv2.ManagementActionAll))
 	w.refused(k, 1, v1alpha1.ReasonExpired, "expired at")

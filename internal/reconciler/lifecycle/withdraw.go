@@ -157,11 +157,8 @@ func checkUndeploy[M resource.ModernManaged, O any](mg M, o observation[M, O]) {
 		status.Withdrawal.AccessCheck = nil
 	case o.reason == v1alpha1.ReasonGatewayChanged, o.reason == v1alpha1.ReasonImmutableField:
 		// The resource's own artifact was not read.
-	case o.object == nil:
-		// A create deploys the artifact, whatever its spec says.
-		withdrawal.SetCheck(ours, !pending(o.attempt))
 	default:
-		withdrawal.SetCheck(ours, o.rival && o.action != adopt || !artifact.Routed().Deployed)
+		withdrawal.SetCheck(ours, o.object == nil || o.rival && o.action != adopt || !artifact.Routed().Deployed)
 	}
 }
 
