@@ -30,9 +30,14 @@ import (
 	"github.com/google/go-cmp/cmp"
 	"google.golang.org/protobuf/encoding/protojson"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/clock"
+	"sigs.k8s.io/controller-runtime/pkg/client/fake"
 	"sigs.k8s.io/yaml"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/test/release"
 )
 
@@ -123,7 +128,7 @@ func TestReleasedComposites(t *testing.T) {
 			run.correct()
 			now := composedSpecs(t, run.Request)
 			maps.DeleteFunc(now, isForOwner)
-			// Releases up to v0.7.0 lack this ConfigMap.
+			// Releases up to v0.7.0 lack this ConfigMap. TestReleasedTerms compares it.
 			delete(now, nameTerms)
 			delete(run.Specs, nameTerms)
 			if diff := cmp.Diff(run.Specs, now); diff != "" {
@@ -175,6 +180,117 @@ func TestReleasedRosters(t *testing.T) {
 			}
 		}
 	})
+}
+
+// An unchanged product keeps the ConfigMap with the digest of its terms. Another digest would reconcile all accesses.
+func TestReleasedTerms(t *testing.T) {
+	current := func() []byte {
+		args := productWithDecisions(t)
+		// The digest covers the status of the APIs and plans, which have only now settled.
+		args.Observed[nameTerms] = testObserved{testObject: settled(t, composedIn(runArgs(t, args), nameTerms))}
+		return requestLine(t, args)
+	}
+	release.Each(t, "terms.jsonl", current, func(t *testing.T, frozen []byte) {
+		t.Helper()
+		for _, req := range parseRequests(t, frozen) {
+			rsp, err := (&Function{}).RunFunction(t.Context(), req)
+			if err != nil {
+				t.Fatal(err)
+			}
+			stored := req.GetObserved().GetResources()[nameTerms].GetResource().AsMap()
+			for _, path := range [][]string{{"metadata", "name"}, {"data", keyDigest}} {
+				if was, is := text(stored, path...), text(composedIn(rsp, nameTerms), path...); was == "" || is != was {
+					t.Errorf("the ConfigMap's %s is %q, and was %q", strings.Join(path, "."), is, was)
+				}
+			}
+		}
+	})
+}
+
+// The provider and the function are upgraded one after the other, so both must agree with a release's status.grant.
+// The provider leaves it unchanged, and a settled access does not start to watch its product.
+func TestReleasedGrants(t *testing.T) {
+	current := func() []byte {
+		tc := teamCase{
+			access:  []string{wantsGold},
+			product: []string{approvedUntil(future), denied("bronze")},
+			subscription: []string{
+				specGold, hasGold, `spec: {expiresAt: "` + future + `"}`,
+				recorded(grant.AnnotationAccess, "web-shop"), recorded(grant.AnnotationApprovedUntil, future),
+			},
+		}
+		req := request(t, tc.args(t, "access"))
+		granted, err := json.Marshal(providersVeto(t, req).Grant)
+		if err != nil {
+			t.Fatal(err)
+		}
+		var product compositeResource[productSpec, productStatus]
+		if err := decode(requiredIn(req, requireProduct), &product); err != nil {
+			t.Fatal(err)
+		}
+		tc.subscription = append(tc.subscription, `status: {grant: `+string(granted)+`}`)
+		args := tc.args(t, "access")
+		terms := composedIn(runArgs(t, testArgs{XR: "openProduct"}), nameTerms)
+		terms["data"] = map[string]any{keyDigest: termsDigest(product.Spec, product.Status)}
+		args.Required[requireTerms] = []testObject{settled(t, terms)}
+		return requestLine(t, args)
+	}
+	release.Each(t, "grants.jsonl", current, func(t *testing.T, frozen []byte) {
+		t.Helper()
+		for _, req := range parseRequests(t, frozen) {
+			if v := providersVeto(t, req); v.Outdated || v.Grant == nil || v.Grant.ApprovedUntil != future {
+				t.Errorf("want status.grant unchanged, with an approval until %s; got %+v", future, v.Grant)
+			}
+			watched := reconcile(t, req, reconcile(t, req, nil)).GetRequirements().GetResources()
+			terms := text(requiredIn(req, requireTerms), "metadata", "name")
+			if watched[requireProduct] != nil || watched[requireTerms].GetMatchName() != terms {
+				t.Errorf("want the access to watch ConfigMap %s instead of its product, got %v", terms, watched)
+			}
+		}
+	})
+}
+
+func requiredIn(req *fnv1.RunFunctionRequest, name string) map[string]any {
+	return req.GetRequiredResources()[name].GetItems()[0].GetResource().AsMap()
+}
+
+// providersVeto returns the provider's answer about the Subscription in the request for an access.
+func providersVeto(t *testing.T, req *fnv1.RunFunctionRequest) products.Veto {
+	t.Helper()
+	namespace := &unstructured.Unstructured{Object: requiredIn(req, requireNamespace)}
+	all, s := products.New(fake.NewClientBuilder().WithObjects(namespace).Build(), clock.RealClock{}), &v1alpha1.Subscription{}
+	if err := all.Set(&unstructured.Unstructured{Object: requiredIn(req, requireProduct)}); err != nil {
+		t.Fatal(err)
+	}
+	if err := decode(req.GetObserved().GetResources()[nameSubscription].GetResource().AsMap(), s); err != nil {
+		t.Fatal(err)
+	}
+	return all.Judge(t.Context(), s, products.Observed{Grant: s.Status.Grant})
+}
+
+func requestLine(t *testing.T, args testArgs) []byte {
+	t.Helper()
+	var out bytes.Buffer
+	req, err := protojson.Marshal(request(t, args))
+	if err == nil {
+		err = json.Compact(&out, req) // The spaces of protojson differ between builds.
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return append(out.Bytes(), '\n')
+}
+
+func parseRequests(t *testing.T, lines []byte) (all []*fnv1.RunFunctionRequest) {
+	t.Helper()
+	for line := range bytes.Lines(lines) {
+		req := &fnv1.RunFunctionRequest{}
+		if err := protojson.Unmarshal(line, req); err != nil {
+			t.Fatal(err)
+		}
+		all = append(all, req)
+	}
+	return all
 }
 
 // distantSunset is a deprecation whose sunset no test run reaches, because the function reads the real clock.

@@ -188,6 +188,8 @@ type replay struct {
 	mu sync.Mutex
 	id string
 	at time.Time
+	// clock gives the time while no recorded time is set.
+	clock steppedClock
 }
 
 func (r *replay) set(id string, at time.Time) {
@@ -211,7 +213,7 @@ func (r *replay) now() time.Time {
 	if !r.at.IsZero() {
 		return r.at
 	}
-	return time.Now()
+	return r.clock.Now()
 }
 
 // fill gives the world's gateway what the recorded gateway had.

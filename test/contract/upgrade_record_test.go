@@ -66,18 +66,24 @@ var storedKinds = []schema.GroupVersionKind{
 	v1alpha1.ProviderConfigUsageGroupVersionKind,
 }
 
-// recordRelease brings objects into the states that users have, and writes what this build
-// stored and what the gateway has into dir, without what earlier releases have recorded.
-func recordRelease(t *testing.T, g emulator.Generation, dir string) {
+func newWorldToRecord(t *testing.T, g emulator.Generation, dir string) (*world, emulator.Version) {
+	t.Helper()
 	namespace := strings.ReplaceAll("release-"+filepath.Base(filepath.Dir(dir))+"-"+filepath.Base(dir), ".", "-")
 	version := emulator.Version2026100
 	if g == emulator.Legacy {
 		version = emulator.Version20260924 // The only legacy gateway that has agents.
 	}
 	w := newWorldIn(t, shared.plane, shared.kube, namespace, emulator.Options{Generation: g, Version: version, GatewayID: recordedGateway})
-	defer w.empty()
 	w.reconfigure(inCluster)
 	w.setEventPoll(shortestEventPoll)
+	return w, version
+}
+
+// recordRelease brings objects into the states that users have, and writes what this build
+// stored and what the gateway has into dir, without what earlier releases have recorded.
+func recordRelease(t *testing.T, g emulator.Generation, dir string) {
+	w, version := newWorldToRecord(t, g, dir)
+	defer w.empty()
 	w.allowCertificates()
 	slow := w.clusterConfig(w.ns, nil)
 	// A replacement through this config waits long enough to be recorded.
@@ -103,8 +109,9 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	leakedToken, leakedKey := w.leaksToRecord()
 	former := w.gateway(emulator.Options{Generation: g, Version: version, GatewayID: "former-gateway"}, emulator.Listen{})
 	movedToken, movedKey := w.movesToRecord(former)
-	all = append(all, leakedKey, movedKey, w.placeholderToRecord())
-	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken, movedToken)
+	publicAPI, revoked := w.publicOperationToRecord()
+	all = append(all, publicAPI, leakedKey, movedKey, w.placeholderToRecord())
+	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken, movedToken, revoked)
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
@@ -328,6 +335,23 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 	return all
 }
 
+// publicOperationToRecord returns an API with one operation that needs no subscription, and a revoked Subscription to it.
+func (w *world) publicOperationToRecord() (*gatewayv1alpha1.RestApi, *gatewayv1alpha1.Subscription) {
+	w.t.Helper()
+	api := w.api("partly-public")
+	p := &api.Spec.ForProvider
+	p.Operations[0].Policies = []gatewayv1alpha1.Policy{{Name: "subscription-validation"}}
+	p.Operations = append(p.Operations, gatewayv1alpha1.Operation{Method: p.Operations[0].Method, Path: new("/health")})
+	s := w.subscription("revoked-beside-public", api.Name)
+	w.create(w.secret(s.Name, map[string]string{"token": "token-of-" + s.Name}))
+	w.createReady(api, s)
+	edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		s.Spec.ForProvider.Status = new(gatewayv1alpha1.SubscriptionRevoked)
+	})
+	w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "GET /health")
+	return api, s
+}
+
 // takeoversToRecord returns a plan and a Subscription that took over what a lost cluster left at the
 // gateway. They have their own provider config, so that the other resources stay under ownership Shared.
 func (w *world) takeoversToRecord() (*gatewayv1alpha1.SubscriptionPlan, *gatewayv1alpha1.Subscription) {
@@ -403,7 +427,7 @@ func (w *world) write(dir string, r recording, formerURL string) {
 			o.SetResourceVersion("")
 			objects = append(objects, &o)
 		}
-		if len(objects) == n && (gvk.Kind != gatewayv1alpha1.GraphQLApiKind || w.inPlace) {
+		if len(objects) == n && !strings.HasSuffix(dir, unansweredSuffix) && (gvk.Kind != gatewayv1alpha1.GraphQLApiKind || w.inPlace) {
 			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
 		}
 	}

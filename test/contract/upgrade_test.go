@@ -48,6 +48,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
 	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/release"
@@ -65,6 +66,7 @@ const (
 	recordedTokenMemory    = "gateway.apiplatform.crossplane.io/token-memory"
 	recordedAttempt        = "gateway.apiplatform.crossplane.io/create-attempt"
 	recordedFormerGateways = "gateway.apiplatform.crossplane.io/former-gateways"
+	recordedMovedAt        = "gateway.apiplatform.crossplane.io/moved-at"
 )
 
 // A correction is an object that today's build updates once when it takes it over from a release.
@@ -92,7 +94,8 @@ func corrections() map[string][]correction {
 // A release's recording has only the resources whose stored form no earlier recording has: see pruned.
 // A folder whose name ends in -by-hand holds states that a recording cannot catch, such as a
 // pending create, the subscription of an interrupted token check, a key beside its trial key, or
-// a deleted key that has no placeholder yet.
+// a deleted key that has no placeholder yet. A folder whose name ends in -unanswered holds pending
+// withdrawals, which do need writes: see upgradeUnanswered.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
 func TestUpgrade(t *testing.T) {
@@ -103,6 +106,7 @@ func TestUpgrade(t *testing.T) {
 	if dir := release.Freezing(t); dir != "" {
 		for name, g := range generations {
 			t.Run("Record/"+name, func(t *testing.T) { recordRelease(t, g, filepath.Join(dir, name)) })
+			t.Run("Record/"+name+unansweredSuffix, func(t *testing.T) { recordUnanswered(t, g, filepath.Join(dir, name+unansweredSuffix)) })
 		}
 	}
 	for _, file := range release.Glob(t, "*/gateway.json") {
@@ -116,6 +120,10 @@ func TestUpgrade(t *testing.T) {
 		}
 		t.Run(version+"/"+name, func(t *testing.T) {
 			t.Parallel()
+			if strings.HasSuffix(name, unansweredSuffix) {
+				upgradeUnanswered(t, g, dir)
+				return
+			}
 			for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
 				if !keep && !nightly.On() && !slices.Contains(alwaysWithoutStatus, version+"/"+name) {
 					continue
@@ -223,6 +231,10 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		}
 		return nil
 	})
+	if keepStatus {
+		w.endedAccessStaysEnded(objects, recorded.DeletedEarly, clock.Now())
+	}
+	w.publicOperationsAreKept(objects)
 	w.onlyWrote(corrected, mayDelete, maps.Clone(mayPut), mayProbe(objects, keepStatus), len(recorded.DeletedEarly))
 	for id, token := range recorded.Tokens {
 		if !w.gw.HoldsToken(id, token) {
@@ -293,14 +305,7 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 	var settled []resource.Managed
 	var reads []emulator.Match
 	for _, o := range objects {
-		typed, err := w.kube.Scheme().New(o.GroupVersionKind())
-		if err == nil {
-			err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed)
-		}
-		mg, ok := typed.(resource.Managed)
-		if err != nil || !ok {
-			w.t.Fatalf("%s %s is no managed resource: %v", o.GetKind(), o.GetName(), err)
-		}
+		mg := w.asManaged(o)
 		all = append(all, mg)
 		if s, ok := mg.(*gatewayv1alpha1.Subscription); ok && beingReplaced(s) {
 			replacing = append(replacing, s)
@@ -347,6 +352,9 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		if was, is := o.GetAnnotations()[recordedFormerGateways], now.GetAnnotations()[gatewayv1alpha1.AnnotationFormerGateways]; is != was {
 			w.t.Errorf("%s %s: the former gateways are %q, and were %q", o.GetKind(), o.GetName(), is, was)
 		}
+		if was, is := o.GetAnnotations()[recordedMovedAt], now.GetAnnotations()[gatewayv1alpha1.AnnotationMovedAt]; was != "" && is != was {
+			w.t.Errorf("%s %s: the time of the move is %q, and was %q", o.GetKind(), o.GetName(), is, was)
+		}
 		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
 			// The API server adds the default of a field that the release did not have.
 			spec["replacementPolicy"] = string(gatewayv1alpha1.ReplaceNever)
@@ -356,6 +364,76 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		}
 	}
 	return all, replacing, observed
+}
+
+func (w *world) asManaged(o unstructured.Unstructured) gatewayv1alpha1.Managed {
+	w.t.Helper()
+	typed, err := w.kube.Scheme().New(o.GroupVersionKind())
+	if err == nil {
+		err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed)
+	}
+	mg, ok := typed.(gatewayv1alpha1.Managed)
+	if err != nil || !ok {
+		w.t.Fatalf("%s %s is no managed resource: %v", o.GetKind(), o.GetName(), err)
+	}
+	return mg
+}
+
+// endedAccessStaysEnded checks that an upgrade raises no alarm for a token or key that the release had ended.
+// The stored status counts too, because the function and the plugin can read it before the provider updates it.
+func (w *world) endedAccessStaysEnded(stored []unstructured.Unstructured, deletedEarly []string, now time.Time) {
+	w.t.Helper()
+	for _, o := range stored {
+		// Without status, a withdrawal is rightly pending until the gateway has answered.
+		if !isManaged(&o) || o.Object["status"] == nil {
+			continue
+		}
+		mg := w.asManaged(o)
+		before := withdrawal.Judge(mg, "", now)
+		if before.End.Reason == "" {
+			continue
+		}
+		// A key that was deleted early has not ended until it has a placeholder.
+		if want := slices.Contains(deletedEarly, externalName(mg)); (before.Pending != "") != want {
+			w.t.Errorf("%s %s as stored: want a pending withdrawal: %t, got %+v", o.GetKind(), o.GetName(), want, before)
+		}
+		if err := w.get(mg); err != nil {
+			w.t.Fatal(err)
+		}
+		after := withdrawal.Judge(mg, "", now)
+		if after.Pending != "" || after.End.Reason != before.End.Reason {
+			w.t.Errorf("%s %s after the takeover: want %s and nothing pending, got %+v", o.GetKind(), o.GetName(), before.End.Reason, after)
+		}
+	}
+}
+
+// publicOperationsAreKept checks that a RestApi lists the same public operations, and that they do not
+// count as a way around a revocation.
+func (w *world) publicOperationsAreKept(stored []unstructured.Unstructured) {
+	w.t.Helper()
+	for _, o := range stored {
+		public, _, _ := unstructured.NestedStringSlice(o.Object, "status", "atProvider", "publicOperations")
+		if len(public) == 0 {
+			continue
+		}
+		api := &gatewayv1alpha1.RestApi{ObjectMeta: w.named(o.GetName())}
+		if err := w.get(api); err != nil {
+			w.t.Fatal(err)
+		}
+		if got := api.Status.AtProvider.PublicOperations; !slices.Equal(got, public) {
+			w.t.Errorf("RestApi %s: the public operations are %q, and were %q", api.Name, got, public)
+		}
+		for _, other := range stored {
+			spec, _, _ := unstructured.NestedMap(other.Object, "spec", "forProvider")
+			if spec["apiId"] != externalName(api) || spec["status"] != string(gatewayv1alpha1.SubscriptionRevoked) {
+				continue
+			}
+			s := &gatewayv1alpha1.Subscription{ObjectMeta: w.named(other.GetName())}
+			if w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, public...); withdrawal.IsIgnored(s) {
+				w.t.Errorf("Subscription %s reports that its API ignores the revocation", s.Name)
+			}
+		}
+	}
 }
 
 // readsOf matches the requests that read the object of a managed resource.
