@@ -160,10 +160,10 @@ func startAsInProduction(t *testing.T, packages string, coreArgs ...string) *mea
 	kube, err := client.NewWithWatch(plane.RESTConfig(), client.Options{Scheme: newScheme()})
 	must(err)
 	w.kube = kube
-	must(w.core.PushAll(ctx, packages, "v0.8.0"))
+	must(w.core.PushAll(ctx, packages, "v0.9.0"))
 	// The provider would restart to use these permissions.
 	w.apply(w.example("access/roles.yaml")...)
-	must(w.core.Install(ctx, crossplane.Configuration("v0.8.0")))
+	must(w.core.Install(ctx, crossplane.Configuration("v0.9.0")))
 	return &measurement{world: w, plane: plane, watcher: kube}
 }
 
