@@ -38,6 +38,3 @@ func AgentParameters(agent *gateway.Agent) (v1alpha1.AgentParameters, error) {
 	p.Labels, p.Annotations = maps.Clone(agent.Metadata.Labels), userAnnotations(agent.Metadata)
 	return p, err
 }
-
-// AgentIsOpen reports whether anybody can call some operation of an agent that sends a credential.
-func AgentIsOpen(s gateway.AgentSpec) bool { return sendsCredential(s) && isOpen(s) }

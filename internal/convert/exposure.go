@@ -22,6 +22,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // MayHoldCredential reports whether a spec has a template expression, as every credential is one.
@@ -97,48 +98,6 @@ func walkFields[S gateway.ArtifactSpec[S]](spec S, visit func(path, name string)
 	walk("", decoded)
 }
 
-// A guard has the execution conditions of the policies that turn away an operation's unknown callers.
-// Without any, everybody gets in.
-type guard []string
-
-// always is the condition of a policy that has none.
-const always = ""
-
-// guardOf knows the gateway's own policies: api-key-auth, jwt-auth, basic-auth and the like, and
-// subscription-validation.
-func guardOf(o gateway.ServedOperation) (g guard) {
-	if o.Denied {
-		return guard{always}
-	}
-	for _, p := range o.Policies {
-		if strings.HasSuffix(p.Name, "-auth") || p.Name == subscriptionPolicy {
-			g = append(g, p.ExecutionCondition)
-		}
-	}
-	return g
-}
-
-// keeps reports whether a guard checks every call that another checks. Conditions are compared as text.
-func (g guard) keeps(former guard) bool {
-	return slices.Contains(g, always) || !slices.ContainsFunc(former, func(condition string) bool { return !slices.Contains(g, condition) })
-}
-
-// isOpen reports whether some operation has no unconditional guard. An agent's card is meant to be public.
-func isOpen[S gateway.ArtifactSpec[S]](s S) bool {
-	return s.Summary().DeploymentState != gateway.StateUndeployed && slices.ContainsFunc(s.Served(), func(o gateway.ServedOperation) bool {
-		return o.Name != gateway.PublicCardOperation && !slices.Contains(guardOf(o), always)
-	})
-}
-
-// MCPIsOpen reports whether anybody can call an MCP proxy that sends a credential.
-func MCPIsOpen(s gateway.MCPSpec) bool { return MCPAuth(s) != nil && isOpen(s) }
-
-// LLMProviderIsOpen reports whether anybody can call some path of an LLM provider.
-func LLMProviderIsOpen(s gateway.LLMProviderSpec) bool { return isOpen(s) }
-
-// LLMProxyIsOpen reports whether anybody can call some path of an LLM proxy.
-func LLMProxyIsOpen(s gateway.LLMProxySpec) bool { return isOpen(s) }
-
 // IgnoresKeys reports whether no operation of an artifact has the policy api-key-auth. If so, open is true unless
 // another policy authenticates callers in its place.
 func IgnoresKeys(s gateway.AnySpec) (ignores, open bool) {
@@ -146,5 +105,26 @@ func IgnoresKeys(s gateway.AnySpec) (ignores, open bool) {
 	ignores = len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool {
 		return slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == "api-key-auth" })
 	})
-	return ignores, ignores && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return len(guardOf(o)) > 0 })
+	return ignores, ignores && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return len(routing.GuardOf(o)) > 0 })
+}
+
+// Opened is routing.Opened, for which an operation is new if its backend gains a credential.
+func Opened(before, after gateway.AnySpec) []string {
+	if SendsCredential(after) && !SendsCredential(before) {
+		before = nil
+	}
+	return routing.Opened(before, after)
+}
+
+// SendsCredential reports whether public operations give more away because the backend gets a
+// credential. An LLM provider is guarded alike with and without one.
+func SendsCredential(spec gateway.AnySpec) bool {
+	switch s := spec.(type) {
+	case gateway.MCPSpec:
+		return MCPAuth(s) != nil
+	case gateway.LLMProviderSpec:
+		return false
+	}
+	auth := spec.Summary().Upstream.Auth
+	return auth != nil && auth.Header != ""
 }

@@ -55,8 +55,3 @@ func GraphQLAPIChanges(desired gateway.GraphQLAPIWrite, observed *gateway.GraphQ
 	}
 	return changes, err
 }
-
-// GraphQLAPIAsksForToken reports whether a GraphQL API has the policy that checks subscription tokens.
-func GraphQLAPIAsksForToken(s gateway.GraphQLAPISpec) bool {
-	return slices.ContainsFunc(s.Policies, func(p gateway.Policy) bool { return p.Name == subscriptionPolicy })
-}

@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // keyParams are the params of the policy api-key-auth that say where it reads the key.
@@ -83,7 +84,7 @@ func MissingKey(s gateway.LLMProviderSpec, headers []string) (place KeyPlace, mi
 		}
 	}
 	s.LLMPolicies, s.DeploymentState = refusing, gateway.StateDeployed
-	return place, missing && !isOpen(s)
+	return place, missing && !routing.IsOpen(s)
 }
 
 // HeadersSetBy returns the request headers that the policy set-headers sets on some path.

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // RestAPI returns the body for a spec. Plans are the names of all its plans, with references
@@ -35,7 +36,7 @@ func RestAPI(handle string, p v1alpha1.RestApiParameters, plans []string, owner 
 	return out, err
 }
 
-const subscriptionPolicy = "subscription-validation"
+const subscriptionPolicy = routing.PolicySubscription
 
 // UnknownSubscriptionPolicy describes a version of the policy subscription-validation in an API that is
 // not known to enforce the limits of plans, or returns "". The drafts of v2 leave those to another policy.
@@ -65,7 +66,7 @@ func ChecksSubscriptions(s gateway.RestAPISpec) (everyOperation, everyCall bool)
 		if len(g) == 0 {
 			return false, false
 		}
-		everyCall = everyCall && slices.Contains(g, always)
+		everyCall = everyCall && g.ChecksAll()
 	}
 	return true, everyCall
 }
@@ -78,7 +79,7 @@ const maxPublicOperations = 10
 func PublicOperations(s gateway.RestAPISpec) (names []string) {
 	for _, o := range s.Served() {
 		switch g := subscriptionGuardOf(o); {
-		case slices.Contains(g, always):
+		case g.ChecksAll():
 		case len(g) > 0, o.Path == "/*" && o.Method != http.MethodOptions:
 			// A condition or a catch-all route can let in any call.
 			return nil
@@ -86,15 +87,15 @@ func PublicOperations(s gateway.RestAPISpec) (names []string) {
 			names = append(names, o.Method+" "+o.Path)
 		}
 	}
-	if len(names) == 0 || len(names) == len(s.Operations) || len(names) > maxPublicOperations || len(Bypassed(s)) > 0 {
+	if len(names) == 0 || len(names) == len(s.Operations) || len(names) > maxPublicOperations || slices.ContainsFunc(routing.Within(s).Bypassed(), routing.Detour.AlwaysCounts) {
 		return nil
 	}
 	return names
 }
 
-func subscriptionGuardOf(o gateway.ServedOperation) guard {
+func subscriptionGuardOf(o gateway.ServedOperation) routing.Guard {
 	o.Policies = slices.DeleteFunc(slices.Clone(o.Policies), func(p gateway.Policy) bool { return p.Name != subscriptionPolicy })
-	return guardOf(o)
+	return routing.GuardOf(o)
 }
 
 // gatewayDefault stands for the gateway's default host.

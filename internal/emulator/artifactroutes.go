@@ -137,6 +137,8 @@ func llmOperations(b build) (operations []route) {
 			chain := []step{{name: policyRespond, params: map[string]any{"statusCode": float64(http.StatusNotFound)}}}
 			if allowed(path) {
 				chain = llmChain(policies, method, path)
+			} else if !slices.ContainsFunc(exceptions, func(e llmRoute) bool { return e.Path == path && e.covers(method, path) }) {
+				chain = nil // The exception /** covers /* as text, but only an exception's own route is denied.
 			}
 			operations = append(operations, route{method: method, path: path, chain: chain})
 		}

@@ -18,7 +18,6 @@ package emulator
 
 import (
 	"cmp"
-	"net"
 	"net/http"
 	"regexp"
 	"slices"
@@ -233,15 +232,14 @@ func (r *route) rank() []int {
 // prefix-*, and then *. It is nil if the virtual host does not match.
 func hostRank(vhost, host string) []int {
 	vhost, host = strings.ToLower(vhost), strings.ToLower(host)
-	if name, _, err := net.SplitHostPort(host); err == nil && !strings.Contains(vhost, ":") {
-		host = name
-	}
 	switch {
 	case vhost == defaultHost:
 		return []int{0}
 	case vhost == host:
-		// One with the call's port goes before one for all ports.
-		return []int{3, len(vhost)}
+		return []int{3}
+	case strings.HasPrefix(host, vhost+":"):
+		// The gateway adds the prefix vhost:* for all ports, which is of no use to a *.suffix.
+		return []int{1, len(vhost + ":*")}
 	case len(host) < len(vhost):
 		return nil
 	case strings.HasPrefix(vhost, "*") && strings.HasSuffix(host, vhost[1:]):

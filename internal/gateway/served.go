@@ -18,6 +18,7 @@ package gateway
 
 import (
 	"cmp"
+	"errors"
 	"regexp/syntax"
 	"slices"
 	"strings"
@@ -90,12 +91,26 @@ func canonicalHeaders(headers []HeaderMatch) []HeaderMatch {
 	return slices.Compact(all)
 }
 
+// SyntaxError says why the router cannot compile a match's expression, or returns "". It quotes nothing of the
+// expression, which may compare a credential.
+func (h HeaderMatch) SyntaxError() string {
+	if h.Type != MatchExpression || strings.Contains(h.Value, "{{") {
+		return ""
+	}
+	// Go has the syntax of Envoy's RE2, except for \C.
+	_, err := syntax.Parse(strings.ReplaceAll(h.Value, `\C`, `\d`), syntax.Perl)
+	if e, ok := errors.AsType[*syntax.Error](err); ok {
+		return e.Code.String()
+	}
+	return ""
+}
+
 // canonicalExpression drops the anchors, because the router matches the whole value anyway. An
 // expression that only one text matches is an exact match.
 func canonicalExpression(expression string) (matchType, value string) {
 	re, err := syntax.Parse(expression, syntax.Perl)
 	if err != nil {
-		return MatchExpression, expression
+		return MatchExpression, expression // SyntaxError reports it.
 	}
 	if re.Op == syntax.OpConcat {
 		if re.Sub[0].Op == syntax.OpBeginText {
@@ -155,19 +170,21 @@ func (p LLMPolicies) served(access AccessControl) (all []ServedOperation) {
 	// A policy's path is an operation of its own, unless access to the path is denied.
 	for _, policy := range policies {
 		for _, on := range policy.Paths {
-			methods := slices.DeleteFunc(slices.Clone(on.methods()), func(method string) bool { return !allowed(method, on.Path) })
+			methods := slices.DeleteFunc(slices.Clone(on.AllMethods()), func(method string) bool { return !allowed(method, on.Path) })
 			paths = append(paths, LLMRoute{Path: on.Path, Methods: methods})
 		}
 	}
 	seen := map[[2]string]bool{}
-	for _, r := range paths {
-		for _, method := range r.methods() {
+	for i, r := range paths {
+		for _, method := range r.AllMethods() {
 			if key := [2]string{method, r.Path}; !seen[key] {
 				seen[key] = true
-				all = append(all, ServedOperation{
-					Method: method, Path: r.Path, Denied: !allowed(method, r.Path),
-					Policies: slices.Concat(p.GlobalPolicies, covering(policies, method, r.Path)),
-				})
+				o := ServedOperation{Method: method, Path: r.Path, Denied: allowAll && i < len(access.Exceptions), Policies: p.GlobalPolicies}
+				// The exception /** covers /* as text. That does not deny the route, but takes its paths' policies away.
+				if o.Denied || allowed(method, r.Path) {
+					o.Policies = slices.Concat(p.GlobalPolicies, covering(policies, method, r.Path))
+				}
+				all = append(all, o)
 			}
 		}
 	}
@@ -178,7 +195,7 @@ func (p LLMPolicies) served(access AccessControl) (all []ServedOperation) {
 func covering(policies []PathPolicy, method, path string) (found []Policy) {
 	for _, p := range policies {
 		if slices.ContainsFunc(p.Paths, func(on PolicyPath) bool {
-			return on.covers(method, path) || on.Path == "/*" && slices.Contains(on.methods(), method)
+			return on.covers(method, path) || on.Path == "/*" && slices.Contains(on.AllMethods(), method)
 		}) {
 			found = append(found, Policy{Name: p.Name, Version: p.Version, ExecutionCondition: p.ExecutionCondition})
 		}
@@ -186,7 +203,8 @@ func covering(policies []PathPolicy, method, path string) (found []Policy) {
 	return found
 }
 
-func (r LLMRoute) methods() []string {
+// AllMethods returns the methods, with those that * stands for.
+func (r LLMRoute) AllMethods() []string {
 	if slices.Contains(r.Methods, "*") {
 		return []string{"GET", "POST", "PUT", "PATCH", "DELETE", "OPTIONS"}
 	}
@@ -196,5 +214,5 @@ func (r LLMRoute) methods() []string {
 // covers matches as the gateway does: the text before a path's last * is a prefix.
 func (r LLMRoute) covers(method, path string) bool {
 	star := strings.LastIndex(r.Path, "*")
-	return slices.Contains(r.methods(), method) && (r.Path == path || star >= 0 && strings.HasPrefix(path, r.Path[:star]))
+	return slices.Contains(r.AllMethods(), method) && (r.Path == path || star >= 0 && strings.HasPrefix(path, r.Path[:star]))
 }

@@ -17,27 +17,54 @@ limitations under the License.
 package routing
 
 import (
-	"net"
+	"net/url"
 	"strings"
 )
 
+// anyHost is the gateway's default host, unless its operator has configured another.
+const anyHost = "*"
+
+// IsPlainHost reports whether a host is text, with at most one star at its start or end.
+func IsPlainHost(host string) bool {
+	text, isSuffix := strings.CutPrefix(host, "*")
+	if !isSuffix {
+		text = strings.TrimSuffix(host, "*")
+	}
+	return !strings.Contains(text, "*")
+}
+
+// HostOf returns the header Host that clients send for a URL. They leave out the scheme's own port.
+func HostOf(u *url.URL) string {
+	port := ":80"
+	if u.Scheme == "https" {
+		port = ":443"
+	}
+	return strings.TrimSuffix(strings.ToLower(u.Host), port)
+}
+
 // HostFit is greater for the virtual host that Envoy prefers, and 0 for one that does not match.
 func HostFit(vhost, host string) int {
+	if strings.Contains(vhost, ":") {
+		return domainFit(vhost, host)
+	}
+	// The gateway adds a domain for all ports. Envoy knows only one star, so *.example.org:* matches nothing.
+	return max(domainFit(vhost, host), domainFit(vhost+":*", host))
+}
+
+// domainFit follows findVirtualHost in https://github.com/envoyproxy/envoy/blob/main/source/common/router/config_impl.cc.
+func domainFit(domain, host string) int {
 	const prefix, suffix, exact = 1 << 10, 2 << 10, 3 << 10
-	if vhost == host {
-		return exact + 1 // A virtual host with the call's port goes before one for all ports.
-	}
-	if name, _, err := net.SplitHostPort(host); err == nil && !strings.Contains(vhost, ":") {
-		host = name
-	}
-	before, after, wild := strings.Cut(vhost, "*")
 	switch {
-	case vhost == host:
+	case domain == anyHost:
+		return 1
+	case domain == host:
 		return exact
-	case !wild || len(host) < len(vhost) || !strings.HasPrefix(host, before) || !strings.HasSuffix(host, after):
+	case len(host) < len(domain):
 		return 0
-	case before == "" && after != "":
-		return suffix + len(after)
+	case strings.HasPrefix(domain, "*") && strings.HasSuffix(host, domain[1:]):
+		return suffix + len(domain)
+	case strings.HasSuffix(domain, "*") && strings.HasPrefix(host, domain[:len(domain)-1]):
+		return prefix + len(domain)
 	}
-	return prefix + len(before)
+	return 0
 }

@@ -14,9 +14,12 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package routing finds artifacts that share a route. It does no I/O.
+// Package routing is the model of a gateway's router. It does no I/O.
 //
-// This file has the rule, which the provider, diff and doctor all use. A Table applies it to one
+// ReadPath has the grammar of paths, and a Router says which route gets a call. SpecRoutes asks whether the
+// policies of one spec meet their calls, and Opened and Handovers ask whom a change lets in.
+//
+// This file has the rule for shared routes, which the provider, diff and doctor all use. A Table applies it to one
 // gateway while the provider reads and writes there.
 package routing
 

@@ -114,18 +114,16 @@ func alteredURLs(spec gateway.AnySpec) (notes []Note) {
 }
 
 func ignoredHost(spec gateway.AnySpec) (notes []Note) {
-	hasPolicy := slices.ContainsFunc(spec.Served(), func(o gateway.ServedOperation) bool {
-		return slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == "host-rewrite" })
-	})
+	setsHost := slices.ContainsFunc(spec.Served(), func(o gateway.ServedOperation) bool { return hasPolicy(o.Policies, "host-rewrite") })
 	alwaysRewrites := kindOf(spec) == gateway.KindMCP || kindOf(spec) == gateway.KindLLMProvider
 	for _, b := range backendsOf(spec) {
 		switch {
-		case alwaysRewrites && (hasPolicy || b.HostRewrite == "manual"):
+		case alwaysRewrites && (setsHost || b.HostRewrite == "manual"):
 			notes = append(notes, Note{
 				Effect:     "always gets the host of its URL as Host, because gateway 1.2.0 ignores hostRewrite and the policy host-rewrite for this kind",
 				Correction: "remove them, and put the host that the backend expects into the URL",
 			}.at(b.field))
-		case hasPolicy && cmp.Or(b.HostRewrite, "auto") == "auto":
+		case setsHost && cmp.Or(b.HostRewrite, "auto") == "auto":
 			notes = append(notes, Note{
 				Effect:     "is not manual, so the router replaces the Host that the policy host-rewrite has set",
 				Correction: "set hostRewrite: manual",

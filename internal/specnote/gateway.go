@@ -106,7 +106,7 @@ func takenHost(g Gateway, out ByArtifact) {
 	if err != nil || u.Host == "" {
 		return
 	}
-	fits := func(host string) bool { return host != "*" && routing.HostFit(host, strings.ToLower(u.Host)) > 0 }
+	fits := func(host string) bool { return host != "*" && routing.HostFit(host, routing.HostOf(u)) > 0 }
 	// A proxy calls its providers under the router's own address.
 	behindProxy := map[routing.ID]bool{}
 	for _, spec := range g.Specs {

@@ -30,10 +30,12 @@ import (
 type Note struct {
 	// Field is the subject of the sentence that Effect completes.
 	Field, Effect, Correction string
-	// Circumstantial is true if the cause lies outside the spec.
+	// Circumstantial is true if the cause lies outside the spec, or the spec is most likely correct.
 	Circumstantial bool
-	// Lacks names the field whose absence causes the note, if any.
+	// Lacks names the field whose absence or unknown value may cause the note, if any.
 	Lacks string
+	// OnSubscriptions is true for a note that doctor grades by itself, because it knows who has subscribed.
+	OnSubscriptions bool
 }
 
 // String is empty for the zero Note.
@@ -52,7 +54,8 @@ func (n Note) at(field string) Note {
 
 // checks need nothing but the spec. Those about access come first.
 var checks = []func(gateway.AnySpec) []Note{
-	misreadPaths, evadableBudget, shadowedByJWKS, unfinishedBackend, alteredURLs, ignoredHost, idleBeforeTimeout,
+	invalidExpressions, openToAnybody, uncheckedSubscriptions, wideMutualTLS, misreadBases, misleadingRoutes, misreadHosts,
+	evadableBudget, shadowedByJWKS, unfinishedBackend, alteredURLs, ignoredHost, idleBeforeTimeout,
 }
 
 // Of returns the notes on a spec. An undeployed spec has none.

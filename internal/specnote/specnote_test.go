@@ -43,6 +43,8 @@ var (
 	proxy    = specOf[gateway.LLMProxySpec]
 )
 
+const guarded = "globalPolicies: [{name: api-key-auth}], "
+
 func calling(address string) gateway.AnySpec {
 	return api(`upstream: {main: {url: '` + address + `'}}`)
 }
@@ -78,10 +80,10 @@ func TestOf(t *testing.T) {
 		"CallersHost":      {api(`upstream: {main: {hostRewrite: manual}}`), ""},
 		"OrdinaryPaths":    {api(`operations: [{path: "/{id}"}, {path: /a/*}, {path: '/{{ env "A" }}/*'}, {path: "/${A}/*"}]`), ""},
 		"ManyPaths":        {api(`operations: [{path: "/{a}/*"}, {path: "/b/{a}/*"}, {path: "/c/{a}/*"}]`), "the path /{a}/* (and 2 more) has"},
-		"DeniedPath":       {provider(`accessControl: {exceptions: [{path: "/{a}/*", methods: ["*"]}]}`), "the path /{a}/* has"},
-		"Budget":           {proxy(`globalPolicies: [{name: token-based-ratelimit}]`), "Accept-Encoding"},
-		"DefaultIdle":      {provider(`resilience: {timeout: 5m}`), ""},
-		"Stream":           {provider(`resilience: {timeout: 0s}`), ""},
+		"DeniedPath":       {provider(guarded + `accessControl: {exceptions: [{path: "/{a}/*", methods: ["*"]}]}`), "the path /{a}/* has"},
+		"Budget":           {proxy(`globalPolicies: [{name: api-key-auth}, {name: token-based-ratelimit}]`), "Accept-Encoding"},
+		"DefaultIdle":      {provider(guarded + `resilience: {timeout: 5m}`), ""},
+		"Stream":           {provider(guarded + `resilience: {timeout: 0s}`), ""},
 		"ChosenIdle":       {api(`resilience: {idleTimeout: 1s}, operations: [{resilience: {timeout: 1h}}]`), ""},
 		"IdleOfOperation":  {api(`resilience: {timeout: 1h}, operations: [{resilience: {idleTimeout: 1h}}]`), ""},
 		"OperationTimeout": {api(`operations: [{}, {resilience: {timeout: 1h}}]`), "operations[1].resilience.timeout"},
@@ -92,28 +94,29 @@ func TestOf(t *testing.T) {
 }
 
 func TestBesideAnother(t *testing.T) {
-	const behind = `provider: {id: SECRET}`
+	const behind = guarded + `provider: {id: SECRET}`
 	pooled := api(`upstream: {main: {ref: a}}, upstreamDefinitions: [{name: a, upstreams: [{url: "http://b:443"}]}]`)
 	for name, tc := range map[string]struct {
 		spec, other gateway.AnySpec
 		want        string
 	}{
-		"DefaultPorts":      {calling("https://b"), calling("http://b"), ""},
-		"ThroughDefinition": {calling("https://b"), pooled, "without TLS"},
-		"SandboxCluster":    {calling("https://b:1"), api(`upstream: {sandbox: {url: "http://b:1"}}`), ""},
-		"UndeployedRival":   {calling("https://b:1"), api(`deploymentState: undeployed, upstream: {main: {url: "http://b:1"}}`), ""},
-		"WildcardHost":      {provider(`vhost: "*.Example.org"`), api(`vhosts: {main: "*"}`), "vhost covers"},
-		"SandboxHost":       {api(``), api(`upstream: {sandbox: {}}, vhosts: {sandbox: api.example.org}`), "names no host"},
-		"DefaultHost":       {api(``), api(`vhosts: {main: api.example.org, sandbox: "sandbox-*"}`), ""},
-		"OtherHost":         {api(``), api(`vhosts: {main: b.example.org}`), ""},
-		"AllNameTheHost":    {provider(`vhost: api.example.org`), api(`vhosts: {main: api.example.org}`), ""},
-		"InnerProvider":     {proxy(behind + `, vhost: api.example.org`), provider(``), ""},
-		"UnlimitedProvider": {proxy(behind), provider(`resilience: {timeout: 0s}`), "does not inherit"},
-		"QuickProvider":     {proxy(behind), provider(`resilience: {timeout: 60s, idleTimeout: 1h}`), ""},
-		"ChosenTimeout":     {proxy(behind + `, resilience: {timeout: 5s}`), provider(`resilience: {timeout: 1h, idleTimeout: 1h}`), ""},
-		"IdleOfProxy":       {proxy(behind + `, resilience: {timeout: 0s}`), provider(`resilience: {timeout: 1h, idleTimeout: 1h}`), "does not inherit"},
-		"Restart":           {pooled, provider(``), AfterRestart},
-		"NewerGateway":      {pooled, agent(``), ""},
+		"DefaultPorts":        {calling("https://b"), calling("http://b"), ""},
+		"ThroughDefinition":   {calling("https://b"), pooled, "without TLS"},
+		"SandboxCluster":      {calling("https://b:1"), api(`upstream: {sandbox: {url: "http://b:1"}}`), ""},
+		"UndeployedRival":     {calling("https://b:1"), api(`deploymentState: undeployed, upstream: {main: {url: "http://b:1"}}`), ""},
+		"WildcardHost":        {provider(guarded + `vhost: "*.example.org:8443"`), api(`vhosts: {main: "*"}`), "vhost covers"},
+		"SandboxHost":         {api(``), api(`upstream: {sandbox: {}}, vhosts: {sandbox: api.example.org}`), "names no host"},
+		"DefaultHost":         {api(``), api(`vhosts: {main: api.example.org, sandbox: "sandbox-*"}`), ""},
+		"WildcardWithoutPort": {api(``), api(`vhosts: {main: "*.example.org"}`), ""},
+		"OtherHost":           {api(``), api(`vhosts: {main: b.example.org}`), ""},
+		"AllNameTheHost":      {provider(guarded + `vhost: api.example.org`), api(`vhosts: {main: api.example.org}`), ""},
+		"InnerProvider":       {proxy(behind + `, vhost: api.example.org`), provider(guarded), ""},
+		"UnlimitedProvider":   {proxy(behind), provider(guarded + `resilience: {timeout: 0s}`), "does not inherit"},
+		"QuickProvider":       {proxy(behind), provider(guarded + `resilience: {timeout: 60s, idleTimeout: 1h}`), ""},
+		"ChosenTimeout":       {proxy(behind + `, resilience: {timeout: 5s}`), provider(guarded + `resilience: {timeout: 1h, idleTimeout: 1h}`), ""},
+		"IdleOfProxy":         {proxy(behind + `, resilience: {timeout: 0s}`), provider(guarded + `resilience: {timeout: 1h, idleTimeout: 1h}`), "does not inherit"},
+		"Restart":             {pooled, provider(guarded), AfterRestart},
+		"NewerGateway":        {pooled, agent(``), ""},
 	} {
 		id := routing.ID{Kind: kindOf(tc.spec), Handle: "own"}
 		g := Gateway{InvocationURL: "https://API.example.org:8443/v1", Specs: map[routing.ID]gateway.AnySpec{id: tc.spec, {Kind: kindOf(tc.other), Handle: "SECRET"}: tc.other}}

@@ -44,8 +44,8 @@ limitations under the License.
 // hack/tools/xds, and decide from them whether a call would pass, and with which
 // upstream, Host, timeouts and credential.
 // They run no Envoy and no policy, and need a gateway
-// that nobody else writes to. One of them holds the provider's comparison of
-// routes, and the emulator, to those snapshots; RAPID_SEED selects its cases.
+// that nobody else writes to. Two of them hold the provider's model of the
+// routes, and the emulator, to those snapshots; RAPID_SEED selects their cases.
 //
 // GATEWAY_OPENAPI names a copy of the gateway's management-openapi.yaml. With it,
 // TestOpenAPI compares the responses of the emulated 2026.10.0 with that file.

@@ -123,7 +123,7 @@ func runOnEmulator(t *testing.T, o emulator.Options, l emulator.Listen) {
 		{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
 	}
 	o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
-	o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}, "mtls-auth": {"v1"}, "host-rewrite": {"v1"}}
+	o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}, "mtls-auth": {"v1"}, "host-rewrite": {"v1"}, "cors": {"v1"}}
 	s, err := emulator.New(o).Serve(t.Context(), l)
 	if err != nil {
 		t.Fatal(err)

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"fmt"
 	"net/http"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -59,19 +60,27 @@ func backendChecks() []check {
 
 const invocationHost = "conformance.example.com"
 
-// wantNote wants one note with a text on an object at the gateway, or none if the text is empty.
-func (r routed) wantNote(t *testing.T, handle, text string) {
+func (g *gatewayUnderTest) specs(t *testing.T) map[routing.ID]gateway.AnySpec {
 	t.Helper()
-	g, client := specnote.Gateway{Specs: map[routing.ID]gateway.AnySpec{}, InvocationURL: "https://" + invocationHost}, r.g.typed(t, r.g.admin)
+	specs, client := map[routing.ID]gateway.AnySpec{}, g.typed(t, g.admin)
 	for _, kind := range []gateway.Kind{gateway.KindRestAPI, gateway.KindMCP, gateway.KindLLMProvider, gateway.KindLLMProxy} {
 		listed, err := client.ListArtifacts(t.Context(), kind)
 		succeeded(t, err)
 		for _, a := range listed {
-			g.Specs[routing.IDOf(a.Routed())] = a.Spec
+			specs[routing.IDOf(a.Routed())] = a.Spec
 		}
 	}
+	return specs
+}
+
+// wantNote wants one note with a text on an object at the gateway, or none if the text is empty.
+func (r routed) wantNote(t *testing.T, handle, text string) {
+	t.Helper()
+	g := specnote.Gateway{Specs: r.g.specs(t), InvocationURL: "https://" + invocationHost}
 	id := routing.ID{Kind: gateway.Kind(r.kind), Handle: handle}
-	if got := append(g.Notes()[id], celnote.Notes(g.Specs[id])...); len(got) != min(len(text), 1) || !strings.Contains(fmt.Sprint(got), text) {
+	// These checks call LLM providers and proxies without a key, on purpose.
+	notes := slices.DeleteFunc(g.Notes()[id], func(n specnote.Note) bool { return strings.HasPrefix(n.Field, "anybody") })
+	if got := append(notes, celnote.Notes(g.Specs[id])...); len(got) != min(len(text), 1) || !strings.Contains(fmt.Sprint(got), text) {
 		t.Errorf("want the note %q, got %q", text, got)
 	}
 }
@@ -124,6 +133,10 @@ func checkMisreadPaths(t *testing.T, g *gatewayUnderTest) {
 	r := g.routed(t, "RestApi")
 	for _, tc := range []struct{ matchType, misread, corrected, note string }{
 		{"Exact", "/tenants/{id}/admin/*", "/tenants/{id}/admin/{a}", "literal text"},
+		{"Exact", "/tenants/**", "/tenants/*", "write /tenants/*"},
+		{"Exact", "/tenants*", "/tenants/*", "write /tenants/*"},
+		{"Exact", "/tenants/{rest+}", "/tenants/*", "write /tenants/*"},
+		{"Exact", "/tenants/*/admin/users", "/tenants/{name}/admin/users", "write /tenants/{name}/admin/users"},
 		{"PathPrefix", "/tenants", "/tenants/*", "PathPrefix"},
 	} {
 		protecting := func(path string) func(obj) {
@@ -138,7 +151,7 @@ func checkMisreadPaths(t *testing.T, g *gatewayUnderTest) {
 		r.wantNote(t, handle, tc.note)
 		r.put(t, handle, protecting(tc.corrected))
 		g.wantCall(t, tc.corrected, http.StatusUnauthorized, c)
-		r.wantNote(t, handle, "")
+		r.wantNote(t, handle, "lies below") // checkBelowWeaker goes on from here.
 	}
 }
 

@@ -149,7 +149,7 @@ func forEachKind(check routedCheck) func(*testing.T, *gatewayUnderTest) {
 }
 
 func routerChecks() []check {
-	checks := slices.Concat(routeChecks(), twinChecks(), guardChecks(), tokenChecks(), routedKeyChecks(), shortLivedKeyChecks(), credentialChecks(), sizeChecks(), queueChecks(), imageChecks(), backendChecks())
+	checks := slices.Concat(routeChecks(), twinChecks(), guardChecks(), tokenChecks(), routedKeyChecks(), shortLivedKeyChecks(), credentialChecks(), sizeChecks(), queueChecks(), imageChecks(), backendChecks(), modelChecks())
 	for i := range checks {
 		checks[i].router, checks[i].since120 = true, true
 	}

@@ -90,16 +90,15 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 
 func seconds(n float64) time.Duration { return time.Duration(n * float64(time.Second)) }
 
-// route chooses the virtual host with the longest domain that matches, and then its first route
+// route chooses the virtual host with the domain that matches best, and then its first route
 // that matches. Envoy ignores the case of a host, and tries no second one.
 func (s *Snapshots) route(c emulator.Call) (envoyRoute, bool) {
 	var routes []envoyRoute
-	longest := 0
+	var best []int
 	for _, h := range s.Hosts {
 		for _, domain := range h.Domains {
-			pattern := matcher{Regex: "(?i)" + strings.ReplaceAll(regexp.QuoteMeta(domain), `\*`, ".+")}
-			if len(domain) > longest && pattern.matches(cmp.Or(c.Host, "localhost")) {
-				routes, longest = h.Routes, len(domain)
+			if rank := domainRank(strings.ToLower(domain), strings.ToLower(cmp.Or(c.Host, "localhost"))); slices.Compare(rank, best) > 0 {
+				routes, best = h.Routes, rank
 			}
 		}
 	}
@@ -117,6 +116,21 @@ func (s *Snapshots) route(c emulator.Call) (envoyRoute, bool) {
 		}
 	}
 	return envoyRoute{}, false
+}
+
+// domainRank is nil if a domain does not match. Envoy takes only one star for a wildcard, and tries the host
+// itself, then the longest *.suffix, and then the longest prefix-*.
+func domainRank(domain, host string) []int {
+	kind, pattern := 2, regexp.QuoteMeta(domain)
+	if rest, ok := strings.CutPrefix(pattern, `\*`); ok && rest != "" {
+		kind, pattern = 1, ".+"+rest
+	} else if rest, ok := strings.CutSuffix(pattern, `\*`); ok {
+		kind, pattern = 0, rest+".+"
+	}
+	if !(matcher{Regex: pattern}).matches(host) {
+		return nil
+	}
+	return []int{kind, len(domain)}
 }
 
 // patterns keeps the compiled expressions, because each call tries hundreds of routes.

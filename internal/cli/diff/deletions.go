@@ -236,6 +236,9 @@ func (d *deletions) hide(ctx context.Context, it *item) error {
 		d.gone.add(it.collection(key.Parent.Kind)+"/"+url.PathEscape(key.Parent.Handle)+"/api-keys", it.handle)
 		return nil
 	}
+	if kind.IsRouted() {
+		it.site.readSpecs(ctx, it.connection.Client)
+	}
 	d.gone.add(it.collection(kind), it.handle)
 	if kind == gateway.KindRestAPI {
 		listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})

@@ -55,7 +55,7 @@ func (p *preview) expect(ctx context.Context, it *item) error {
 			it.frees = append(it.frees, nameOfArtifact(*a.Before))
 		}
 		if it.Opens = len(a.Opened) > 0; it.Opens {
-			it.note("OPEN TO EVERYBODY: after this update, some or all calls of these operations need no token or key: " + firstOf(a.Opened))
+			it.note(openToEverybody + "after this update, some or all calls of these operations need no token or key: " + firstOf(a.Opened))
 			if it.sameManifest {
 				// The outcome stays, because the policy may also be from a kubectl edit that the apply undoes.
 				it.note("the manifest is unchanged, and diff runs no admission webhook; if a webhook adds the policy, pipe kubectl apply --dry-run=server -o yaml to diff -f -")

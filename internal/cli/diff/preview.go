@@ -180,16 +180,16 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	deletions.finish()
 	p.warnOfGuesses()
 
-	results := make([]Result, 0, len(p.items))
-	for _, it := range deletions.pruned {
-		results = append(results, it.Result)
-	}
 	for _, it := range p.items {
 		p.noteResumption(it)
 		it.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
 	}
 	// Only now, because the check above takes any note for a reason why the provider would do nothing.
-	p.noteSpecs(ctx)
+	p.noteSpecs(ctx, deletions.pruned)
+	results := make([]Result, 0, len(p.items))
+	for _, it := range deletions.pruned {
+		results = append(results, it.Result)
+	}
 	for _, it := range p.items {
 		if it.indirect {
 			it.note(cmp.Or(it.cause, "it is not in the files, but reads a Secret or ConfigMap that they change"))

@@ -50,10 +50,10 @@ var prunable = strings.Split(`{kind: Secret, apiVersion: v1, metadata: {name: va
 {kind: RestApi, metadata: {name: watched}, spec: {managementPolicies: [Observe, Create], `+apiSpec("watched", "")+`}}
 {kind: Subscription, metadata: {name: shop}, spec: {forProvider: {apiIdRef: {name: books}, applicationId: shop, subscriptionPlanIdRef: {name: gold}, subscriptionTokenSecretRef: {name: values}}}}
 {kind: ApiKey, metadata: {name: partner}, spec: {writeConnectionSecretToRef: {name: partner}, forProvider: {parent: {kind: RestApi, idRef: {name: books}}}}}
-{kind: Mcp, metadata: {name: tools}, spec: {forProvider: {displayName: Tools, version: v1, context: /tools, upstream: {url: "https://t.example.org", auth: {header: A, valueManagedSecretRef: {name: shared}}}}}}
+{kind: Mcp, metadata: {name: tools}, spec: {forProvider: {displayName: Tools, version: v1, context: /tools, policies: [{name: jwt-auth, version: v1}], upstream: {url: "https://t.example.org", auth: {header: A, valueManagedSecretRef: {name: shared}}}}}}
 {kind: LlmProviderTemplate, metadata: {name: acme}, spec: {forProvider: {displayName: Acme}}}
-{kind: LlmProvider, metadata: {name: vendor}, spec: {forProvider: {displayName: Vendor, version: v1.0, context: /vendor, templateRef: {name: acme}, accessControl: {mode: allow_all}, upstream: {url: "https://v.example.org"}}}}
-{kind: LlmProxy, metadata: {name: chat}, spec: {forProvider: {displayName: Chat, version: v1.0, context: /chat, provider: {id: vendor}}}}`, "\n")
+{kind: LlmProvider, metadata: {name: vendor}, spec: {forProvider: {displayName: Vendor, version: v1.0, context: /vendor, globalPolicies: [{name: jwt-auth, version: v1}], templateRef: {name: acme}, accessControl: {mode: allow_all}, upstream: {url: "https://v.example.org"}}}}
+{kind: LlmProxy, metadata: {name: chat}, spec: {forProvider: {displayName: Chat, version: v1.0, context: /chat, globalPolicies: [{name: jwt-auth, version: v1}], provider: {id: vendor}}}}`, "\n")
 
 func documents(lines []string) (all string) {
 	for _, line := range lines {

@@ -62,7 +62,8 @@ func TestLiterals(t *testing.T) {
 // contract: G2
 func TestOnlyTheManifestsLiteralsAreShown(t *testing.T) {
 	api := func(origin, value string) string {
-		return resourceYAML("RestApi", "a", "", apiSpec("a", fmt.Sprintf(", policies: [{name: cors, version: v1, params: {allowedOrigins: [%q], headers: [{name: X-Api-Key, value: %s}]}}]", origin, value)))
+		spec := apiSpec("a", fmt.Sprintf(", policies: [{name: cors, version: v1, params: {allowedOrigins: [%q], headers: [{name: X-Api-Key, value: %s}]}}]", origin, value))
+		return resourceYAML("RestApi", "a", "", strings.Replace(spec, "GET", "OPTIONS", 1))
 	}
 	w := newWorld(t, emulator.Legacy)
 	w.apply(api("https://shop.example", "hunter"))

@@ -50,6 +50,8 @@ type site struct {
 	secrets, newSecrets map[string]bool
 	// policies has the policies that objects at the gateway use.
 	policies map[policy]bool
+	// specsBefore are the artifacts as the gateway has them now.
+	specsBefore map[routing.ID]gateway.AnySpec
 	// routes are the artifacts after the writes and deletions that are predicted so far.
 	routes map[routing.ID]gateway.Routed
 }

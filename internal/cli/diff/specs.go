@@ -18,9 +18,11 @@ package diff
 
 import (
 	"context"
+	"maps"
 	"slices"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -30,15 +32,16 @@ import (
 )
 
 // noteSpecs adds the notes on each artifact, as it and its gateway would be after all writes.
-func (p *preview) noteSpecs(ctx context.Context) {
+func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 	// The provider configs of one gateway can differ in their invocationURL.
 	type view struct {
 		site          *site
 		invocationURL string
 	}
 	views := map[view][]*item{}
-	for _, it := range p.items {
-		if _, ok := it.servedAs(); ok {
+	for _, it := range slices.Concat(pruned, p.items) {
+		it.noteTemplate()
+		if _, ok := it.servedAs(); ok && (!it.Pruned || it.Action == Delete) {
 			v := view{it.site, it.connection.InvocationURL()}
 			views[v] = append(views[v], it)
 		}
@@ -50,9 +53,11 @@ func (p *preview) noteSpecs(ctx context.Context) {
 			Specs: p.specsAfter(ctx, v.site, at.Client), InvocationURL: v.invocationURL,
 			OtherVersion: noAgents == nil || at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
 		}
+		p.noteHandovers(v.site, items, g)
 		notes := g.Notes()
 		for _, it := range items {
-			if id, _ := it.servedAs(); g.Specs[id] != nil {
+			if id, _ := it.servedAs(); g.Specs[id] != nil && !it.Pruned {
+				it.noteBypasses(v.site.specsBefore[id], g.Specs[id])
 				it.noteSpec(g.Specs[id], slices.DeleteFunc(slices.Clone(notes[id]), func(n specnote.Note) bool { return p.restsOnUnknown(it, n) }))
 			}
 		}
@@ -62,8 +67,12 @@ func (p *preview) noteSpecs(ctx context.Context) {
 // restsOnUnknown reports whether a note may be about a field that makeUpValues has left out.
 func (p *preview) restsOnUnknown(it *item, n specnote.Note) bool {
 	return n.Lacks != "" && slices.ContainsFunc(p.items, func(cause *item) bool {
-		return (cause == it || n.Circumstantial) && slices.ContainsFunc(cause.unknowns.paths, func(path string) bool { return strings.Contains(path, "."+n.Lacks) })
+		return (cause == it || n.Circumstantial) && cause.hasUnknown(n.Lacks)
 	})
+}
+
+func (it *item) hasUnknown(field string) bool {
+	return slices.ContainsFunc(it.unknowns.paths, func(path string) bool { return strings.Contains(path, "."+field) })
 }
 
 // servedAs returns the artifact that an item writes or leaves as it is. A refused spec has none.
@@ -75,7 +84,7 @@ func (it *item) servedAs() (routing.ID, bool) {
 	return id, id.Kind.IsRouted() && id.Handle != "" && it.Action != Refused && it.Action != Conflict
 }
 
-func (p *preview) specsAfter(ctx context.Context, s *site, at *gateway.Client) map[routing.ID]gateway.AnySpec {
+func listSpecs(ctx context.Context, at *gateway.Client) map[routing.ID]gateway.AnySpec {
 	specs := map[routing.ID]gateway.AnySpec{}
 	for _, kind := range gateway.RoutedKinds() {
 		// The snapshot has these lists, without the pruned objects, and readRoutes has reported any failure.
@@ -83,6 +92,21 @@ func (p *preview) specsAfter(ctx context.Context, s *site, at *gateway.Client) m
 		for _, a := range listed {
 			specs[routing.ID{Kind: kind, Handle: a.Metadata.Name}] = a.Spec
 		}
+	}
+	return specs
+}
+
+// readSpecs must be called before the snapshot hides a pruned artifact.
+func (s *site) readSpecs(ctx context.Context, at *gateway.Client) {
+	if s.specsBefore == nil {
+		s.specsBefore = listSpecs(ctx, at)
+	}
+}
+
+func (p *preview) specsAfter(ctx context.Context, s *site, at *gateway.Client) map[routing.ID]gateway.AnySpec {
+	specs := listSpecs(ctx, at)
+	if s.specsBefore == nil {
+		s.specsBefore = maps.Clone(specs) // Nothing is pruned.
 	}
 	for _, it := range p.items {
 		if a := it.routes(); a != nil && it.site == s {
@@ -93,14 +117,21 @@ func (p *preview) specsAfter(ctx context.Context, s *site, at *gateway.Client) m
 }
 
 func (it *item) noteSpec(spec gateway.AnySpec, notes []specnote.Note) {
-	if bypassed := convert.Bypassed(spec); len(bypassed) > 0 {
-		it.Opens = true
-		it.note("OPEN TO EVERYBODY: calls of these protected operations take a wider route, which lets them in without a token or key: " + firstOf(bypassed))
-	}
 	for _, n := range slices.Concat(notes, celnote.Notes(spec)) {
 		// A correct spec would otherwise appear in the review of every other change.
 		if !n.Circumstantial || it.routes() != nil {
 			it.note(n.String())
 		}
+	}
+}
+
+func (it *item) noteTemplate() {
+	t, ok := it.mg.(*v1alpha1.LlmProviderTemplate)
+	if !ok || it.Pruned || isPaused(t) {
+		return
+	}
+	// The controller has reported any error.
+	if body, err := convert.LLMProviderTemplate(it.handle, t.Spec.ForProvider, ""); err == nil {
+		it.Notes = append(it.Notes, specnote.Texts(specnote.OfTemplate(body.Spec))...)
 	}
 }

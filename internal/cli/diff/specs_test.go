@@ -134,8 +134,8 @@ func TestUnknownValueGetsNoNote(t *testing.T) {
 	results := newWorld(t, emulator.Legacy).predict(documents([]string{
 		artifactLine("RestApi", "api", `upstream: {main: {url: "http://${HOST}/v1/", hostRewrite: "${REWRITE}"}}, operations: [{method: GET, path: "/${BASE}/*"}], `+
 			`policies: [{name: host-rewrite, version: v1, executionCondition: "${WHEN}"}], resilience: {timeout: 1h, idleTimeout: "${IDLE}"}`),
-		artifactLine("LlmProvider", "vendor", `template: openai, upstream: {url: "${URL}/"}, accessControl: {mode: allow_all}, resilience: {timeout: 2m}`),
-		artifactLine("LlmProxy", "chat", `provider: {idRef: {name: vendor}}, resilience: {timeout: "${TIMEOUT}"}`),
+		artifactLine("LlmProvider", "vendor", `globalPolicies: [{name: jwt-auth, version: v1}], template: openai, upstream: {url: "${URL}/"}, accessControl: {mode: allow_all}, resilience: {timeout: 2m}`),
+		artifactLine("LlmProxy", "chat", `globalPolicies: [{name: jwt-auth, version: v1}], provider: {idRef: {name: vendor}}, resilience: {timeout: "${TIMEOUT}"}`),
 	}))
 	// The slash is wrong whatever the host.
 	for name, want := range map[string]string{"RestApi/api": "two slashes", "LlmProvider/vendor": "", "LlmProxy/chat": ""} {

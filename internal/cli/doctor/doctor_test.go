@@ -140,13 +140,14 @@ func TestStartup(t *testing.T) {
 		"upstream": fields{"url": "http://tools.example.com", "auth": fields{"type": "api-key", "header": "Authorization", "value": "SECRET"}},
 	}})
 	_, lines := f.check(0, "--skip", "contexts")
-	f.want(lines, "specs note chat", "startup not checked tools")
+	f.want(lines, "specs note built-in spare vendor", "specs note chat", "specs note tools", "specs note chat", "startup not checked tools")
 
 	for _, path := range []string{"/secrets/gone", "/llm-provider-templates/acme", "/llm-provider-templates/openai", "/llm-providers/spare"} {
 		f.do(http.MethodDelete, path, nil)
 	}
 	_, lines = f.check(1, "--skip", "contexts")
-	if f.want(lines, "startup error uses-gone", "startup error vendor built-in", "startup error chat", "specs note chat", "startup not checked tools"); f.gw.CanRestart() == nil {
+	if f.want(lines, "startup error uses-gone", "startup error vendor built-in", "startup error chat",
+		"specs note built-in vendor", "specs note chat", "specs note tools", "specs note chat", "startup not checked tools"); f.gw.CanRestart() == nil {
 		t.Error("the gateway can restart")
 	}
 }
@@ -192,7 +193,7 @@ func TestPublicOperation(t *testing.T) {
 	add("never", "/health", "false")
 	add("wide", "/*", "")
 	_, lines := f.check(1)
-	f.want(lines, "policies error never wide", "policies note books")
+	f.want(lines, "policies error never wide", "policies note books", "specs note wide")
 }
 
 func TestIdentityExpiry(t *testing.T) {

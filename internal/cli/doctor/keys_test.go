@@ -40,7 +40,7 @@ func TestKeysThatNothingChecks(t *testing.T) {
 		f.do(http.MethodPost, "/"+parent+"/api-keys", fields{"name": "app"})
 	}
 	_, lines := f.check(0, "--skip", "owners,resources")
-	f.want(lines, "policies note model open tokens")
+	f.want(lines, "policies note model open tokens", "specs note model")
 
 	cluster := fake.NewClientBuilder().WithScheme(manifest.Scheme())
 	for parent, endpoint := range map[string]string{"keyless": f.gw.Endpoint(), "keyed": f.gw.Endpoint(), "tokens": f.gw.Endpoint(), "open": "http://other.invalid"} {
@@ -50,5 +50,5 @@ func TestKeysThatNothingChecks(t *testing.T) {
 	}
 	f.Cluster = cluster.Build()
 	_, lines = f.check(1, "--skip", "owners,resources,permissions,approvals")
-	f.want(lines, "policies error of-keyless", "policies note model open tokens")
+	f.want(lines, "policies error of-keyless", "policies note model open tokens", "specs note model")
 }

@@ -45,7 +45,14 @@ func checkSpecs(out findings, f *facts) {
 	objects := map[specnote.Note][]Object{}
 	for id, notes := range g.Notes() {
 		for _, n := range append(notes, celnote.Notes(g.Specs[id])...) {
-			objects[n] = append(objects[n], Object{Kind: id.Kind, Name: id.Handle})
+			if !n.OnSubscriptions { // checkPolicies reports those.
+				objects[n] = append(objects[n], Object{Kind: id.Kind, Name: id.Handle})
+			}
+		}
+	}
+	for _, t := range f.Templates {
+		for _, n := range specnote.OfTemplate(t.Spec) {
+			objects[n] = append(objects[n], Object{Kind: gateway.KindLLMProviderTemplate, Name: t.Metadata.Name})
 		}
 	}
 	for _, n := range slices.SortedFunc(maps.Keys(objects), func(a, b specnote.Note) int { return cmp.Compare(a.String(), b.String()) }) {

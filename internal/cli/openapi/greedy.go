@@ -21,16 +21,13 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
-// greedy matches a parameter that stands for several segments: {proxy+} of AWS, {*path} of Azure and
-// Spring, {+path} and {path*} of URI templates, {name=**} of Google, and {path:.*} of JAX-RS.
-const greedy = `\{(?:[*+][^{}]*|[^{}:=]+[*+]|[^{}:=]+=[^{}]*(?:\*\*|/)[^{}]*|[^{}:=]+: *(?:\.[*+]|path))\}`
-
 var (
-	hasGreedy = regexp.MustCompile(greedy)
+	hasGreedy = regexp.MustCompile(routing.GreedyParameter)
 	// The gateway takes a parameter before a wildcard as literal text.
-	endsInGreedy = regexp.MustCompile(`^([^{}]*/)` + greedy + `$`)
+	endsInGreedy = regexp.MustCompile(`^([^{}]*/)` + routing.GreedyParameter + `$`)
 )
 
 // wildcard returns the operation that serves all paths of a greedy parameter, if there is one.

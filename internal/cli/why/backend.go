@@ -39,7 +39,7 @@ func (f *facts) backendOf(r route, c call) string {
 	}
 	s := r.of.spec.Summary()
 	upstream := s.Upstream.Upstream
-	if s.Sandbox != nil && !slices.Contains(s.Hosts(), r.key.Host) {
+	if s.Sandbox != nil && !slices.Contains(s.Hosts(), r.Key.Host) {
 		upstream = *s.Sandbox
 	}
 	address, definition := routing.Backend(s, upstream)

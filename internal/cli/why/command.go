@@ -28,6 +28,7 @@ import (
 	"net/http"
 	"net/url"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -39,6 +40,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // Command is kubectl apiplatform why.
@@ -87,7 +89,7 @@ func parseCall(method, address string, headers []string) (call, error) {
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
 		return call{}, errors.New("the URL must be valid, and start with http:// or https:// and a host")
 	}
-	if !matches("[A-Za-z]+", method) {
+	if !regexp.MustCompile("^[A-Za-z]+$").MatchString(method) {
 		return call{}, errors.New("the method must be a word such as GET")
 	}
 	// The router merges slashes and resolves dots, but keeps a last slash.
@@ -103,7 +105,7 @@ func parseCall(method, address string, headers []string) (call, error) {
 		}
 		c.header.Add(strings.TrimSpace(name), strings.TrimSpace(value))
 	}
-	c.host = strings.ToLower(cmp.Or(c.header.Get("Host"), u.Host))
+	c.host = strings.ToLower(cmp.Or(c.header.Get("Host"), routing.HostOf(u)))
 	return c, nil
 }
 

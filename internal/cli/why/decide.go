@@ -117,8 +117,8 @@ func (f *facts) unseenRoutes(c call, all []route) (doubts []string) {
 		doubts = append(doubts, fmt.Sprintf("the routes of the kind %s cannot be listed: %s", kind, f.failed[kind]))
 	}
 	for _, r := range all {
-		literal, _, inPath := strings.Cut(r.key.Path, convert.ExpressionStart)
-		if r.of.Deployed && (inPath && strings.HasPrefix(c.path, literal) || strings.Contains(r.key.Host, convert.ExpressionStart)) {
+		literal, _, inPath := strings.Cut(r.Key.Path, convert.ExpressionStart)
+		if r.of.Deployed && (inPath && strings.HasPrefix(c.path, literal) || strings.Contains(r.Key.Host, convert.ExpressionStart)) {
 			doubts = append(doubts, fmt.Sprintf("%s has an expression in a path or host, which only the gateway can evaluate", routing.IDOf(r.of.Routed)))
 		}
 	}
@@ -132,12 +132,12 @@ func (f *facts) judgeRivals(r *Report, best []route) {
 	for _, a := range f.artifacts {
 		others = append(others, a.Routed)
 	}
-	for _, twin := range routing.Conflicts(routing.IDOf(first.of.Routed), []gateway.Route{first.key}, slices.Values(others)) {
+	for _, twin := range routing.Conflicts(routing.IDOf(first.of.Routed), []gateway.Route{first.Key}, slices.Values(others)) {
 		r.doubt(fmt.Sprintf("%s has this route too, and the gateway runs the policies of either; %s", routing.IDOf(twin.With), twin.Remedy()))
 	}
 	for _, other := range best[1:] {
 		switch {
-		case other.of != first.of && other.key == first.key: // A twin.
+		case other.of != first.of && other.Key == first.Key: // A twin.
 		case other.of != first.of || !reflect.DeepEqual(other.Policies, first.Policies):
 			r.doubt(fmt.Sprintf("the router may as well choose %s %s", other, other.Name))
 		}

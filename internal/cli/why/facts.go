@@ -65,7 +65,6 @@ type artifact struct {
 
 	// context is resolved, and empty for the root.
 	context, version string
-	operations       []gateway.ServedOperation
 	unknownFields    []string
 	// owner is nil if no readable resource owns the artifact.
 	owner *inventory.Resource
@@ -101,10 +100,7 @@ func (a *artifact) edit(change string) string {
 func artifactsOf(g *inventory.Gateway, c *inventory.Cluster) (all []*artifact) {
 	for _, l := range g.Artifacts {
 		s := l.Spec.Summary()
-		a := &artifact{Routed: l.Routed(), spec: l.Spec, version: s.Version, operations: gateway.Matched(l.Spec), unknownFields: l.Unknown}
-		if s.Context != "/" {
-			a.context = s.ResolvedContext()
-		}
+		a := &artifact{Routed: l.Routed(), spec: l.Spec, version: s.Version, context: routing.ContextOf(l.Spec), unknownFields: l.Unknown}
 		a.owner = c.Owner(a.Kind, l.Metadata.Name, cmp.Or(l.Status, &gateway.ResourceStatus{}).CreatedAt)
 		all = append(all, a)
 	}

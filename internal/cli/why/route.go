@@ -17,29 +17,24 @@ limitations under the License.
 package why
 
 import (
-	"cmp"
 	"fmt"
 	"net/http"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
-// A route is one operation of an artifact, under one host.
+// A route has the facts of its artifact.
 type route struct {
-	gateway.ServedOperation
+	*routing.Route
 
 	of *artifact
-	// key has the path with its context.
-	key gateway.Route
 }
 
 func (r route) String() string {
-	shown := r.key
+	shown := r.Key
 	if shown.Path = r.of.context + r.Path; convert.IsPrivateHost(shown.Host) {
 		shown.Host = "*" // The name guards the artifact only while no caller knows it.
 	}
@@ -48,83 +43,23 @@ func (r route) String() string {
 
 func routesOf(artifacts []*artifact) (all []route) {
 	for _, a := range artifacts {
-		hosts := map[gateway.Route][]string{}
-		for _, r := range a.Routes {
-			key := gateway.Route{Method: r.Method, Path: r.Path, Headers: r.Headers}
-			hosts[key] = append(hosts[key], r.Host)
-		}
-		seen := map[[4]string]bool{}
-		// The last of two equal operations replaces the first.
-		for _, o := range slices.Backward(a.operations) {
-			id := [4]string{o.Name, o.Method, o.Path, o.HeaderKey()}
-			if seen[id] {
-				continue
-			}
-			seen[id] = true
-			key := gateway.Route{Method: o.Method, Path: cmp.Or(gateway.WithoutParameterNames(a.context+o.Path), "/"), Headers: o.HeaderKey()}
-			for _, key.Host = range hosts[key] {
-				all = append(all, route{o, a, key})
-			}
+		for _, r := range routing.RoutesOf(routing.IDOf(a.Routed), a.spec) {
+			all = append(all, route{r, a})
 		}
 	}
 	return all
 }
 
-// takesPath follows gateway 1.2.0, for which parameters before a wildcard are plain text.
-func (r route) takesPath(path string) bool {
-	full := r.of.context + r.Path
-	if base, ok := strings.CutSuffix(r.Path, "/*"); ok {
-		return path == r.of.context+base || strings.HasPrefix(path, r.of.context+base+"/")
-	}
-	if strings.Contains(r.Path, "{") {
-		pattern := strings.ReplaceAll(regexp.QuoteMeta(r.key.Path), regexp.QuoteMeta(gateway.PathParameter), "[^/]+")
-		return matches(pattern, path)
-	}
-	if r.Path == "/" {
-		return path == full || path == r.of.context
-	}
-	return path == full || !r.Exact && path == full+"/"
-}
-
-func matches(pattern, text string) bool {
-	ok, _ := regexp.MatchString("^(?:"+pattern+")$", text) // An invalid expression matches nothing.
-	return ok
-}
-
-func (r route) takesHeaders(sent http.Header) bool {
-	return !slices.ContainsFunc(r.Headers, func(h gateway.HeaderMatch) bool {
-		if len(sent.Values(h.Name)) == 0 {
-			return true
-		}
-		if h.Type == gateway.MatchExpression {
-			return !matches(h.Value, sent.Get(h.Name))
-		}
-		return sent.Get(h.Name) != h.Value
-	})
-}
-
-// takers returns the routes that rank highest for a call, and the virtual host that Envoy chooses. Envoy
-// tries no other host if that one has no route.
+// takers asks a router that has the deployed routes.
 func takers(c call, all []route) (best []route, vhost string) {
-	fit := 0
+	var deployed []*routing.Route
 	for _, r := range all {
-		if f := routing.HostFit(r.key.Host, c.host); r.of.Deployed && f > fit {
-			fit, vhost = f, r.key.Host
+		if r.of.Deployed {
+			deployed = append(deployed, r.Route)
 		}
 	}
-	var top []int
-	for _, r := range all {
-		if !r.of.Deployed || r.key.Host != vhost || r.Method != c.method || !r.takesPath(c.path) || !r.takesHeaders(c.header) {
-			continue
-		}
-		switch rank := convert.RouteRank(r.of.context, r.ServedOperation); slices.Compare(rank, top) {
-		case 1:
-			best, top = []route{r}, rank
-		case 0:
-			best = append(best, r)
-		}
-	}
-	return best, vhost
+	found, vhost := routing.NewRouter(deployed).Takers(c.method, c.host, c.path, c.header)
+	return slices.DeleteFunc(slices.Clone(all), func(r route) bool { return !slices.Contains(found, r.Route) }), vhost
 }
 
 // A miss is a way in which a route differs from a call.
@@ -169,26 +104,29 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 		}
 		all = append(all, miss{4, "the path does not have the API's version, " + a.version, "call it under " + a.context})
 	}
+	name, _, _ := strings.Cut(c.host, ":")
 	switch {
 	case !a.Deployed:
 		all = append(all, miss{1, "the nearest route is undeployed", a.edit("set deploymentState: deployed")})
-	case convert.IsPrivateHost(r.key.Host):
+	case convert.IsPrivateHost(r.Key.Host):
 		all = append(all, miss{1, "the provider keeps the nearest route from callers", a.edit("fix what the condition Applied reports")})
-	case a.Kind.IsSingleEndpoint() && r.key.Host != vhost:
+	case a.Kind.IsSingleEndpoint() && r.Key.Host != vhost:
 		all = append(all, miss{2, fmt.Sprintf("the router tries only the routes that name the host %s, and a %s cannot name a host", vhost, a.Kind), "call a host that no API names"})
-	case routing.HostFit(r.key.Host, c.host) == 0:
-		all = append(all, miss{2, "the nearest route is served only on the host " + r.key.Host, "call that host, or " + a.edit("add yours to the virtual hosts")})
-	case r.key.Host != vhost:
+	case routing.HostFit(r.Key.Host, c.host) == 0 && routing.HostFit(r.Key.Host, name) > 0:
+		all = append(all, miss{1, "the host " + r.Key.Host + " matches no call with a port", a.edit("add it with the port to the virtual hosts, as in " + r.Key.Host + ":8443,")})
+	case routing.HostFit(r.Key.Host, c.host) == 0:
+		all = append(all, miss{2, "the nearest route is served only on the host " + r.Key.Host, "call that host, or " + a.edit("add yours to the virtual hosts")})
+	case r.Key.Host != vhost:
 		all = append(all, miss{2, "other routes name the host " + vhost + ", so the router tries only those", "call another host, or " + a.edit("add this one to the virtual hosts")})
 	}
 	switch {
-	case a.Kind.IsSingleEndpoint() && (!r.takesPath(path) || r.Method != c.method):
+	case a.Kind.IsSingleEndpoint() && (!r.TakesPath(path) || r.Method != c.method):
 		all = append(all, r.missOfSingleEndpoint(c.method, path))
-	case !r.takesPath(path):
+	case !r.TakesPath(path):
 		all = append(all, miss{16, "no operation has this path", "correct the path, or " + a.edit("add the operation")})
 	case r.Method != c.method:
 		all = append(all, miss{3, "no operation has this method for the path", "use " + r.Method + ", or " + a.edit("add the operation")})
-	case !r.takesHeaders(c.header):
+	case !r.TakesHeaders(c.header):
 		all = append(all, miss{1, "the nearest route needs the headers " + strings.ReplaceAll(r.HeaderKey(), "\n", ", "), "send them, and name them here with -H"})
 	}
 	return all, true
@@ -196,8 +134,8 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 
 // missOfSingleEndpoint gives advice for a kind to which no operation can be added.
 func (r route) missOfSingleEndpoint(method, path string) miss {
-	m := miss{3, fmt.Sprintf("a %s takes only POST on exactly its context", r.of.Kind), "send the query in the body of a POST to " + r.key.Path}
-	if !r.takesPath(path) {
+	m := miss{3, fmt.Sprintf("a %s takes only POST on exactly its context", r.of.Kind), "send the query in the body of a POST to " + r.Key.Path}
+	if !r.TakesPath(path) {
 		m.distance = 16
 	} else if method == http.MethodOptions {
 		m.fix = r.of.edit("for a browser's preflight, put the policy cors first")

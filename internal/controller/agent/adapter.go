@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 type adapter struct{ shared }
@@ -52,16 +51,4 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	}
 	desired, err := gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	return mutualtls.AddFindings(desired, findings), err
-}
-
-// Assess reports a problem if calls to the agent fail. It warns if the agent has an upstream credential but
-// no policy that authenticates callers.
-func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.CallsFail(ctx, observed); p != nil {
-		return "", p
-	}
-	if convert.AgentIsOpen(desired.Spec) {
-		return "anybody who reaches the gateway can call the agent with this credential; add a policy such as api-key-auth to spec.forProvider.a2a.operationConfigs.policies", nil
-	}
-	return "", nil
 }

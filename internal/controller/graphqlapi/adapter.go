@@ -23,7 +23,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 type adapter struct{ shared }
@@ -43,16 +42,4 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		return lifecycle.Desired[body]{}, err
 	}
 	return gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
-}
-
-// Assess reports a problem if calls to the API fail. It warns about the policy subscription-validation,
-// which no caller can pass, because a GraphQL API has no subscriptions.
-func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.CallsFail(ctx, observed); p != nil {
-		return "", p
-	}
-	if convert.GraphQLAPIAsksForToken(desired.Spec) {
-		return "the policy subscription-validation refuses every call that it checks, because a GraphQL API takes no subscriptions; replace the policy with api-key-auth, and give each caller an ApiKey", nil
-	}
-	return "", nil
 }

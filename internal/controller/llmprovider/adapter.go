@@ -32,7 +32,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -108,17 +107,6 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 		at.Template, at.Revision = observed.Spec.Template, convert.LLMProviderRevision(observed)
 	}
 	a.shared.SetAtProvider(mg, observed, p)
-}
-
-// Assess reports a problem if calls to the LLM provider fail. It warns if anybody can call the provider.
-func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.CallsFail(ctx, observed); p != nil {
-		return "", p
-	}
-	if convert.LLMProviderIsOpen(desired.Spec) {
-		return "anybody who reaches the gateway can call the LLM provider, and spend its vendor's key; add a policy such as api-key-auth for all of its paths", nil
-	}
-	return "", nil
 }
 
 // CheckDelete blocks the deletion of an LLM provider that an LLM proxy uses. For a proxy's default

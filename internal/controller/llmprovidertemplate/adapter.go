@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 type adapter struct{ lifecycle.Env }
@@ -43,7 +44,7 @@ var (
 
 func (adapter) Desired(_ context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
 	state, err := convert.LLMProviderTemplate(in.Handle, mg.Spec.ForProvider, in.Owner)
-	return lifecycle.Desired[body]{State: state}, err
+	return lifecycle.Desired[body]{State: state, Notes: specnote.Texts(specnote.OfTemplate(state.Spec))}, err
 }
 
 func (adapter) Identify(observed *object) lifecycle.Identity {

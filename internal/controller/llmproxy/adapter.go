@@ -31,7 +31,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 type adapter struct{ shared }
@@ -126,15 +125,4 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 		mg.Status.AtProvider.Provider = observed.Spec.Provider.ID
 	}
 	a.shared.SetAtProvider(mg, observed, p)
-}
-
-// Assess reports a problem if calls to the LLM proxy fail. It warns if anybody can call the proxy.
-func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.CallsFail(ctx, observed); p != nil {
-		return "", p
-	}
-	if convert.LLMProxyIsOpen(desired.Spec) {
-		return "anybody who reaches the gateway can call the LLM proxy; add a policy such as api-key-auth for all of its paths", nil
-	}
-	return "", nil
 }

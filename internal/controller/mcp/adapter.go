@@ -23,7 +23,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 type adapter struct{ shared }
@@ -46,16 +45,4 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
 	return gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
-}
-
-// Assess reports a problem if calls to the MCP proxy fail. It warns if the proxy has an upstream credential
-// but no policy that authenticates callers.
-func (a adapter) Assess(ctx context.Context, _ managed, desired body, observed *object) (string, *rules.Problem) {
-	if p := a.CallsFail(ctx, observed); p != nil {
-		return "", p
-	}
-	if convert.MCPIsOpen(desired.Spec) {
-		return "anybody who reaches the gateway can call the MCP server with this credential; add a policy such as mcp-auth to spec.forProvider.policies", nil
-	}
-	return "", nil
 }

@@ -72,7 +72,7 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 }
 
 func tlsOf(p *v1alpha1.RestApiParameters) mutualtls.Spec {
-	return mutualtls.Spec{Definitions: p.UpstreamDefinitions, Policies: p.Policies, Operations: p.Operations, Hosts: p.Vhosts}
+	return mutualtls.Spec{Definitions: p.UpstreamDefinitions, Policies: p.Policies, Operations: p.Operations}
 }
 
 func apiOf(observed *connection.ObservedRestAPI) *gateway.RestAPI {

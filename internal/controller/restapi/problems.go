@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // Validate refuses an API that the gateway would not serve, that the provider config forbids, or that
@@ -35,6 +36,10 @@ import (
 func (a adapter) Validate(ctx context.Context, mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
 	if p := a.notServed(desired.Spec); p != nil {
 		return p
+	}
+	// The CRD must admit such an expression, or a stored resource could not be edited.
+	if notes := specnote.NewInvalidExpressions(desired.Spec, apiOf(observed)); len(notes) > 0 {
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s", notes[0]).Final()
 	}
 	if err := a.checkExpressions(mg, desired, observed); err != nil {
 		return err
@@ -65,13 +70,13 @@ func (a adapter) checkExpressions(mg *v1alpha1.RestApi, desired gateway.RestAPIW
 }
 
 // Assess reports a problem if the gateway does not serve the API, or if another artifact has the same
-// route. It warns if the API can be called without a subscription.
+// route.
 func (a adapter) Assess(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (string, *rules.Problem) {
 	overlap := a.routes().Assess(ctx, apiOf(observed))
 	if !a.Policies.ShouldUpdate() {
 		return "", overlap
 	}
-	return openToAll(desired.Spec), cmp.Or(a.notServed(desired.Spec), overlap)
+	return "", cmp.Or(a.notServed(desired.Spec), overlap)
 }
 
 // Diagnose explains a 409 for a free handle: another API has the same display name and version.
@@ -101,27 +106,6 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 		}
 	}
 	return nil
-}
-
-// openToAll returns a warning if an API offers plans, but the policy subscription-validation does not check
-// every call. No other policy checks tokens and limits. It also warns about a version of that policy that
-// may not enforce limits.
-func openToAll(s gateway.RestAPISpec) string {
-	everyOperation, everyCall := convert.ChecksSubscriptions(s)
-	offersPlans, public := len(s.SubscriptionPlans) > 0, convert.PublicOperations(s)
-	switch version := convert.UnknownSubscriptionPolicy(s); {
-	case offersPlans && len(public) > 0:
-		return "these operations need no subscription, because they lack the policy subscription-validation: " + strings.Join(public, ", ")
-	case offersPlans && !everyOperation:
-		return "the gateway lets everybody call the API, or some of its operations, without a subscription, because the policy subscription-validation is missing; add that policy to spec.forProvider.policies"
-	case offersPlans && !everyCall:
-		return "calls that do not meet the executionCondition of the policy subscription-validation need no subscription; remove the condition to check every call"
-	case version == convert.NoPolicyVersion:
-		return "the policy subscription-validation has no version, so an upgrade of the gateway can switch to a version that enforces no limits of plans; set version: v1"
-	case version != "":
-		return "the policy subscription-validation " + version + " is not known to enforce the limits of plans; use v1, or check that a call over the limit fails"
-	}
-	return ""
 }
 
 // subscriptionValidation is for status, where Subscriptions read it. They warn even if the API offers no plans.

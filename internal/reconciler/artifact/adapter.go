@@ -70,7 +70,7 @@ func Define[M resource.ModernManaged, P any](d lifecycle.Definition[M], fields f
 }
 
 // An Adapter implements lifecycle.Adapter except for Desired, and also lifecycle.Validator,
-// Diagnoser and Replacer. S is the gateway's spec.
+// Assessor, Diagnoser and Replacer. S is the gateway's spec.
 type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct {
 	lifecycle.Env
 
@@ -92,19 +92,19 @@ func (a Adapter[M, P, S]) routes() routeguard.Guard[S] {
 	return routeguard.Guard[S]{Env: a.Env, Noun: a.Noun}
 }
 
-// CallsFail returns a problem, for Assess, if the object shares a route with another or has the policy
+// Assess returns a problem if the object shares a route with another or has the policy
 // mtls-auth. The gateway stores that policy on any kind, but asks only a REST API's callers for a certificate.
-func (a Adapter[M, P, S]) CallsFail(ctx context.Context, observed *gateway.Artifact[S]) *rules.Problem {
+func (a Adapter[M, P, S]) Assess(ctx context.Context, _ M, _ gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (string, *rules.Problem) {
 	if p := a.routes().Assess(ctx, observed); p != nil || observed == nil || !observed.Routed().Deployed {
-		return p
+		return "", p
 	}
 	for _, o := range observed.Spec.Served() {
 		if slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == convert.PolicyMutualTLS }) {
-			return rules.Problemf(v1alpha1.ReasonRefused, "the %s at the gateway has the policy mtls-auth, which is supported only on a RestApi, and can refuse callers with a valid certificate; "+
+			return "", rules.Problemf(v1alpha1.ReasonRefused, "the %s at the gateway has the policy mtls-auth, which is supported only on a RestApi, and can refuse callers with a valid certificate; "+
 				"replace the policy with another, such as api-key-auth or jwt-auth", a.Noun)
 		}
 	}
-	return nil
+	return "", nil
 }
 
 // Get implements lifecycle.Adapter.

@@ -131,22 +131,6 @@ func decideKept(r reference, d deployed) []string {
 	return []string{recorded}
 }
 
-// decideNotes returns the warnings about the mtls-auth policies of a spec.
-func decideNotes(policies []authPolicy, hosts *v1alpha1.VirtualHosts) (notes []string) {
-	if i := slices.IndexFunc(policies, func(p authPolicy) bool { return p.accept == nil }); i >= 0 {
-		notes = append(notes, policies[i].field+": mtls-auth admits the callers of every client CA on the gateway, from any namespace; name your CAs in params.accept")
-	}
-	if len(policies) > 0 && (hosts == nil || slices.ContainsFunc(strings.Split(hosts.Main, ";"), isAnyHost)) {
-		notes = append(notes, "the API has mtls-auth and no host of its own, so the gateway asks every connection for a client certificate, also those to other APIs; "+
-			"set spec.forProvider.vhosts.main to a host name that callers send as SNI")
-	}
-	return notes
-}
-
-func isAnyHost(host string) bool {
-	return slices.Contains([]string{"*", "_gateway_default_"}, strings.TrimSpace(host))
-}
-
 // expiredBeforeUpload reports a CA that the gateway lacks and will not get, because the CA has expired.
 func expiredBeforeUpload(r reference, c *v1alpha1.Certificate, now time.Time) bool {
 	if c == nil || r.omit == nil || c.Spec.ForProvider.Usage.OrDefault() != r.usage {

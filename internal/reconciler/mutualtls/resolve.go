@@ -75,7 +75,6 @@ func Resolve[S gateway.ArtifactSpec[S]](ctx context.Context, env lifecycle.Env, 
 	if err := r.replaceNames(ctx, s.references(), set); err != nil {
 		return Findings{}, err
 	}
-	r.notes = append(r.notes, decideNotes(policies, s.Hosts)...)
 	return r.Findings, nil
 }
 

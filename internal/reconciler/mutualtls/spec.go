@@ -36,8 +36,6 @@ type Spec struct {
 	Definitions []v1alpha1.UpstreamDefinition
 	Policies    []v1alpha1.Policy
 	Operations  []v1alpha1.Operation
-	// Hosts decide which connections the gateway asks for a client certificate.
-	Hosts *v1alpha1.VirtualHosts
 }
 
 // A reference is a field that names a Certificate.
