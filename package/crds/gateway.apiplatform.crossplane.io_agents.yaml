@@ -168,7 +168,10 @@ spec:
                                       description: CEL expression that selects the
                                         requests the policy applies to, for example
                                         request.Method == "POST". If unset, the policy
-                                        applies to all requests.
+                                        applies to all requests. Header names are
+                                        in lower case there, and reading a header
+                                        that the request lacks gives 500, so test
+                                        "x-env" in request.Headers first.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -185,7 +188,9 @@ spec:
                                         condition. In place of any string, write {valueFrom:
                                         {secretKeyRef: {name, key}}} to take the value
                                         from a Secret in the same namespace. The gateway
-                                        then stores the value encrypted.'
+                                        then stores the value encrypted. The gateway
+                                        evaluates {{ … }} in any parameter; write
+                                        {{ "{{" }} for the braces themselves.'
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
@@ -226,7 +231,10 @@ spec:
                                       description: CEL expression that selects the
                                         requests the policy applies to, for example
                                         request.Method == "POST". If unset, the policy
-                                        applies to all requests.
+                                        applies to all requests. Header names are
+                                        in lower case there, and reading a header
+                                        that the request lacks gives 500, so test
+                                        "x-env" in request.Headers first.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -243,7 +251,9 @@ spec:
                                         condition. In place of any string, write {valueFrom:
                                         {secretKeyRef: {name, key}}} to take the value
                                         from a Secret in the same namespace. The gateway
-                                        then stores the value encrypted.'
+                                        then stores the value encrypted. The gateway
+                                        evaluates {{ … }} in any parameter; write
+                                        {{ "{{" }} for the braces themselves.'
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
@@ -299,7 +309,9 @@ spec:
                                   description: CEL expression that selects the requests
                                     the policy applies to, for example request.Method
                                     == "POST". If unset, the policy applies to all
-                                    requests.
+                                    requests. Header names are in lower case there,
+                                    and reading a header that the request lacks gives
+                                    500, so test "x-env" in request.Headers first.
                                   maxLength: 4096
                                   type: string
                                 name:
@@ -315,7 +327,9 @@ spec:
                                     place of any string, write {valueFrom: {secretKeyRef:
                                     {name, key}}} to take the value from a Secret
                                     in the same namespace. The gateway then stores
-                                    the value encrypted.'
+                                    the value encrypted. The gateway evaluates {{
+                                    … }} in any parameter; write {{ "{{" }} for the
+                                    braces themselves.'
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 version:
@@ -351,7 +365,10 @@ spec:
                                         description: CEL expression that selects the
                                           requests the policy applies to, for example
                                           request.Method == "POST". If unset, the
-                                          policy applies to all requests.
+                                          policy applies to all requests. Header names
+                                          are in lower case there, and reading a header
+                                          that the request lacks gives 500, so test
+                                          "x-env" in request.Headers first.
                                         maxLength: 4096
                                         type: string
                                       name:
@@ -369,7 +386,9 @@ spec:
                                           {valueFrom: {secretKeyRef: {name, key}}}
                                           to take the value from a Secret in the same
                                           namespace. The gateway then stores the value
-                                          encrypted.'
+                                          encrypted. The gateway evaluates {{ … }}
+                                          in any parameter; write {{ "{{" }} for the
+                                          braces themselves.'
                                         type: object
                                         x-kubernetes-preserve-unknown-fields: true
                                       version:
@@ -411,7 +430,10 @@ spec:
                                         description: CEL expression that selects the
                                           requests the policy applies to, for example
                                           request.Method == "POST". If unset, the
-                                          policy applies to all requests.
+                                          policy applies to all requests. Header names
+                                          are in lower case there, and reading a header
+                                          that the request lacks gives 500, so test
+                                          "x-env" in request.Headers first.
                                         maxLength: 4096
                                         type: string
                                       name:
@@ -429,7 +451,9 @@ spec:
                                           {valueFrom: {secretKeyRef: {name, key}}}
                                           to take the value from a Secret in the same
                                           namespace. The gateway then stores the value
-                                          encrypted.'
+                                          encrypted. The gateway evaluates {{ … }}
+                                          in any parameter; write {{ "{{" }} for the
+                                          braces themselves.'
                                         type: object
                                         x-kubernetes-preserve-unknown-fields: true
                                       version:
@@ -486,7 +510,9 @@ spec:
                                   description: CEL expression that selects the requests
                                     the policy applies to, for example request.Method
                                     == "POST". If unset, the policy applies to all
-                                    requests.
+                                    requests. Header names are in lower case there,
+                                    and reading a header that the request lacks gives
+                                    500, so test "x-env" in request.Headers first.
                                   maxLength: 4096
                                   type: string
                                 name:
@@ -502,7 +528,9 @@ spec:
                                     place of any string, write {valueFrom: {secretKeyRef:
                                     {name, key}}} to take the value from a Secret
                                     in the same namespace. The gateway then stores
-                                    the value encrypted.'
+                                    the value encrypted. The gateway evaluates {{
+                                    … }} in any parameter; write {{ "{{" }} for the
+                                    braces themselves.'
                                   type: object
                                   x-kubernetes-preserve-unknown-fields: true
                                 version:
@@ -895,9 +923,12 @@ spec:
                     - message: version must look like v1, v1.0 or 1.0.1
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhost:
-                    description: Host name under which the gateway serves the object,
+                    description: 'Host name under which the gateway serves the object,
                       for example ai.example.com or *.example.com. If unset, the gateway
-                      uses its default host.
+                      uses its default host. A name that starts with *. matches no
+                      call with a port, unless it has that port too. Use lower case:
+                      the router refuses the routes of all APIs if two spell one host
+                      differently.'
                     maxLength: 512
                     pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                     type: string

@@ -149,7 +149,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -164,7 +167,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
@@ -199,7 +203,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -214,7 +221,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
@@ -657,9 +665,12 @@ spec:
                     - message: version must look like v1, v1.0 or 1.0.1
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhost:
-                    description: Host name under which the gateway serves the object,
+                    description: 'Host name under which the gateway serves the object,
                       for example ai.example.com or *.example.com. If unset, the gateway
-                      uses its default host.
+                      uses its default host. A name that starts with *. matches no
+                      call with a port, unless it has that port too. Use lower case:
+                      the router refuses the routes of all APIs if two spell one host
+                      differently.'
                     maxLength: 512
                     pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                     type: string

@@ -164,7 +164,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -179,7 +182,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
@@ -221,6 +225,9 @@ spec:
                                 description: CEL expression that selects the requests
                                   the policy applies to, for example request.Method
                                   == "POST". If unset, the policy applies to all requests.
+                                  Header names are in lower case there, and reading
+                                  a header that the request lacks gives 500, so test
+                                  "x-env" in request.Headers first.
                                 maxLength: 4096
                                 type: string
                               name:
@@ -236,7 +243,8 @@ spec:
                                   of any string, write {valueFrom: {secretKeyRef:
                                   {name, key}}} to take the value from a Secret in
                                   the same namespace. The gateway then stores the
-                                  value encrypted.'
+                                  value encrypted. The gateway evaluates {{ … }} in
+                                  any parameter; write {{ "{{" }} for the braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
@@ -281,6 +289,10 @@ spec:
                                   value:
                                     description: Value that the header must have,
                                       or a regular expression if type is RegularExpression.
+                                      The provider refuses an expression that RE2
+                                      cannot compile. One whose RE2 program is larger
+                                      than 400 makes the router refuse the routes
+                                      of all APIs.
                                     maxLength: 4096
                                     type: string
                                 required:
@@ -316,7 +328,8 @@ spec:
                                   type: string
                                 value:
                                   description: Path to match, with optional parameters,
-                                    for example /books/{id}.
+                                    for example /books/{id}. The rules of an operation's
+                                    path apply.
                                   maxLength: 2048
                                   minLength: 1
                                   pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
@@ -343,7 +356,11 @@ spec:
                         path:
                           description: Path of the operation relative to the API's
                             context, with optional parameters, for example /books/{id}.
-                            Set either method and path, or match.
+                            Set either method and path, or match. Only a final /*
+                            after plain text is a wildcard, capitals matter, and a
+                            path with a parameter does not match with a final slash.
+                            On gateway 1.1.0, about seven parameters in one path make
+                            the router refuse the routes of all APIs.
                           maxLength: 2048
                           minLength: 1
                           pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
@@ -359,6 +376,9 @@ spec:
                                 description: CEL expression that selects the requests
                                   the policy applies to, for example request.Method
                                   == "POST". If unset, the policy applies to all requests.
+                                  Header names are in lower case there, and reading
+                                  a header that the request lacks gives 500, so test
+                                  "x-env" in request.Headers first.
                                 maxLength: 4096
                                 type: string
                               name:
@@ -374,7 +394,8 @@ spec:
                                   of any string, write {valueFrom: {secretKeyRef:
                                   {name, key}}} to take the value from a Secret in
                                   the same namespace. The gateway then stores the
-                                  value encrypted.'
+                                  value encrypted. The gateway evaluates {{ … }} in
+                                  any parameter; write {{ "{{" }} for the braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
@@ -433,7 +454,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -448,7 +472,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
@@ -722,11 +747,14 @@ spec:
                       gateway uses its default host names.
                     properties:
                       main:
-                        description: Host names for production traffic, separated
+                        description: 'Host names for production traffic, separated
                           by semicolons, for example api.example.com;*.example.org.
                           The first name is the primary host, and * is a wildcard.
-                          The value _gateway_default_, used alone, means the gateway's
+                          The value _gateway_default_, used alone, means the gateway''s
                           default host. Gateway 1.1.0 supports only one host name.
+                          A name that starts with *. matches no call with a port,
+                          unless it has that port too. Use lower case: the router
+                          refuses the routes of all APIs if two spell one host differently.'
                         maxLength: 2048
                         minLength: 1
                         pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$

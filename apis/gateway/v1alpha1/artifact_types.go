@@ -69,6 +69,8 @@ type ArtifactParameters struct {
 
 	// Host name under which the gateway serves the object, for example ai.example.com or
 	// *.example.com. If unset, the gateway uses its default host.
+	// A name that starts with *. matches no call with a port, unless it has that port too.
+	// Use lower case: the router refuses the routes of all APIs if two spell one host differently.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:Pattern=`^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$`
@@ -106,8 +108,10 @@ type RouteMethod string
 // An LlmRoute selects requests to an LLM provider or proxy.
 // +kubebuilder:validation:XValidation:rule="size(self.methods) == 1 || !('*' in self.methods)",message="the method * must be the only one in methods"
 type LlmRoute struct {
-	// Path relative to the context, for example /chat/completions or /models/{id}. A final *
-	// matches the rest of a path, so /* matches all paths.
+	// Path relative to the context, for example /chat/completions or /models/{id}.
+	// The path /* matches all paths.
+	// Only a final /* after plain text is a wildcard, capitals matter, and a path with a
+	// parameter does not match with a final slash.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	Path string `json:"path"`
@@ -125,6 +129,8 @@ type PolicyPath struct {
 
 	// Parameters of the policy for these requests. In place of any string,
 	// {valueFrom: {secretKeyRef: {name, key}}} takes the value from a Secret.
+	// The gateway does not validate them, and calls get 500 if the policy cannot use them.
+	// The gateway evaluates {{ … }} in any parameter; write {{ "{{" }} for the braces themselves.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Params *runtime.RawExtension `json:"params,omitempty"`
@@ -158,6 +164,8 @@ type OperationPolicy struct {
 
 	// Expression that selects the requests the policy applies to. If unset, the policy applies
 	// to all requests on its paths.
+	// Header names are in lower case there, and reading a header that the request lacks gives
+	// 500, so test "x-env" in request.Headers first.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	ExecutionCondition *string `json:"executionCondition,omitempty"`

@@ -136,8 +136,8 @@ type LlmExtractions struct {
 
 // An LlmResourceMapping overrides a template's settings for one path.
 type LlmResourceMapping struct {
-	// Path in the vendor's API, for example /responses. A segment may be * or a
-	// parameter such as {model}.
+	// Path in the vendor's API, for example /responses. A segment may be a
+	// parameter such as {model}. The router takes only a final /* after plain text for a wildcard.
 	// +kubebuilder:validation:MaxLength=1024
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/|(/([A-Za-z0-9._~-]+|\*|\{[A-Za-z0-9._~-]+\}))+|.*\{\{.+\}\}.*)$')`,message="resource must be a path such as /responses or /models/{model}/*, without spaces or a trailing slash"
 	Resource string `json:"resource"`

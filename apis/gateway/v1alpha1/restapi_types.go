@@ -208,6 +208,8 @@ type VirtualHosts struct {
 	// api.example.com;*.example.org. The first name is the primary host, and * is a
 	// wildcard. The value _gateway_default_, used alone, means the gateway's default
 	// host. Gateway 1.1.0 supports only one host name.
+	// A name that starts with *. matches no call with a port, unless it has that port too.
+	// Use lower case: the router refuses the routes of all APIs if two spell one host differently.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$`
@@ -255,6 +257,8 @@ type Policy struct {
 	// CEL expression that selects the requests the policy applies to, for example
 	// request.Method == "POST". If unset, the policy applies to all
 	// requests.
+	// Header names are in lower case there, and reading a header that the request lacks gives
+	// 500, so test "x-env" in request.Headers first.
 	// +optional
 	// +kubebuilder:validation:MaxLength=4096
 	ExecutionCondition *string `json:"executionCondition,omitempty"`
@@ -263,6 +267,7 @@ type Policy struct {
 	// them, and its errors appear in the Applied condition. In place of any string, write
 	// {valueFrom: {secretKeyRef: {name, key}}} to take the value from a Secret in the
 	// same namespace. The gateway then stores the value encrypted.
+	// The gateway evaluates {{ … }} in any parameter; write {{ "{{" }} for the braces themselves.
 	// +optional
 	// +kubebuilder:pruning:PreserveUnknownFields
 	Params *runtime.RawExtension `json:"params,omitempty"`
@@ -270,7 +275,8 @@ type Policy struct {
 
 // A PathMatch says which paths an operation matches.
 type PathMatch struct {
-	// Path to match, with optional parameters, for example /books/{id}.
+	// Path to match, with optional parameters, for example /books/{id}. The rules of an
+	// operation's path apply.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048
 	// +kubebuilder:validation:Pattern=`^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$`
@@ -292,7 +298,8 @@ type HeaderMatch struct {
 	Name string `json:"name"`
 
 	// Value that the header must have, or a regular expression if type is
-	// RegularExpression.
+	// RegularExpression. The provider refuses an expression that RE2 cannot compile.
+	// One whose RE2 program is larger than 400 makes the router refuse the routes of all APIs.
 	// +kubebuilder:validation:MaxLength=4096
 	Value string `json:"value"`
 
@@ -327,6 +334,9 @@ type Operation struct {
 
 	// Path of the operation relative to the API's context, with optional parameters,
 	// for example /books/{id}. Set either method and path, or match.
+	// Only a final /* after plain text is a wildcard, capitals matter, and a path with a
+	// parameter does not match with a final slash.
+	// On gateway 1.1.0, about seven parameters in one path make the router refuse the routes of all APIs.
 	// +optional
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=2048

@@ -250,6 +250,9 @@ spec:
                                 description: CEL expression that selects the requests
                                   the policy applies to, for example request.Method
                                   == "POST". If unset, the policy applies to all requests.
+                                  Header names are in lower case there, and reading
+                                  a header that the request lacks gives 500, so test
+                                  "x-env" in request.Headers first.
                                 maxLength: 4096
                                 type: string
                               name:
@@ -265,7 +268,8 @@ spec:
                                   of any string, write {valueFrom: {secretKeyRef:
                                   {name, key}}} to take the value from a Secret in
                                   the same namespace. The gateway then stores the
-                                  value encrypted.'
+                                  value encrypted. The gateway evaluates {{ … }} in
+                                  any parameter; write {{ "{{" }} for the braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
@@ -310,7 +314,10 @@ spec:
                                       description: CEL expression that selects the
                                         requests the policy applies to, for example
                                         request.Method == "POST". If unset, the policy
-                                        applies to all requests.
+                                        applies to all requests. Header names are
+                                        in lower case there, and reading a header
+                                        that the request lacks gives 500, so test
+                                        "x-env" in request.Headers first.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -327,7 +334,9 @@ spec:
                                         condition. In place of any string, write {valueFrom:
                                         {secretKeyRef: {name, key}}} to take the value
                                         from a Secret in the same namespace. The gateway
-                                        then stores the value encrypted.'
+                                        then stores the value encrypted. The gateway
+                                        evaluates {{ … }} in any parameter; write
+                                        {{ "{{" }} for the braces themselves.'
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
@@ -373,7 +382,11 @@ spec:
                                         value:
                                           description: Value that the header must
                                             have, or a regular expression if type
-                                            is RegularExpression.
+                                            is RegularExpression. The provider refuses
+                                            an expression that RE2 cannot compile.
+                                            One whose RE2 program is larger than 400
+                                            makes the router refuse the routes of
+                                            all APIs.
                                           maxLength: 4096
                                           type: string
                                       required:
@@ -409,7 +422,8 @@ spec:
                                         type: string
                                       value:
                                         description: Path to match, with optional
-                                          parameters, for example /books/{id}.
+                                          parameters, for example /books/{id}. The
+                                          rules of an operation's path apply.
                                         maxLength: 2048
                                         minLength: 1
                                         pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
@@ -437,6 +451,11 @@ spec:
                                 description: Path of the operation relative to the
                                   API's context, with optional parameters, for example
                                   /books/{id}. Set either method and path, or match.
+                                  Only a final /* after plain text is a wildcard,
+                                  capitals matter, and a path with a parameter does
+                                  not match with a final slash. On gateway 1.1.0,
+                                  about seven parameters in one path make the router
+                                  refuse the routes of all APIs.
                                 maxLength: 2048
                                 minLength: 1
                                 pattern: ^(/([^{}]|\{[^{}]+\})*|.*\{\{.+\}\}.*)$
@@ -452,7 +471,10 @@ spec:
                                       description: CEL expression that selects the
                                         requests the policy applies to, for example
                                         request.Method == "POST". If unset, the policy
-                                        applies to all requests.
+                                        applies to all requests. Header names are
+                                        in lower case there, and reading a header
+                                        that the request lacks gives 500, so test
+                                        "x-env" in request.Headers first.
                                       maxLength: 4096
                                       type: string
                                     name:
@@ -469,7 +491,9 @@ spec:
                                         condition. In place of any string, write {valueFrom:
                                         {secretKeyRef: {name, key}}} to take the value
                                         from a Secret in the same namespace. The gateway
-                                        then stores the value encrypted.'
+                                        then stores the value encrypted. The gateway
+                                        evaluates {{ … }} in any parameter; write
+                                        {{ "{{" }} for the braces themselves.'
                                       type: object
                                       x-kubernetes-preserve-unknown-fields: true
                                     version:
@@ -530,6 +554,9 @@ spec:
                                 description: CEL expression that selects the requests
                                   the policy applies to, for example request.Method
                                   == "POST". If unset, the policy applies to all requests.
+                                  Header names are in lower case there, and reading
+                                  a header that the request lacks gives 500, so test
+                                  "x-env" in request.Headers first.
                                 maxLength: 4096
                                 type: string
                               name:
@@ -545,7 +572,8 @@ spec:
                                   of any string, write {valueFrom: {secretKeyRef:
                                   {name, key}}} to take the value from a Secret in
                                   the same namespace. The gateway then stores the
-                                  value encrypted.'
+                                  value encrypted. The gateway evaluates {{ … }} in
+                                  any parameter; write {{ "{{" }} for the braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               version:
@@ -793,12 +821,15 @@ spec:
                             the gateway uses its default host names.
                           properties:
                             main:
-                              description: Host names for production traffic, separated
+                              description: 'Host names for production traffic, separated
                                 by semicolons, for example api.example.com;*.example.org.
                                 The first name is the primary host, and * is a wildcard.
                                 The value _gateway_default_, used alone, means the
-                                gateway's default host. Gateway 1.1.0 supports only
-                                one host name.
+                                gateway''s default host. Gateway 1.1.0 supports only
+                                one host name. A name that starts with *. matches
+                                no call with a port, unless it has that port too.
+                                Use lower case: the router refuses the routes of all
+                                APIs if two spell one host differently.'
                               maxLength: 2048
                               minLength: 1
                               pattern: ^(_gateway_default_|[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*(\s*;\s*[a-zA-Z0-9*][a-zA-Z0-9*._:\-]*)*|.*\{\{.+\}\}.*)$

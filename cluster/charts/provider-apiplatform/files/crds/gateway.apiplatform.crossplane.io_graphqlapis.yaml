@@ -169,7 +169,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -184,7 +187,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:

@@ -1102,7 +1102,9 @@ spec:
                               type: object
                             resource:
                               description: Path in the vendor's API, for example /responses.
-                                A segment may be * or a parameter such as {model}.
+                                A segment may be a parameter such as {model}. The
+                                router takes only a final /* after plain text for
+                                a wildcard.
                               maxLength: 1024
                               type: string
                               x-kubernetes-validations:

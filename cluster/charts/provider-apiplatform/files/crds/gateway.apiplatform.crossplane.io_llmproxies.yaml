@@ -340,7 +340,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -355,7 +358,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
@@ -381,7 +385,10 @@ spec:
                         executionCondition:
                           description: CEL expression that selects the requests the
                             policy applies to, for example request.Method == "POST".
-                            If unset, the policy applies to all requests.
+                            If unset, the policy applies to all requests. Header names
+                            are in lower case there, and reading a header that the
+                            request lacks gives 500, so test "x-env" in request.Headers
+                            first.
                           maxLength: 4096
                           type: string
                         name:
@@ -396,7 +403,8 @@ spec:
                             in the Applied condition. In place of any string, write
                             {valueFrom: {secretKeyRef: {name, key}}} to take the value
                             from a Secret in the same namespace. The gateway then
-                            stores the value encrypted.'
+                            stores the value encrypted. The gateway evaluates {{ …
+                            }} in any parameter; write {{ "{{" }} for the braces themselves.'
                           type: object
                           x-kubernetes-preserve-unknown-fields: true
                         version:
@@ -431,7 +439,9 @@ spec:
                         executionCondition:
                           description: Expression that selects the requests the policy
                             applies to. If unset, the policy applies to all requests
-                            on its paths.
+                            on its paths. Header names are in lower case there, and
+                            reading a header that the request lacks gives 500, so
+                            test "x-env" in request.Headers first.
                           maxLength: 4096
                           type: string
                         name:
@@ -468,13 +478,19 @@ spec:
                               params:
                                 description: 'Parameters of the policy for these requests.
                                   In place of any string, {valueFrom: {secretKeyRef:
-                                  {name, key}}} takes the value from a Secret.'
+                                  {name, key}}} takes the value from a Secret. The
+                                  gateway does not validate them, and calls get 500
+                                  if the policy cannot use them. The gateway evaluates
+                                  {{ … }} in any parameter; write {{ "{{" }} for the
+                                  braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
                                 description: Path relative to the context, for example
-                                  /chat/completions or /models/{id}. A final * matches
-                                  the rest of a path, so /* matches all paths.
+                                  /chat/completions or /models/{id}. The path /* matches
+                                  all paths. Only a final /* after plain text is a
+                                  wildcard, capitals matter, and a path with a parameter
+                                  does not match with a final slash.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -512,7 +528,9 @@ spec:
                         executionCondition:
                           description: Expression that selects the requests the policy
                             applies to. If unset, the policy applies to all requests
-                            on its paths.
+                            on its paths. Header names are in lower case there, and
+                            reading a header that the request lacks gives 500, so
+                            test "x-env" in request.Headers first.
                           maxLength: 4096
                           type: string
                         name:
@@ -549,13 +567,19 @@ spec:
                               params:
                                 description: 'Parameters of the policy for these requests.
                                   In place of any string, {valueFrom: {secretKeyRef:
-                                  {name, key}}} takes the value from a Secret.'
+                                  {name, key}}} takes the value from a Secret. The
+                                  gateway does not validate them, and calls get 500
+                                  if the policy cannot use them. The gateway evaluates
+                                  {{ … }} in any parameter; write {{ "{{" }} for the
+                                  braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
                                 description: Path relative to the context, for example
-                                  /chat/completions or /models/{id}. A final * matches
-                                  the rest of a path, so /* matches all paths.
+                                  /chat/completions or /models/{id}. The path /* matches
+                                  all paths. Only a final /* after plain text is a
+                                  wildcard, capitals matter, and a path with a parameter
+                                  does not match with a final slash.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -624,13 +648,19 @@ spec:
                               params:
                                 description: 'Parameters of the policy for these requests.
                                   In place of any string, {valueFrom: {secretKeyRef:
-                                  {name, key}}} takes the value from a Secret.'
+                                  {name, key}}} takes the value from a Secret. The
+                                  gateway does not validate them, and calls get 500
+                                  if the policy cannot use them. The gateway evaluates
+                                  {{ … }} in any parameter; write {{ "{{" }} for the
+                                  braces themselves.'
                                 type: object
                                 x-kubernetes-preserve-unknown-fields: true
                               path:
                                 description: Path relative to the context, for example
-                                  /chat/completions or /models/{id}. A final * matches
-                                  the rest of a path, so /* matches all paths.
+                                  /chat/completions or /models/{id}. The path /* matches
+                                  all paths. Only a final /* after plain text is a
+                                  wildcard, capitals matter, and a path with a parameter
+                                  does not match with a final slash.
                                 maxLength: 2048
                                 minLength: 1
                                 type: string
@@ -889,9 +919,12 @@ spec:
                     - message: version must look like v1, v1.0 or 1.0.1
                       rule: self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')
                   vhost:
-                    description: Host name under which the gateway serves the object,
+                    description: 'Host name under which the gateway serves the object,
                       for example ai.example.com or *.example.com. If unset, the gateway
-                      uses its default host.
+                      uses its default host. A name that starts with *. matches no
+                      call with a port, unless it has that port too. Use lower case:
+                      the router refuses the routes of all APIs if two spell one host
+                      differently.'
                     maxLength: 512
                     pattern: ^([a-zA-Z0-9*][a-zA-Z0-9*._:\-]*|.*\{\{.+\}\}.*)$
                     type: string
