@@ -75,8 +75,7 @@ func forEachObserver(t *testing.T, all manifests) map[string]commit {
 // forEachArtifact returns the commits that undeploy and deploy an artifact, and those that have a variable.
 func forEachArtifact(t *testing.T, all manifests) map[string]commit {
 	t.Helper()
-	const keyPolicy = `spec: {forProvider: {policies: [{name: api-key-auth, version: v1, params: {key: X-API-Key, in: header}}]}}`
-	all = all.patch(t, "the-graph", keyPolicy).patch(t, "the-mcp", keyPolicy).with(keyOf(t, "GraphQLApi", "the-graph")).with(keyOf(t, "Agent", "the-agent"))
+	all = all.patch(t, "the-graph", keyPolicy).with(keyOf(t, "GraphQLApi", "the-graph")).with(keyOf(t, "Agent", "the-agent"))
 
 	commits := map[string]commit{}
 	for _, o := range all.only(func(o *unstructured.Unstructured) bool { return gateway.Kind(o.GetKind()).IsRouted() }) {
@@ -92,8 +91,13 @@ func forEachArtifact(t *testing.T, all manifests) map[string]commit {
 
 		alone, variables := part[:at+1], []string{"${DOMAIN}", "example.com", "${STAGE}", "blue"}
 		edited := manifests{o}.replace(t, ".example.org", ".${DOMAIN}:8080", "displayName: ", "displayName: ${STAGE} ")
+		// A credential is open to anybody then, or cors lacks its route. A GraphQLApi has neither fault.
+		var notes []string
+		if o.GetKind() != "GraphQLApi" {
+			notes = []string{"specs"}
+		}
 		commits["Variable-opens-"+name] = commit{
-			history: after(alone), variables: variables, gate: "open",
+			history: after(alone), variables: variables, gate: "open", notes: notes,
 			content: alone.with(edited.replace(t, "api-key-auth", "cors", "subscription-validation", "cors", "subscriptionPlanRefs:\n    - name: the-plan", "subscriptionPlanRefs: []")),
 		}
 		commits["Variable-takes-route-of-"+name] = commit{

@@ -168,6 +168,8 @@ func defaultConfig(t *testing.T) manifests {
 // The values of the estate's two ApiKeys without rotation.
 const botKey, travellerKey = "key-of-a-bot-0123456789-0123456789-0123", "key-of-a-traveller-0123456789-0123456789"
 
+const keyPolicy = `spec: {forProvider: {policies: [{name: api-key-auth, version: v1, params: {key: X-API-Key, in: header}}]}}`
+
 // estate returns a resource of each kind, with their provider config and Secret.
 func estate(t *testing.T) manifests {
 	t.Helper()
@@ -178,5 +180,5 @@ func estate(t *testing.T) manifests {
 	return defaultConfig(t).with(source(t, "Secret", "values", map[string]string{
 		"token": "token-of-a-partner", "apiKey": botKey, "agentKey": travellerKey, "ca": certtest.CA("estate"),
 		"backend": "backend-key", "tools": "tools-key", "vendor": "vendor-key", "planner": "planner-key",
-	})).with(resources)
+	})).with(resources.patch(t, "the-mcp", keyPolicy))
 }

@@ -103,6 +103,7 @@ spec:
     displayName: Tools
     version: v1.0
     context: /tools
+    policies: [{name: api-key-auth, version: v1, params: {key: X-API-Key, in: header}}]
     upstream:
       url: https://tools.example.org
       auth: {header: Authorization, valueManagedSecretRef: {name: tools}}
@@ -121,6 +122,7 @@ spec:
     displayName: Vendor
     version: v1.0
     context: /vendor
+    globalPolicies: [{name: api-key-auth, version: v1, params: {key: X-API-Key, in: header}}]
     templateRef: {name: acme}
     accessControl: {mode: allow_all}
     upstream:
@@ -141,6 +143,7 @@ spec:
     displayName: Chat
     version: v1.0
     context: /chat
+    globalPolicies: [{name: api-key-auth, version: v1, params: {key: X-API-Key, in: header}}]
     provider:
       id: vendor
       auth: {header: X-API-Key, apiKeyRef: {name: proxy-key}}

@@ -89,7 +89,7 @@ func parseCall(method, address string, headers []string) (call, error) {
 	if err != nil || u.Host == "" || u.Scheme != "http" && u.Scheme != "https" {
 		return call{}, errors.New("the URL must be valid, and start with http:// or https:// and a host")
 	}
-	if !regexp.MustCompile("^[A-Za-z]+$").MatchString(method) {
+	if !methodName.MatchString(method) {
 		return call{}, errors.New("the method must be a word such as GET")
 	}
 	// The router merges slashes and resolves dots, but keeps a last slash.
@@ -199,3 +199,5 @@ func (r *Report) write(env *command.Env, format string) error {
 	line("Fix", r.Fix)
 	return out.Flush()
 }
+
+var methodName = regexp.MustCompile(`^[A-Za-z]+$`)
