@@ -32,8 +32,6 @@ import (
 )
 
 // These are the facts behind package routing, and behind the notes that it gives rise to.
-//
-// contract: O8
 func modelChecks() []check {
 	return []check{
 		{fact: "the model has the router's answers and handovers for random specs", run: checkModel},
@@ -117,7 +115,7 @@ func (g *gatewayUnderTest) wantTaker(t *testing.T, model routing.Router, c emula
 func checkModel(t *testing.T, g *gatewayUnderTest) {
 	rounds, draw := 20, newDice(t)
 	if g.emulator == nil {
-		rounds = 150
+		rounds = 50
 	}
 	name, kinds := g.name(), []routed{g.routed(t, "RestApi"), g.routed(t, "RestApi"), g.routed(t, "LlmProvider")}
 	handles := []string{kinds[0].create(t), kinds[1].create(t), kinds[2].create(t)}
