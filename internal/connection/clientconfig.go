@@ -182,8 +182,13 @@ func (r *reader) credentials(ctx context.Context, m *clientConfig) error {
 	if err != nil {
 		return err
 	}
-	if err := savedtext.Suspect(v); err != nil {
-		m.secretHint = fmt.Sprintf("; check %s under %s: %s", description, *s.secret, err)
+	suspicion := savedtext.Suspect(v)
+	if savedtext.IsPlaceholder(v) {
+		// A login cannot become a credential, and refusing one that works would stop all withdrawals.
+		suspicion = savedtext.ErrPlaceholder
+	}
+	if suspicion != nil {
+		m.secretHint = fmt.Sprintf("; check %s under %s: %s", description, *s.secret, suspicion)
 	}
 	m.secret = gateway.Secret(v)
 	return nil

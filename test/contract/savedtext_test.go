@@ -215,6 +215,7 @@ func TestOddCredentials(t *testing.T) {
 			"latin1":     {"p\xe4ss word", "not UTF-8"},
 			"zero-width": {"pä\u200css", "U+200C"},
 			"no-break":   {"pä\u00a0ss", "U+00A0"},
+			"unfilled":   {"${PASSWORD}", "placeholder"},
 		} {
 			knows := w.gateway(emulator.Options{Users: []emulator.User{{Name: user, Password: tc.value, Roles: []emulator.Role{emulator.RoleAdmin}}}}, emulator.Listen{})
 			meant := w.config(name, knows.URL(), passwordFrom(name))

@@ -364,7 +364,7 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 	if s.spec.problem != nil {
 		e.found.problem = s.spec.problem
 	} else {
-		e.found.applied, e.found.note, e.found.routerLacksKey = true, cmp.Or(s.spec.note, note), e.routerLacks(*s.keys.current())
+		e.found.applied, e.found.note, e.found.routerLacksKey = true, conditions.JoinNotes(cmp.Or(s.spec.note, note), s.value.note), e.routerLacks(*s.keys.current())
 	}
 	return s, nil
 }

@@ -54,6 +54,8 @@ type value struct {
 	secret           gateway.Secret
 	problem          *rules.Problem
 	generate, staged bool
+	// note is set if the value is a placeholder that a tool has not filled in, and that is in use already.
+	note string
 	// leaked is an own value that is unusable because it has leaked.
 	leaked gateway.Secret
 	// lost is true if a generated value is not in the connection Secret any more.
@@ -134,9 +136,11 @@ func ownChecksum(cr apiKey, v value) string {
 	return convert.APIKeyChecksum(v.secret)
 }
 
-// rememberValue keeps the checksum of a value whose lifetime must restart when the user changes it.
+// rememberValue keeps the checksum of a value whose lifetime must restart when the user changes it, and
+// that of a placeholder, which isInUse has to recognise without a key.
 func (e *external) rememberValue(s step) {
-	if at := &e.cr.Status.AtProvider; e.cr.Spec.ForProvider.ExpiresIn == nil || s.value.publishes {
+	needed := e.cr.Spec.ForProvider.ExpiresIn != nil || s.value.note != ""
+	if at := &e.cr.Status.AtProvider; !needed || s.value.publishes {
 		at.ValueChecksum = "" // A connection Secret has the last value itself.
 	} else if s.keys.current() == s.keys.desired && s.value.secret != "" {
 		at.ValueChecksum = ownChecksum(e.cr, s.value)
@@ -192,17 +196,41 @@ func (e *external) latestValue(ctx context.Context, l location) (v value, err er
 			return v, nil
 		}
 	}
+	return e.withValueOf(s, key, l, v), nil
+}
+
+// withValueOf gives v the text under a key of a Secret, or the problem that makes the text unusable.
+func (e *external) withValueOf(s *corev1.Secret, key string, l location, v value) value {
 	text, err := savedtext.Token(string(s.Data[key]))
-	if err = cmp.Or(err, convert.CheckAPIKeyValue(text)); err != nil {
-		v.problem = rules.Problemf(unusable, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %v", key, s.Name, err)
-		return v, nil
+	secret := gateway.Secret(text)
+	leaked := e.cr.Spec.ForProvider.APIKeySecretRef != nil && hasLeaked(e.cr, secret)
+	if savedtext.IsPlaceholder(text) && !leaked {
+		if e.isInUse(secret, s.Name, l, v) {
+			v.note = savedtext.PlaceholderInUse(s.Name, key)
+		} else {
+			err = savedtext.ErrPlaceholder
+		}
 	}
-	if e.cr.Spec.ForProvider.APIKeySecretRef != nil && hasLeaked(e.cr, gateway.Secret(text)) {
-		v.leaked, v.problem = gateway.Secret(text), e.ownValueLeaked(s.Name, l.keys)
-		return v, nil
+	switch err = cmp.Or(err, convert.CheckAPIKeyValue(text)); {
+	case err != nil:
+		v.problem = rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %v", key, s.Name, err)
+	case leaked:
+		v.leaked, v.problem = secret, e.ownValueLeaked(s.Name, l.keys)
+	default:
+		v.secret = secret
 	}
-	v.secret = gateway.Secret(text)
-	return v, nil
+	return v
+}
+
+// isInUse reports whether a value from the Secret source is the one that consumers have. The old key of an
+// overlap does not count, or a placeholder could come back and end the value that has replaced it.
+func (e *external) isInUse(secret gateway.Secret, source string, l location, v value) bool {
+	if current := decideKeys(l, v, "").current(); current != nil && mayHave(*current, secret, nil) {
+		return true
+	}
+	// The gateway has no key during a suspension, or after half of an update.
+	published := source != connectionsecret.Name(e.cr) && v.stored(keyValue) == secret
+	return published || cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum]) == convert.APIKeyChecksum(secret)
 }
 
 // dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.

@@ -61,12 +61,12 @@ func (a *adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[ob
 	// condition Drifted would let a user test guesses of that value.
 	if p.ValueSecretRef != nil && (in.Observed == nil || a.Policies.ShouldUpdate() || a.Identify(in.Observed).Owner != "") {
 		var err error
-		if value, err = gatewaysecrets.Read(ctx, a.Kube, mg.GetNamespace(), valueField, *p.ValueSecretRef); err != nil {
+		if value, err = gatewaysecrets.Read(ctx, a.Kube, mg.GetNamespace(), valueField, *p.ValueSecretRef, in.Observed); err != nil {
 			return lifecycle.Desired[body]{}, err
 		}
 	}
 	a.value = value
-	return lifecycle.Desired[body]{State: convert.ManagedSecret(in.Handle, p, value.Secret, in.Owner), Inputs: value.Version}, nil
+	return lifecycle.Desired[body]{State: convert.ManagedSecret(in.Handle, p, value.Secret, in.Owner), Inputs: value.Version, Notes: value.Notes}, nil
 }
 
 func (*adapter) Identify(observed *object) lifecycle.Identity {

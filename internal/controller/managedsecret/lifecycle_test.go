@@ -252,3 +252,22 @@ func TestObserverCannotGuessValue(t *testing.T) {
 	s.WantCondition(s.WantSuccess(mg), v1alpha1.TypeDrifted, corev1.ConditionFalse)
 	s.WantWrites(0)
 }
+
+// contract: K2
+func TestPlaceholder(t *testing.T) {
+	s, mg := start(t, fixture.Adopt)
+	setValue(t, s, mg, "null")
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "valueSecretRef", "placeholder")
+
+	s.Gateway.AddSecret(handle, "null")
+	s.Restart()
+	if note := s.SettleReady(mg).GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(note, "looks like a placeholder") {
+		t.Errorf("for a placeholder that the gateway has, the note is %q", note)
+	}
+
+	setValue(t, s, mg, firstValue)
+	s.SettleReady(mg)
+	setValue(t, s, mg, "null")
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "placeholder")
+	wantValue(t, s, firstValue)
+}

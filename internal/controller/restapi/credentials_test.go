@@ -277,6 +277,8 @@ func TestBadSecretReference(t *testing.T) {
 		"KeyLeftOut": {change: reference(`{"name":"keys"}`), want: "name and key"},
 		"Path":       {change: reference(`{"name":"../keys","key":"a"}`), want: "name and key"},
 		"Blank":      {value: " \n", want: "blank"},
+		"Unfilled":   {value: "Bearer <no value>\n", want: "placeholder"},
+		"OnlyScheme": {value: "Bearer ", want: "placeholder"},
 		"Binary":     {value: "\xff\xfa", want: "UTF-8"},
 		"Expression": {value: `{{ secret "theirs" }}`, want: "without {{"},
 		"TooLong":    {value: strings.Repeat("x", gateway.MaxSecretValue+1), want: "10240 bytes"},
@@ -353,4 +355,30 @@ func TestOnlyAHeaderMustBeOneLine(t *testing.T) {
 	s.Edit(s.mg, withParams(`{"value":{"valueFrom":{"secretKeyRef":{"name":"keys","key":"a"}}}}`))
 	s.SettleReady(s.mg)
 	s.wantServed(twoLines)
+}
+
+// contract: K2
+func TestPlaceholderInUse(t *testing.T) {
+	const placeholder = "${BACKEND_KEY}"
+	s := startKeyed(t, scenario.Options{})
+	s.SettleReady(s.mg)
+	// An earlier release has written the placeholder.
+	path := "/secrets/" + s.Get(s.mg).Annotations[v1alpha1.AnnotationSecrets]
+	_, doc := s.Gateway.Do(http.MethodGet, path, nil)
+	doc["spec"] = map[string]string{"displayName": "keys", "value": placeholder}
+	if status, answer := s.Gateway.Do(http.MethodPut, path, doc); status != http.StatusOK {
+		t.Fatal(status, answer)
+	}
+	s.rotate(placeholder)
+	s.Restart()
+	if note := s.SettleReady(s.mg).GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(note, `key "a" of Secret "keys" looks like a placeholder`) {
+		t.Errorf("the note is %q", note)
+	}
+	s.wantServed(placeholder)
+
+	s.rotate(secondValue)
+	s.SettleReady(s.mg)
+	s.rotate(placeholder)
+	s.WantRefused(s.mg, v1alpha1.ReasonRefused, "placeholder")
+	s.wantServed(secondValue)
 }

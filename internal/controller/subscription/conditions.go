@@ -163,7 +163,7 @@ func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 	case f.Outcome == spec.Replacing:
 		conditions.Set(e.CR, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
 	case f.Outcome == spec.Observed && f.Drift == "":
-		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(e.references.ExplainUnprotectedAPI(ctx)))
+		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(conditions.JoinNotes(e.references.ExplainUnprotectedAPI(ctx), e.tokens.Note())))
 	case f.Outcome == spec.Observed:
 		conditions.Set(e.CR, xpv2.Available(), conditions.New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", f.Drift))
 		e.drop(v1alpha1.TypeApplied)
@@ -200,7 +200,7 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 		fallthrough
 	default:
 		// Closing a plan is an ordinary commit, and the token keeps working, so this is only a warning.
-		c.Message = conditions.JoinNotes(c.Message, e.references.ExplainClosedPlan(ctx))
+		c.Message = conditions.JoinNotes(c.Message, e.references.ExplainClosedPlan(ctx), e.tokens.Note())
 	}
 	// The warning comes first, because the rest of the message may say that access has ended.
 	c.Message = e.owners.WithUnowned(conditions.JoinNotes(e.references.ExplainUnprotectedAPI(ctx), c.Message))

@@ -58,6 +58,9 @@ func (s *Set) notes() (notes []string) {
 			notes = append(notes, note)
 		}
 	}
+	for _, handle := range s.handles() {
+		notes = append(notes, s.own[handle].value.Notes...)
+	}
 	return notes
 }
 

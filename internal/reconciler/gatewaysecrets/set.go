@@ -126,7 +126,7 @@ func (s *Set) Auth(ctx context.Context, field string, a *v1alpha1.Auth) string {
 	h := header{field: field, prefix: a.ValuePrefix}
 	if ref := secret.Spec.ForProvider.ValueSecretRef; ref != nil {
 		// The ManagedSecret reports a failed read.
-		value, _ := Read(ctx, s.env.Kube, s.mg.GetNamespace(), field, *ref)
+		value, _ := Read(ctx, s.env.Kube, s.mg.GetNamespace(), field, *ref, nil)
 		h.value = value.Secret
 	}
 	s.headers = append(s.headers, h)
@@ -223,6 +223,12 @@ func (s *Set) observe(ctx context.Context, auths map[string]*gateway.Auth) error
 		if err := s.observeOwn(ctx, slot, handle, s.recorded.Secrets[handle]); err != nil {
 			return err
 		}
+		own := s.own[handle]
+		value, err := own.checkPlaceholder(own.value, own.observed)
+		if err != nil {
+			return err
+		}
+		own.value = value
 		slot++
 	}
 	for _, use := range s.managed {

@@ -40,14 +40,21 @@ type Value struct {
 	Secret gateway.Secret
 	// Version is the resource version of the Secret.
 	Version string
+	// Notes warn of a placeholder that the gateway has already.
+	Notes []string
 
 	edited time.Time
 }
 
 // Read returns the value that a field of a spec refers to, or a *rules.Problem if it is missing
-// or unusable.
-func Read(ctx context.Context, kube client.Reader, namespace, field string, ref v1alpha1.SecretKeyReference) (Value, error) {
-	return newReader(kube, namespace).read(ctx, source{field: field, ref: ref})
+// or unusable. Held is the gateway's secret for the value, or nil.
+func Read(ctx context.Context, kube client.Reader, namespace, field string, ref v1alpha1.SecretKeyReference, held *gateway.ManagedSecret) (Value, error) {
+	from := source{field: field, ref: ref}
+	value, err := newReader(kube, namespace).read(ctx, from)
+	if err != nil {
+		return Value{}, err
+	}
+	return from.checkPlaceholder(value, held)
 }
 
 // A source is a key of a Secret, with the field that names it.
@@ -56,6 +63,23 @@ type source struct {
 	ref   v1alpha1.SecretKeyReference
 	// header is true if the value goes into an HTTP header, and so must be one line.
 	header bool
+}
+
+func (s source) unusable(why string) error {
+	return rules.Problemf(v1alpha1.ReasonRefused, "%s: key %q of Secret %q has no usable value: %s", s.field, s.ref.Key, s.ref.Name, why)
+}
+
+// checkPlaceholder refuses a value that a tool has not filled in. If the gateway has that value already, it
+// only adds a note, so that an upgrade blocks no edits.
+func (s source) checkPlaceholder(v Value, held *gateway.ManagedSecret) (Value, error) {
+	if !savedtext.IsPlaceholder(v.Secret.Reveal()) {
+		return v, nil
+	}
+	if held == nil || !held.HasValue(v.Secret) {
+		return Value{}, s.unusable(savedtext.ErrPlaceholder.Error())
+	}
+	v.Notes = []string{s.field + ": " + savedtext.PlaceholderInUse(s.ref.Name, s.ref.Key)}
+	return v, nil
 }
 
 // A reader reads each Secret once, so that keys that were edited together are applied together.
@@ -88,10 +112,10 @@ func (r reader) read(ctx context.Context, from source) (Value, error) {
 	}
 	value, err := clean(string(raw), from.header)
 	if err != nil {
-		return Value{}, rules.Problemf(v1alpha1.ReasonRefused, "%s: key %q of Secret %q has no usable value: %v", from.field, key, name, err)
+		return Value{}, from.unusable(err.Error())
 	}
 	if why := whyNotInHeader(value, ""); why != "" && headerParam.MatchString(from.field) {
-		return Value{}, rules.Problemf(v1alpha1.ReasonRefused, "%s: key %q of Secret %q has no usable value: %s", from.field, key, name, why)
+		return Value{}, from.unusable(why)
 	}
 	return Value{Secret: value, Version: s.GetResourceVersion(), edited: editedAt(s)}, nil
 }

@@ -66,7 +66,7 @@ func (s *Set) Write(ctx context.Context) (context.Context, error) {
 	for _, use := range s.managed {
 		if ref := use.secret.Spec.ForProvider.ValueSecretRef; ref != nil {
 			// The value is needed only for redaction. The ManagedSecret reports a failed read.
-			value, _ := Read(ctx, s.env.Kube, s.mg.GetNamespace(), use.field, *ref)
+			value, _ := Read(ctx, s.env.Kube, s.mg.GetNamespace(), use.field, *ref, nil)
 			values = append(values, value.Secret)
 		}
 	}

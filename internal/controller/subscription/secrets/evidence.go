@@ -65,6 +65,10 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		if v.Spec.Token, err = ReadAnyToken(ctx, k.Kube, k.CR); err != nil {
 			return v, err
 		}
+		if !slices.ContainsFunc(k.CR.Status.Leaks, v.Spec.Is) {
+			// A placeholder must not count as the new token that ends a leak.
+			v.Spec.Token = k.refuseNewPlaceholder(ctx, v.Spec.Token, k.LastApplied(in, seen.Owned))
+		}
 	}
 	secret := k.readPublished(ctx, v.Spec.Token)
 	v.Published.Value, v.Previous.Value = gateway.Secret(secret.Data[kubestore.KeyToken]), gateway.Secret(secret.Data[kubestore.KeyPreviousToken])

@@ -65,6 +65,9 @@ type Memory struct {
 	// trusted is true once this process has applied or verified the token. withdrawn is true once this process
 	// has removed a withdrawn token from the connection Secret.
 	trusted, withdrawn bool
+	// checked is the version of the last usable token that was read. usesPlaceholder is true if that is a placeholder.
+	checked         *v1alpha1.TokenVersion
+	usesPlaceholder bool
 
 	// secretState identifies the last content that PublishApplied wrote, so that an unchanged Secret is not read.
 	secretState string

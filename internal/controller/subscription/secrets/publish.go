@@ -152,7 +152,7 @@ func (k *Keeper) PublishReplacement(ctx context.Context, apiID, id string, t tok
 	details := k.details(apiID, id)
 	details[kubestore.KeyToken] = []byte(t.Value.Reveal())
 	if t.Rotate {
-		previous, err := ReadToken(ctx, k.Kube, k.CR)
+		previous, err := k.readUsable(ctx, k.CR.Status.AtProvider.Token)
 		if err != nil {
 			return nil, err
 		}

@@ -64,10 +64,14 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		return token.Token{}, err
 	}
 	if live != nil && !requested && !unsure && !in.TokenLeaked && token.SameVersion(last, cached) {
-		return token.Token{State: token.Applied, Version: last}, nil
+		return k.checkApplied(ctx, in, live, last), nil
 	}
 
-	t, err := ReadToken(ctx, k.Kube, k.CR)
+	applied := last
+	if in.Baseline == nil {
+		applied = nil // The version is that of a create which the gateway may have refused.
+	}
+	t, err := k.readUsable(ctx, applied)
 	if err != nil {
 		return token.Token{}, err
 	}
@@ -126,7 +130,7 @@ func (k *Keeper) Load(ctx context.Context, t token.Token) (token.Token, error) {
 		t.Value = k.Gateway.NewCredential()
 		return t, nil
 	}
-	read, err := ReadToken(ctx, k.Kube, k.CR)
+	read, err := k.readUsable(ctx, t.Version)
 	if read.Problem == nil {
 		read.State = t.State
 	}
@@ -173,12 +177,18 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 	case errors.Is(err, savedtext.ErrBlank):
 		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q is blank; put the token there", key, name, cr.GetNamespace()))
 	case err != nil:
-		return missing(rules.Problemf(reason, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), err))
+		return unusable(cr, err), nil
 	}
 	return token.Token{
 		Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(string(raw))), Version: kubestore.VersionOf(s, key),
 		IssuedAt: kubestore.IssuedAtOf(s), SecondID: s.Annotations[v1alpha1.AnnotationSecondSubscription],
 	}, nil
+}
+
+func unusable(cr *v1alpha1.Subscription, why error) token.Token {
+	name, key := spec.TokenSource(cr)
+	p := rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "key %q of Secret %q in namespace %q holds no usable token: %v", key, name, cr.GetNamespace(), why)
+	return token.Token{State: token.Missing, Problem: p}
 }
 
 // LeakProblem says that the token has leaked, and how it gets replaced.
