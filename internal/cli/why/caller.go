@@ -133,7 +133,13 @@ func (g guard) judgeStranger() outcome {
 			return unsure("the route needs a token and a key, and this command judges one at a time")
 		}
 	}
-	return g.unless(g.refuse(reason, fmt.Sprintf("send the %s in the connection Secret of the caller's %s for %s, or create one", g.noun, g.kind, g.artifact.parent())))
+	o := g.unless(g.refuse(reason, fmt.Sprintf("send the %s in the connection Secret of the caller's %s for %s, or create one", g.noun, g.kind, g.artifact.parent())))
+	if len(g.caller.Matches) == 0 && len(o.doubts) > 0 {
+		// The gateway has values that could not be compared, and this may well be one of them.
+		o.reason = fmt.Sprintf("no readable Secret has this %s, but it may be valid, as one that was adopted or made by hand", g.noun)
+		o.fix = fmt.Sprintf("call the API with the %s to find out; if that gets %d, %s", g.noun, g.status, o.fix)
+	}
+	return o
 }
 
 // unless adds a doubt to a refusal if the gateway has valid credentials whose values were not compared.

@@ -417,3 +417,20 @@ func TestVerdictIsTheRouters(t *testing.T) {
 		t.Errorf("too few verdicts of some kind: %v", seen)
 	}
 }
+
+// An adopted subscription keeps a token that is in no Secret, and its customer must not be told to send another.
+//
+// contract: G8
+func TestAdoptedTokenIsNotMistyped(t *testing.T) {
+	w := newWorld(t)
+	w.addAPI("books", books(tokenPolicy))
+	s, secret := w.subscribe("shop", "books", "ACTIVE", "")
+	s.Spec.WriteConnectionSecretToReference, s.Status.Conditions, secret.Data = nil, nil, nil
+	if !w.gw.LetThrough("books", valueOf("shop")) {
+		t.Fatal("the router refuses the token")
+	}
+	got := w.ask("shop", "GET", "http://example.org/books/v1.0/1")
+	if got.Code != 2 || strings.Contains(got.Stdout, "mistyped") || !strings.Contains(got.Stdout, "adopted") {
+		t.Errorf("got %+v", got)
+	}
+}
