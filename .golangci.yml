@@ -181,7 +181,7 @@ linters:
               desc: imports go down only
         metrics-are-below-controllers:
           list-mode: lax
-          files: ["**/internal/metrics/**", "!$test"]
+          files: ["**/internal/metrics/**", "**/internal/products/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
               desc: imports go down only
@@ -269,6 +269,7 @@ linters:
             - "**/internal/metrics/**"
             - "**/internal/gatewaycache/**"
             - "**/internal/ownerindex/**"
+            - "**/internal/products/**"
             - "**/internal/provider/**"
             - "**/internal/reconciler/**"
             - "!$test"

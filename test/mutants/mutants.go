@@ -676,7 +676,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "veto-judges-requested-plan", promise: "R10",
-		pkg: "internal/reconciler/products", fn: "facts.planWithID", edit: returns("f.Plan"),
+		pkg: "internal/products", fn: "facts.planWithID", edit: returns("f.Plan"),
 		test: "TestRefusedMove", testPkg: subscription,
 	},
 	{

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
 )
 
 // clusterState is the input of the check resources. It needs no gateway.
@@ -47,6 +48,8 @@ type clusterState struct {
 	onlyNamespace string
 	// unreadable has the kinds that the user may not list.
 	unreadable []string
+	// unreadGrants has the objects that decide about accesses, and could not be read.
+	unreadGrants unread
 }
 
 // A scope limits the check to the resources of the gateway that the flags name.
@@ -72,9 +75,14 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 	}
 	kinds = append(kinds, credential.ClaimKind)
 
-	var state clusterState
+	state := clusterState{unreadGrants: unread{}}
+	granted := newGrants(reader, state.unreadGrants)
+	ask := func(mg gatewayv1alpha1.Managed) products.Veto { return granted.veto(ctx, mg) }
 	note := func(o *unstructured.Unstructured) {
-		if f, failing := judge(o, now); failing && in.includes(o) {
+		if !in.includes(o) {
+			return
+		}
+		if f, failing := judge(o, ask, now); failing {
 			state.failures = append(state.failures, f)
 		}
 	}
@@ -107,7 +115,7 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 // copy that condition to the claim, and a team may not read it.
 func (s *clusterState) addUnsyncedClaims(ctx context.Context, reader client.Reader, namespace string, now time.Time) error {
 	err := each(ctx, reader, credential.ClaimKind.GroupVersion().WithKind("XAPIAccess"), "", func(o *unstructured.Unstructured) {
-		f, failing := judge(o, now)
+		f, failing := judge(o, nil, now)
 		if claim, _, _ := unstructured.NestedStringMap(o.Object, "spec", "claimRef"); claim != nil {
 			f.object = Object{Kind: grant.KindAccess, Namespace: claim["namespace"], Name: claim["name"], Claim: true}
 		}

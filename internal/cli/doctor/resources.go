@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
@@ -63,8 +64,19 @@ type failure struct {
 }
 
 // notSeen is the cause for a resource that has no conditions for its latest spec.
-const notSeen = "the provider has not reconciled the latest spec; " +
-	"if this lasts, check that the provider runs and holds its Lease, and that its --watch-namespaces includes the namespace"
+const notSeen = "the provider has not reconciled the latest spec; " + checkProvider
+
+const checkProvider = "if this lasts, check that the provider runs and holds its Lease, and that its --watch-namespaces includes the namespace"
+
+// notAnswered is the cause for a Subscription or ApiKey whose status.grant is older than its product's decision.
+func notAnswered(mg gatewayv1alpha1.Managed) *xpv2.Condition {
+	access, _, _ := grant.AccessOf(mg)
+	return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonNotApplied, Message: fmt.Sprintf(
+		"the provider has not answered the latest decision of APIProduct %s; %s. The resource must not be paused", access.Product, checkProvider)}
+}
+
+// askProduct returns the present answer of the APIProduct for which a managed resource was composed.
+type askProduct func(gatewayv1alpha1.Managed) products.Veto
 
 // unprotected is the cause for a Subscription whose API ignores its revocation.
 const unprotected = "the subscription is %s, but calls to API %q still pass; " +
@@ -84,8 +96,9 @@ func lostAccess(o *unstructured.Unstructured) (name string, lost bool) {
 	return access.Name, composed && metav1.GetControllerOf(o) == nil && o.GetDeletionTimestamp() == nil
 }
 
-// judge returns the failure of a provider config, a managed resource or a composite resource.
-func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool) {
+// judge returns the failure of a provider config, a managed resource or a composite resource. Only a managed
+// resource needs ask.
+func judge(o *unstructured.Unstructured, ask askProduct, now time.Time) (f failure, failing bool) {
 	var parsed struct {
 		Status struct {
 			xpv2.ConditionedStatus `json:",inline"`
@@ -111,7 +124,7 @@ func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool
 		f.object.Claim = o.GroupVersionKind() == credential.ClaimKind
 		cause = judgeComposite(&status.ConditionedStatus)
 	default:
-		if cause, f.object.Detail = judgeManaged(o, now); f.object.Detail != "" {
+		if cause, f.object.Detail = judgeManaged(o, ask, now); f.object.Detail != "" {
 			f.rank = accessNotEnded
 		}
 		// A provider of an earlier release sets no observedGeneration.
@@ -133,7 +146,7 @@ func judge(o *unstructured.Unstructured, now time.Time) (f failure, failing bool
 }
 
 // judgeManaged decides anew, and does not rely on the stored Reconciling and Stalled. The provider may be down.
-func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Condition, pending string) {
+func judgeManaged(o *unstructured.Unstructured, ask askProduct, now time.Time) (cause *xpv2.Condition, pending string) {
 	typed, err := manifest.Scheme().New(o.GroupVersionKind())
 	if err == nil {
 		err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed)
@@ -146,11 +159,17 @@ func judgeManaged(o *unstructured.Unstructured, now time.Time) (cause *xpv2.Cond
 		// A team may be unable to read the API, so only the Subscription can tell.
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonApplied, Message: fmt.Sprintf(unprotected, s.Status.AtProvider.Status, s.Status.AtProvider.APIID)}, "its API checks no token on some or all calls"
 	}
-	verdict := withdrawal.Judge(mg, "", now)
+	veto := ask(mg)
+	verdict := withdrawal.Judge(mg, veto.Cause, now)
 	if pending = cmp.Or(verdict.Pending, withdrawal.Stored(mg)); pending == "" && verdict.Elsewhere != "" {
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonGatewayChanged, Message: verdict.Elsewhere}, "it has moved from another gateway"
 	}
 	cause = progress.Decide(mg, pending)
+	// A cause in the resource's conditions, such as a pause, explains more than the missing answer.
+	unexplained := cause == nil || cause.Message == pending || cause.Reason == gatewayv1alpha1.ReasonReplacing
+	if unexplained && (veto.IsUnanswered() || veto.Changed && pending != "") {
+		return notAnswered(mg), pending
+	}
 	if cause != nil && cause.Message == pending {
 		cause.Message = cmp.Or(verdict.Elsewhere, "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions")
 	}
@@ -190,6 +209,7 @@ func checkResources(out findings, s clusterState) {
 	for _, key := range keys {
 		report(out, groups[key])
 	}
+	s.unreadGrants.report(out)
 	if s.onlyNamespace != "" {
 		out.skip(fmt.Sprintf("the resources outside the namespace %q", s.onlyNamespace), "you may not list them", nil)
 	}

@@ -47,7 +47,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
@@ -121,7 +120,6 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		Due:    dueTimes,
 		Leaks:  func(cr apiKey) *[]v1alpha1.Leak { return &cr.Status.Leaks },
 		Composable: &scheduling.Composable[apiKey]{
-			Observed: func(cr apiKey) products.Observed { return products.Observed{Grant: cr.Status.Grant} },
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 		},
 		Close: c.closeExcluded,

@@ -24,7 +24,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"k8s.io/utils/ptr"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -34,7 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -125,13 +123,6 @@ func dueTimes(cr *v1alpha1.Subscription) (due []time.Time) {
 // subscription, the Resolver holds back a refused plan, and the Replacer closes an old token.
 func composable() *scheduling.Composable[*v1alpha1.Subscription] {
 	return &scheduling.Composable[*v1alpha1.Subscription]{
-		Observed: func(cr *v1alpha1.Subscription) products.Observed {
-			p := &cr.Spec.ForProvider
-			return products.Observed{
-				Grant: cr.Status.Grant, PlanID: cr.Status.AtProvider.SubscriptionPlanID, Replacing: cr.Status.Replacement != nil,
-				SpecPlanID: spec.Value(p.SubscriptionPlanID), SpecPlanObject: ptr.Deref(p.SubscriptionPlanIDRef, v1alpha1.Reference{}).Name,
-			}
-		},
 		SetGrant: func(cr *v1alpha1.Subscription, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 	}
 }

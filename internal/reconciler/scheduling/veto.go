@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
 )
 
 // indexProduct finds the managed resources that accesses to an APIProduct have composed.
@@ -35,9 +35,7 @@ const indexProduct = "kind.product"
 
 // A Composable connects a kind that APIAccesses compose with the vetoes of their products.
 type Composable[T any] struct {
-	// Observed reads a resource's plans and last answer.
-	Observed func(mg T) products.Observed
-	// SetGrant sets its status.grant.
+	// SetGrant sets a resource's status.grant.
 	SetGrant func(mg T, g *v1alpha1.ProductGrant)
 }
 
@@ -53,7 +51,7 @@ func (k *Kind[T]) judge(ctx context.Context, o Options, mg T) products.Veto {
 	if k.Composable == nil || meta.WasDeleted(mg) {
 		return products.Veto{}
 	}
-	return o.Products.Judge(ctx, mg, k.Composable.Observed(mg))
+	return o.Products.Judge(ctx, mg)
 }
 
 // recordVeto puts the reconcile's veto into status, where it outlasts the product and a restart.
@@ -96,5 +94,5 @@ func (r *reconciler[T]) enqueueOutdatedGrant() handler.EventHandler {
 // concerns reports whether a change of its product may give a resource work. Status does not record the
 // answer about a second subscription, nor about a plan that is held back.
 func (k *Kind[T]) concerns(veto products.Veto, mg T) bool {
-	return veto.Outdated || k.Composable.Observed(mg).Replacing || mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonPlanRefused
+	return veto.Outdated || products.ObservedOf(mg).Replacing || mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonPlanRefused
 }

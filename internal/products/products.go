@@ -184,7 +184,8 @@ func (p *Products) AwaitList(ctx context.Context, o metav1.Object) {
 }
 
 // Judge returns the veto on a managed resource. It reads only caches.
-func (p *Products) Judge(ctx context.Context, o metav1.Object, at Observed) Veto {
+func (p *Products) Judge(ctx context.Context, o metav1.Object) Veto {
+	at := ObservedOf(o)
 	access, plan, composed := grant.AccessOf(o)
 	if !composed {
 		// A resource that has left its product drops the product's last answer.

@@ -22,6 +22,9 @@ import (
 	"slices"
 	"time"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/utils/ptr"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
@@ -37,6 +40,21 @@ type Observed struct {
 	SpecPlanID, SpecPlanObject string
 	// Replacing is true while there is a second subscription, whose plan status does not show.
 	Replacing bool
+}
+
+// ObservedOf returns what a Subscription or ApiKey says, and the zero value for other kinds.
+func ObservedOf(o metav1.Object) Observed {
+	switch o := o.(type) {
+	case *v1alpha1.Subscription:
+		p := &o.Spec.ForProvider
+		return Observed{
+			Grant: o.Status.Grant, PlanID: o.Status.AtProvider.SubscriptionPlanID, Replacing: o.Status.Replacement != nil,
+			SpecPlanID: ptr.Deref(p.SubscriptionPlanID, ""), SpecPlanObject: ptr.Deref(p.SubscriptionPlanIDRef, v1alpha1.Reference{}).Name,
+		}
+	case *v1alpha1.ApiKey:
+		return Observed{Grant: o.Status.Grant}
+	}
+	return Observed{}
 }
 
 // A Veto is a product's answer about a Subscription or ApiKey. The zero value objects to nothing.
@@ -141,6 +159,16 @@ func (f facts) planWithID(id string) string {
 		return f.Plan
 	}
 	return f.Product.Spec.NameFor(f.Access, f.Now, names)
+}
+
+// IsUnanswered reports whether the provider enforces the product, and status.grant is its answer to an earlier
+// decision. Unlike Outdated it compares no text, which another release may word differently.
+func (v Veto) IsUnanswered() bool {
+	f := v.of
+	if f == nil || f.Product == nil || f.Grant == nil || f.Grant.DecisionsDigest == "" {
+		return false
+	}
+	return v.Changed || f.Grant.DecisionsDigest != f.Product.Spec.DecisionsDigest(f.Access.Namespace, f.Access.Name)
 }
 
 // RefusesPlan reports whether the product refuses the access a subscription on this plan, if that is known.
