@@ -108,7 +108,7 @@ func decideProduct(c productFacts) decision {
 	listings := c.listings(v)
 	unmatched := c.findUnmatched(listings)
 	c.showCounts(&v, unmatched)
-	c.showOpenDenial(&v, listings)
+	c.showUngranted(&v)
 	c.composeRoster(&v, listings, unmatched.former)
 	c.composeTerms(&v)
 	c.warnOfEmptySelector(&v)

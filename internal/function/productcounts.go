@@ -227,18 +227,6 @@ func (c productFacts) showCounts(v *decision, unmatched unmatchedEntries) {
 	c.showUnowned(v, n)
 }
 
-// showOpenDenial keeps a product from counting as current while the gateway admits an access that it denies.
-func (c productFacts) showOpenDenial(v *decision, listings []grant.Listing) {
-	rules := c.Spec.rules()
-	for _, l := range listings {
-		if _, denied := rules.Denial(l.Request, c.Now); denied && l.State == grant.Active {
-			// The message names no access, because each change of a product's status reconciles all unsettled accesses.
-			v.Withdrawing, v.Waiting = "the gateway may still admit an access in spec.denials; kubectl apiplatform access list names it", true
-			return
-		}
-	}
-}
-
 // showUnowned sets the condition SubscriptionsOwned. It warns about subscriptions without a Subscription,
 // whose tokens the product cannot suspend.
 func (c productFacts) showUnowned(v *decision, n accessCounts) {
