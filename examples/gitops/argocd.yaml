@@ -9,9 +9,12 @@
 # Argo CD's built-in check for *.crossplane.io reads only Ready and Synced. These checks follow
 # kstatus, as Helm and Flux do: they read status.observedGeneration, Stalled, Reconciling and Ready.
 # A comment marks each exception.
+#
+# Each kind has its own key. Argo CD prefers an exact key, and otherwise takes any pattern that fits,
+# so a pattern here could lose to your *.crossplane.io/*, which ignores a pending revocation.
 data:
   resource.customizations: |
-    gateway.apiplatform.crossplane.io/*:
+    access.apiplatform.crossplane.io/APIProduct:
       health.lua: &kstatus |
         local status, conditions = obj.status or {}, {}
         for _, c in ipairs(status.conditions or {}) do
@@ -74,12 +77,24 @@ data:
 
         local ended = {Expired = "has expired", Withdrawn = "is suspended by its APIProduct"}
         return {status = "Healthy", message = status.summary or ended[applied.reason] or "is in force at the gateway"}
-    "*.apiplatform.crossplane.io/*APIAccess":
-      health.lua: *kstatus
-    access.apiplatform.crossplane.io/APIProduct:
-      health.lua: *kstatus
-    apiplatform.crossplane.io/*ProviderConfig:
-      health.lua: |
+    access.apiplatform.crossplane.io/APIAccess: {health.lua: *kstatus}
+    legacy.apiplatform.crossplane.io/APIAccess: {health.lua: *kstatus}
+    legacy.apiplatform.crossplane.io/XAPIAccess: {health.lua: *kstatus}
+    # The managed resources:
+    gateway.apiplatform.crossplane.io/Agent: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/ApiKey: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/Certificate: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/GraphQLApi: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/LlmProvider: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/LlmProviderTemplate: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/LlmProxy: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/ManagedSecret: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/Mcp: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/RestApi: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/Subscription: {health.lua: *kstatus}
+    gateway.apiplatform.crossplane.io/SubscriptionPlan: {health.lua: *kstatus}
+    apiplatform.crossplane.io/ProviderConfig:
+      health.lua: &config |
         local health = {status = "Progressing", message = "not reconciled yet"}
         if obj.status ~= nil and obj.status.conditions ~= nil and obj.status.observedGeneration == obj.metadata.generation then
           for _, c in ipairs(obj.status.conditions) do
@@ -92,3 +107,4 @@ data:
           end
         end
         return health
+    apiplatform.crossplane.io/ClusterProviderConfig: {health.lua: *config}

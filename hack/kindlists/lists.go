@@ -37,7 +37,7 @@ type list struct {
 	names []string
 }
 
-func examples(plurals []string) []example {
+func examples(kinds, plurals []string) []example {
 	const (
 		rule     = "- apiGroups: [" + group + "]\n  resources:\n"
 		resource = "- NAME." + group + "\n"
@@ -50,6 +50,9 @@ func examples(plurals []string) []example {
 		}},
 		{"examples/cluster/crossplane/activation.yaml", []list{
 			{"# The other kinds:\n", "  # " + resource, without(plurals, "restapis", "subscriptionplans")},
+		}},
+		{"examples/gitops/argocd.yaml", []list{
+			{"# The managed resources:\n", "    " + group + "/NAME: {health.lua: *kstatus}\n", kinds},
 		}},
 		{"examples/backup/velero.yaml", []list{
 			{"- providerconfigs.apiplatform.crossplane.io\n", "    " + resource, plurals},

@@ -23,15 +23,16 @@ import (
 	"testing/fstest"
 
 	"github.com/google/go-cmp/cmp"
+	"sigs.k8s.io/yaml"
 )
 
 func TestExamplesAreCurrent(t *testing.T) {
 	root := os.DirFS("../..")
-	plurals, err := readPlurals(root)
+	kinds, plurals, err := readNames(root)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range examples(plurals) {
+	for _, e := range examples(kinds, plurals) {
 		want, err := e.rewrite(root)
 		if err != nil {
 			t.Fatal(err)
@@ -57,6 +58,42 @@ func TestRewrite(t *testing.T) {
 		got, err := e.rewrite(fstest.MapFS{e.file: {Data: []byte(tc.text)}})
 		if got != tc.want || (err != nil) != (tc.want == "") {
 			t.Errorf("%s: %s\ngot %q and %v, want %q", name, tc.reason, got, err, tc.want)
+		}
+	}
+}
+
+// Argo CD takes any of the patterns that fit a kind, so only an exact key wins over a user's *.crossplane.io/*.
+func TestArgoCDHasAKeyForEachKind(t *testing.T) {
+	root := os.DirFS("../..")
+	must := func(err error) {
+		t.Helper()
+		if err != nil {
+			t.Fatal(err)
+		}
+	}
+	var patch struct{ Data map[string]string }
+	var checks map[string]map[string]string
+	text, err := fs.ReadFile(root, "examples/gitops/argocd.yaml")
+	must(err)
+	must(yaml.Unmarshal(text, &patch))
+	must(yaml.UnmarshalStrict([]byte(patch.Data["resource.customizations"]), &checks))
+	for _, pattern := range []string{"package/crds/*.yaml", "package/configuration/*/definition.yaml"} {
+		definitions, err := readAll(root, pattern)
+		must(err)
+		for _, text := range definitions {
+			var d struct {
+				Spec struct {
+					Group             string
+					Names, ClaimNames struct{ Kind string }
+				}
+			}
+			must(yaml.Unmarshal(text, &d))
+			for _, kind := range []string{d.Spec.Names.Kind, d.Spec.ClaimNames.Kind} {
+				// A ProviderConfigUsage has no status.
+				if key := d.Spec.Group + "/" + kind; kind != "" && kind != "ProviderConfigUsage" && checks[key]["health.lua"] == "" {
+					t.Errorf("argocd.yaml has no health check under the key %s", key)
+				}
+			}
 		}
 	}
 }

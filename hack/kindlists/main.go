@@ -38,11 +38,11 @@ func main() {
 
 func run() error {
 	root := os.DirFS(".")
-	plurals, err := readPlurals(root)
+	kinds, plurals, err := readNames(root)
 	if err != nil {
 		return err
 	}
-	for _, e := range examples(plurals) {
+	for _, e := range examples(kinds, plurals) {
 		text, err := e.rewrite(root)
 		if err != nil {
 			return err
@@ -54,23 +54,24 @@ func run() error {
 	return nil
 }
 
-// readPlurals returns the sorted plural names of the managed kinds.
-func readPlurals(root fs.FS) (plurals []string, _ error) {
+// readNames returns the sorted names and plural names of the managed kinds.
+func readNames(root fs.FS) (kinds, plurals []string, _ error) {
 	crds, err := readAll(root, "package/crds/"+group+"_*.yaml")
 	if err != nil {
-		return nil, err
+		return nil, nil, err
 	}
 	for _, text := range crds {
 		var crd struct {
-			Spec struct{ Names struct{ Plural string } }
+			Spec struct{ Names struct{ Kind, Plural string } }
 		}
 		if err := yaml.Unmarshal(text, &crd); err != nil {
-			return nil, fmt.Errorf("cannot parse a CRD: %w", err)
+			return nil, nil, fmt.Errorf("cannot parse a CRD: %w", err)
 		}
-		plurals = append(plurals, crd.Spec.Names.Plural)
+		kinds, plurals = append(kinds, crd.Spec.Names.Kind), append(plurals, crd.Spec.Names.Plural)
 	}
 	slices.Sort(plurals)
-	return plurals, nil
+	slices.Sort(kinds)
+	return kinds, plurals, nil
 }
 
 func readAll(root fs.FS, pattern string) (texts [][]byte, _ error) {

@@ -52,8 +52,14 @@ func verdicts(t *testing.T, example string, objects []map[string]any) []verdict 
 	if err != nil {
 		t.Fatal(err)
 	}
+	// Crossplane's guide has users add a check for all its groups, which must not replace any of ours.
+	const key, theirs = "\n  resource.customizations: |\n", `    "*.crossplane.io/*": {health.lua: 'return {status = "Suspended"}'}` + "\n"
+	file := filepath.Join(t.TempDir(), example)
+	if err := os.WriteFile(file, []byte(strings.Replace(exampleText(t, "gitops/"+example), key, key+theirs, 1)), 0o600); err != nil {
+		t.Fatal(err)
+	}
 	var stdout, stderr bytes.Buffer
-	cmd := exec.CommandContext(t.Context(), tool, filepath.Join(root(t), "examples", "gitops", example))
+	cmd := exec.CommandContext(t.Context(), tool, file)
 	cmd.Stdin, cmd.Stdout, cmd.Stderr = bytes.NewReader(in), &stdout, &stderr
 	if err := cmd.Run(); err != nil {
 		t.Fatalf("%s: %v: %s", example, err, stderr.String())

@@ -151,23 +151,33 @@ func newArgo(m *corev1.ConfigMap) (*argo, error) {
 	return a, nil
 }
 
-func (a *argo) judge(ctx context.Context, o *unstructured.Unstructured) (verdict, error) {
-	script := ""
+// scriptFor prefers the exact key, as GetHealthScript does in
+// https://github.com/argoproj/argo-cd/blob/master/util/lua/lua.go. Of several patterns that fit, Argo CD
+// takes any, so that is an error here.
+func (a *argo) scriptFor(key string) (string, error) {
+	if script, ok := a.scripts[key]; ok {
+		return script, nil
+	}
+	var fitting []string
 	for _, pattern := range a.patterns {
-		fits, err := path.Match(pattern, o.GroupVersionKind().Group+"/"+o.GetKind())
+		fits, err := path.Match(pattern, key)
 		if err != nil {
-			return verdict{}, err
+			return "", err
 		}
 		if fits {
-			// Which one would be used is not defined if there are several.
-			if script != "" {
-				return verdict{}, errors.New("several patterns fit")
-			}
-			script = a.scripts[pattern]
+			fitting = append(fitting, pattern)
 		}
 	}
-	if script == "" {
-		return verdict{}, errors.New("no pattern fits")
+	if len(fitting) != 1 {
+		return "", fmt.Errorf("there is no key %s, and the patterns %q fit it; add the key", key, fitting)
+	}
+	return a.scripts[fitting[0]], nil
+}
+
+func (a *argo) judge(ctx context.Context, o *unstructured.Unstructured) (verdict, error) {
+	script, err := a.scriptFor(o.GroupVersionKind().Group + "/" + o.GetKind())
+	if err != nil {
+		return verdict{}, err
 	}
 	l := lua.NewState(lua.Options{SkipOpenLibs: true})
 	defer l.Close()
