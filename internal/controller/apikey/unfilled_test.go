@@ -57,8 +57,11 @@ func TestUnfilledValueInUse(t *testing.T) {
 			k := newKey(own, externalName("shop"), func(k key) { k.Spec.WriteConnectionSecretToReference = secret })
 			w := startWith(t, scenario.Options{Unrecorded: true}, k)
 			settle := func() key {
-				w.Advance(time.Hour)
 				w.Restart()
+				for range 3 { // The router's repair after an import takes several steps.
+					w.Settle(k)
+					w.Advance(time.Minute)
+				}
 				return w.Settle(k)
 			}
 			wantInForce := func(value string) {
