@@ -175,7 +175,7 @@ func TestUnknownValues(t *testing.T) {
 				want:  want{"Subscription/shop": "unknown: decrypted", "Mcp/tools": "unknown: decrypted"},
 			},
 			"Flux":         {edits: []string{"SECRET-1", `"${TOKEN}"`}, want: token},
-			"FluxIsOff":    {edits: []string{"SECRET-2", `"${A}"`, "{name: values}\n", "{name: values, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}\n"}, want: want{"Mcp/tools": "update credentials"}},
+			"FluxIsOff":    {edits: []string{"SECRET-2", `"${A}"`, "{name: values}\n", "{name: values, labels: {kustomize.toolkit.fluxcd.io/substitute: disabled}}\n"}, want: want{"Mcp/tools": "refused Refused: placeholder"}},
 			"VaultPath":    {edits: []string{"SECRET-1", `"<path:kv/data/shop#token>"`}, want: token},
 			"VaultKey":     {edits: []string{"SECRET-1", "<token>", "{name: values}\n", "{name: values, annotations: {avp.kubernetes.io/path: kv}}\n"}, want: token},
 			"InBase64":     {edits: []string{"stringData: {token: SECRET-1,", "data: {token: " + base64.StdEncoding.EncodeToString([]byte("<path:a#b>")) + "}\nstringData: {"}, want: token},
