@@ -965,6 +965,10 @@ spec:
                 - applicationId
                 - time
                 type: object
+              tokenFilledIn:
+                description: True once the provider has seen that your own token is
+                  no placeholder, so that a restart need not read its Secret.
+                type: boolean
               unansweredWrite:
                 description: True after an update or deletion that got no response,
                   until the gateway has answered another write. Meanwhile its routers

@@ -426,6 +426,11 @@ type SubscriptionStatus struct {
 	// +optional
 	TokenCheck *TokenCheck `json:"tokenCheck,omitempty"`
 
+	// True once the provider has seen that your own token is no placeholder, so that a
+	// restart need not read its Secret.
+	// +optional
+	TokenFilledIn bool `json:"tokenFilledIn,omitempty"`
+
 	// True after an update or deletion that got no response, until the gateway has
 	// answered another write. Meanwhile its routers may lack the change.
 	// +optional

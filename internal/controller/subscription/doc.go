@@ -30,7 +30,7 @@ limitations under the License.
 //	remote       the gateway: lists, missing APIs, and reads that lag
 //	kubestore    every write to Kubernetes, in a crash-safe order        the subscription, the pending create, unansweredWrite
 //	references   resolves the API and the plan
-//	secrets      reads, checks, schedules and publishes the token        token, its times, handledRotation, tokenCheck
+//	secrets      reads, checks, schedules and publishes the token        token, its times, handledRotation, tokenCheck, tokenFilledIn
 //	owner        decides whether a subscription is this resource's       unownedIds
 //	leakguard    decides which subscriptions to suspend for a leak       leaks
 //	update       changes a subscription, and gets a revocation through   updatedAt, ignoredUpdate

@@ -17,12 +17,16 @@ limitations under the License.
 package subscription
 
 import (
+	"context"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
 	"pgregory.net/rapid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
@@ -110,6 +114,7 @@ func TestPlaceholderInUse(t *testing.T) {
 			w.changeByHand(w.only().ID, map[string]any{"subscriptionToken": noValue})
 			w.h.EditStatus(subscription("s"), func(cr *v1alpha1.Subscription) {
 				cr.Status.AtProvider.Token = kubestore.VersionOf(w.secret("tok"), keyToken)
+				cr.Status.TokenFilledIn = false
 			})
 			w.restart()
 			wantInForce(noValue)
@@ -145,5 +150,21 @@ func TestPlaceholderInConnectionSecret(t *testing.T) {
 	w.setToken("conn", noValue)
 	if wantApplied(t, w.settle("s")); w.LetThrough("books", noValue) {
 		t.Error("the placeholder passes without a restart")
+	}
+}
+
+// Looking for placeholders must not cost a request for each Subscription at each restart.
+func TestPlaceholderCheckOutlastsRestart(t *testing.T) {
+	w := newOwnTokenWorld(t, emulator.InPlace, secretToken)
+	created, _ := w.reconcile("s")
+	w.restart()
+	defer w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+		if _, whole := o.(*corev1.Secret); whole && key.Name == "tok" {
+			t.Error("the token's Secret is read")
+		}
+		return c.Get(ctx, key, o, opts...)
+	}})()
+	if diff := cmp.Diff(created.Status, w.settle("s").Status); diff != "" {
+		t.Errorf("status is written again: -before, +after:\n%s", diff)
 	}
 }

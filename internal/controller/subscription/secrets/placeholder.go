@@ -42,6 +42,7 @@ func (k *Keeper) readUsable(ctx context.Context, applied *v1alpha1.TokenVersion)
 	}
 	t = k.refuseNewPlaceholder(ctx, t, applied)
 	k.memory.checked, k.memory.usesPlaceholder = t.Version, isPlaceholder(t)
+	k.reportChecked()
 	if isPlaceholder(t) && token.SameVersion(applied, t.Version) && t.Uncleaned == t.Value {
 		// Without the MAC, the next edit of the Secret's labels would make the placeholder look new.
 		k.memory.applied = k.key.MAC(t.Value)
@@ -72,18 +73,21 @@ func (k *Keeper) isInUse(ctx context.Context, t token.Token, applied *v1alpha1.T
 	return s != nil && kubestore.IsConnectionSecretOf(s, k.CR) && gateway.Secret(s.Data[kubestore.KeyToken]) == t.Value
 }
 
-// checkApplied returns the token of an unchanged Secret. It reads a user's Secret once after a restart, because
-// status does not say whether the release that applied the token refused placeholders.
-func (k *Keeper) checkApplied(ctx context.Context, in spec.Inputs, live *gateway.Subscription, applied *v1alpha1.TokenVersion) token.Token {
+// checkApplied looks for a placeholder in a user's Secret that has not changed since an earlier release applied it.
+func (k *Keeper) checkApplied(ctx context.Context, in spec.Inputs, live *gateway.Subscription, applied *v1alpha1.TokenVersion) {
 	revocationFirst := in.Desired.Revokes() && live.Status != in.Desired.Status
-	if !spec.GeneratesToken(k.CR) && !revocationFirst && !token.SameVersion(k.memory.checked, applied) {
-		// A failed read only delays the note. A successful one saves that of PublishApplied.
-		if t, err := k.readUsable(ctx, applied); err == nil && token.SameVersion(t.Version, applied) {
-			t.State = token.Applied
-			return t
-		}
+	switch {
+	case token.SameVersion(k.memory.checked, applied):
+		k.reportChecked() // The status from before a create is lost.
+	case !k.CR.Status.TokenFilledIn && !spec.GeneratesToken(k.CR) && !revocationFirst:
+		_, _ = k.readUsable(ctx, applied) // A failed read only delays the note.
 	}
-	return token.Token{State: token.Applied, Version: applied}
+}
+
+func (k *Keeper) reportChecked() {
+	if k.memory.checked != nil {
+		k.CR.Status.TokenFilledIn = !k.memory.usesPlaceholder && !spec.GeneratesToken(k.CR)
+	}
 }
 
 // Note returns a warning if the user's token is a placeholder that is in use, or "".

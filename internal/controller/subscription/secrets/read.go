@@ -64,7 +64,8 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		return token.Token{}, err
 	}
 	if live != nil && !requested && !unsure && !in.TokenLeaked && token.SameVersion(last, cached) {
-		return k.checkApplied(ctx, in, live, last), nil
+		k.checkApplied(ctx, in, live, last)
+		return token.Token{State: token.Applied, Version: last}, nil
 	}
 
 	applied := last
