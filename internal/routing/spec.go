@@ -129,10 +129,10 @@ func otherSpellings(c calls) (all []calls) {
 	return all
 }
 
-// LacksPreflight reports whether a browser's preflight for an operation finds no route.
+// LacksPreflight reports whether a browser's preflight for an operation finds no route with the policy cors.
 func (s SpecRoutes) LacksPreflight(o gateway.ServedOperation) bool {
 	// A preflight has none of the call's headers.
 	o.Method, o.Headers = http.MethodOptions, nil
 	r := s.tree().taker(newRoute("", o).takes[0])
-	return r == nil || r.Denied
+	return r == nil || r.Denied || !r.hasPolicy("cors")
 }

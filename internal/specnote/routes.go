@@ -33,7 +33,7 @@ func misleadingRoutes(spec gateway.AnySpec) (notes []Note) {
 		}
 		routes := routing.Within(s)
 		return slices.Concat(notes, missedPolicies(routes, "merge the two operations"), belowWeaker(routes),
-			noPreflight(s, routes, "add an operation with the method OPTIONS for that path or for /*"))
+			noPreflight(s, routes, "add an operation with the method OPTIONS and the same policies, for that path or for /*"))
 	case gateway.LLMProviderSpec:
 		return misleadingLLMRoutes(s, s.LLMPolicies, s.AccessControl.Exceptions)
 	case gateway.LLMProxySpec:
@@ -100,7 +100,7 @@ func noPreflight(spec gateway.AnySpec, routes routing.SpecRoutes, correction str
 		if !(hasOptions && isPublicRead) && routes.LacksPreflight(o) {
 			notes = append(notes, Note{
 				Field:      "the path " + o.Path,
-				Effect:     "has the policy cors and no route for OPTIONS, so a browser's preflight gets 404",
+				Effect:     "has the policy cors and no route for OPTIONS with that policy, so the gateway answers no browser's preflight",
 				Correction: correction + ", and put cors before any policy that checks callers",
 			})
 		}

@@ -58,7 +58,7 @@ func (it *item) noteBypasses(before, after gateway.AnySpec) {
 		}
 	}
 	it.noteOpen(openToEverybody+"calls of these protected operations take a wider route, which lets them in without a token or key", open)
-	it.noteOpen("OPEN TO ALL CALLERS: calls of these denied operations take a wider route to the vendor", forwarded)
+	it.noteOpen("DENIAL HAS NO EFFECT: calls of these denied operations take a wider route to the vendor", forwarded)
 }
 
 func (it *item) noteOpen(text string, operations []string) {
@@ -86,10 +86,11 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	if len(changed) == 0 {
 		return
 	}
-	after := maps.Clone(g.Specs)
+	after, hasUnknownSuccessor := maps.Clone(g.Specs), false
 	for _, it := range p.items {
 		if id, ok := it.servedAs(); ok && it.site == s && it.hasUnknownRoutes() {
 			after[id] = s.specsBefore[id]
+			hasUnknownSuccessor = hasUnknownSuccessor || after[id] == nil
 		}
 	}
 	invoked := ""
@@ -98,6 +99,10 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	}
 	taken, exposed, left := map[routing.ID][]string{}, map[routing.ID][]string{}, map[routing.ID][]string{}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(after), invoked) {
+		if !h.Taken && hasUnknownSuccessor && after[h.From.Of] == nil {
+			// The new artifact may take the pruned artifact's calls, as after a rename.
+			continue
+		}
 		list, own := left, h.From
 		if h.Taken {
 			list, own = taken, h.To

@@ -89,19 +89,20 @@ func TestHandover(t *testing.T) {
 		before, after lines
 		noted, opens  bool
 	}{
-		"Moves":          {lines{shop, apiAt("own", "/orders", openGet("/*"))}, lines{shop, below}, true, true},
-		"Created":        {lines{shop}, lines{shop, below}, true, true},
-		"NarrowerHost":   {lines{withField(shop, `vhosts: {main: "*.test"}`)}, lines{withField(shop, `vhosts: {main: "*.test"}`), withField(below, "vhosts: {main: a.test}")}, true, true},
-		"Replaces":       {lines{shop}, lines{below}, true, true},
-		"ChecksToo":      {lines{shop}, lines{shop, checked}, false, false},
-		"OwnHost":        {lines{shop}, lines{shop, withField(below, "vhosts: {main: a.test}")}, false, false},
-		"Wider":          {lines{shop}, lines{shop, apiAt("own", "/", openGet("/*"))}, false, false},
-		"OtherEdit":      {lines{shop, below}, lines{shop, withField(below, "labels: {a: b}")}, false, false},
-		"Renamed":        {lines{shop, strings.ReplaceAll(below, "own", "former")}, lines{shop, below}, false, false},
-		"Variable":       {lines{shop, below}, lines{shop, strings.Replace(below, "orders", "${NAME}", 1)}, false, false},
-		"LosesOperation": {lines{public, checked}, lines{public, apiAt("own", "/shop/orders", checkedGet("/a"))}, true, true},
-		"Pruned":         {lines{public, checked}, lines{public}, true, true},
-		"OtherBackend":   {lines{elsewhere, checked}, lines{elsewhere, withField(checked, "deploymentState: undeployed")}, true, false},
+		"Moves":               {lines{shop, apiAt("own", "/orders", openGet("/*"))}, lines{shop, below}, true, true},
+		"Created":             {lines{shop}, lines{shop, below}, true, true},
+		"NarrowerHost":        {lines{withField(shop, `vhosts: {main: "*.test"}`)}, lines{withField(shop, `vhosts: {main: "*.test"}`), withField(below, "vhosts: {main: a.test}")}, true, true},
+		"Replaces":            {lines{shop}, lines{below}, true, true},
+		"ChecksToo":           {lines{shop}, lines{shop, checked}, false, false},
+		"OwnHost":             {lines{shop}, lines{shop, withField(below, "vhosts: {main: a.test}")}, false, false},
+		"Wider":               {lines{shop}, lines{shop, apiAt("own", "/", openGet("/*"))}, false, false},
+		"OtherEdit":           {lines{shop, below}, lines{shop, withField(below, "labels: {a: b}")}, false, false},
+		"Renamed":             {lines{shop, strings.ReplaceAll(below, "own", "former")}, lines{shop, below}, false, false},
+		"Variable":            {lines{shop, below}, lines{shop, strings.Replace(below, "orders", "${NAME}", 1)}, false, false},
+		"RenamedWithVariable": {lines{public, checked}, lines{public, withField(strings.ReplaceAll(checked, "own", "next"), `vhosts: {main: "${HOST}"}`)}, false, false},
+		"LosesOperation":      {lines{public, checked}, lines{public, apiAt("own", "/shop/orders", checkedGet("/a"))}, true, true},
+		"Pruned":              {lines{public, checked}, lines{public}, true, true},
+		"OtherBackend":        {lines{elsewhere, checked}, lines{elsewhere, withField(checked, "deploymentState: undeployed")}, true, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
