@@ -29,15 +29,16 @@ var ErrPlaceholder = errors.New("it is a placeholder that a tool has not filled 
 // unfilled is what tools leave in place of a value. Words such as "none" and "changeme" are not listed, because
 // people type them on purpose.
 var unfilled = strings.Join([]string{
-	`<[A-Za-z][\w .-]*>`,    // Go's <no value> and <nil>, and a key of argocd-vault-plugin
-	`%!\w\(<nil>\)`,         // printf in a Go template
-	`null|undefined`,        // jq, yq and JavaScript
-	`\$\{[A-Za-z_][^{}]*\}`, // Flux and envsubst
-	`\$[A-Z][A-Z_]*`,        // a shell
-	`\$\([A-Za-z_][\w.]*\)`, // Kubernetes and Azure Pipelines
-	`\$?\{\{[^{}]*\}\}`,     // a template that was not rendered
-	`<path:[^<>#]+#[^<>]+>`, // argocd-vault-plugin
-	`ENC\[[^\]]*\]`,         // SOPS
+	`<[A-Za-z][\w .-]*>`,        // Go's <no value> and <nil>, and a key of argocd-vault-plugin
+	`%!\w\(<nil>\)`,             // printf in a Go template
+	`null|undefined`,            // jq, yq and JavaScript
+	`\$\{[A-Za-z_][^{}]*\}`,     // Flux and envsubst
+	`\$[A-Z]+`,                  // a shell
+	`\$[A-Z][A-Z\d]*_[A-Z\d_]*`, // the same with digits, which need an underscore: $ECRET1 may be a password
+	`\$\([A-Za-z_][\w.]*\)`,     // Kubernetes and Azure Pipelines
+	`\$?\{\{[^{}]*\}\}`,         // a template that was not rendered
+	`<path:[^<>#]+#[^<>]+>`,     // argocd-vault-plugin
+	`ENC\[[^\]]*\]`,             // SOPS
 }, "|")
 
 var placeholder = regexp.MustCompile(`^(?:(?i:bearer)|(?i:bearer +)?(?:` + unfilled + `))$`)

@@ -23,7 +23,7 @@ import (
 )
 
 var placeholders = []string{
-	"<no value>", "<nil>", "<token>", "%!s(<nil>)", "null", "undefined", "${TOKEN}", "${token:=x}", "$API_TOKEN", "$(TOKEN)",
+	"<no value>", "<nil>", "<token>", "%!s(<nil>)", "null", "undefined", "${TOKEN}", "${token:=x}", "$API_TOKEN", "$OAUTH2_TOKEN", "$(TOKEN)",
 	"{{ .token }}", "${{ secrets.TOKEN }}", "<path:secret/data/shop#token>", "ENC[AES256_GCM,data:Zm9v,iv:YmFy,tag:YmF6,type:str]",
 }
 
@@ -31,7 +31,7 @@ var placeholders = []string{
 func TestIsPlaceholder(t *testing.T) {
 	cases := map[string]bool{
 		"Bearer": true, "bearer": true,
-		"": false, "none": false, "Bearernull": false, "$2y$10$abc": false, "$ecret": false, "${A}:${B}": false, "<a>b</a>": false, `{"a":{"b":null}}`: false,
+		"": false, "none": false, "Bearernull": false, "$2y$10$abc": false, "$ecret": false, "$ECRET1": false, "${A}:${B}": false, "<a>b</a>": false, `{"a":{"b":null}}`: false,
 	}
 	for _, p := range placeholders {
 		cases[p], cases["Bearer "+p] = true, true
