@@ -72,6 +72,12 @@ func (r *resource) verdict(now time.Time) withdrawal.Verdict {
 // works reports whether the gateway accepted the resource's token or key when the provider last looked.
 func (r *resource) works(now time.Time) bool { return r.verdict(now).State == grant.Active }
 
+// mayWork reports whether the resource has a token or key, and no proof that the gateway refuses it.
+func (r *resource) mayWork(now time.Time) bool {
+	v := r.verdict(now)
+	return v.State == grant.Active || v.State == grant.Unknown && withdrawal.HasObject(r.decoded().managed)
+}
+
 // veto returns the product's answer that the provider has stored.
 func (r *resource) veto() *v1alpha1.ProductGrant {
 	return cmp.Or(r.subscription().Status.Grant, r.key().Status.Grant, &v1alpha1.ProductGrant{})

@@ -22,12 +22,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
-// showUngranted keeps a product from counting as current while the gateway admits an access that the product no
+// showUngranted keeps a product from counting as current while the gateway may admit an access that the product no
 // longer grants. A settled access learns of a decision from the provider, so it stays Ready while that is stopped.
 func (c productFacts) showUngranted(v *decision) {
 	rules := c.Spec.rules()
 	for _, o := range c.granted() {
-		if r := (&resource{Object: o}); !c.stillGrants(rules, r) && r.verdict(c.Now).State == grant.Active {
+		if r := (&resource{Object: o}); !c.stillGrants(rules, r) && r.mayWork(c.Now) {
 			// The message names no access, because each change of a product's status reconciles all unsettled accesses.
 			v.Withdrawing, v.Waiting = "the gateway may still admit an access that the product no longer grants; "+
 				"kubectl apiplatform access list names it. If this lasts, check that the provider runs", true

@@ -53,8 +53,8 @@ func TestProductReportsUngrantedHolders(t *testing.T) {
 		"Excluded":          {[]string{approved, onlyBilling}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			for state, want := range map[string]bool{"ACTIVE": tc.want, "INACTIVE": false} {
-				holder := composedBy(t, teamCase{access: []string{wantsGold}, product: []string{approved}}, hasGold, `status: {atProvider: {status: `+state+`}}`)
+			for state, want := range map[string]bool{"ACTIVE": tc.want, "INACTIVE": false, `""`: tc.want} {
+				holder := composedBy(t, teamCase{access: []string{wantsGold}, product: []string{approved}}, hasGold, `status: {deployed: true, atProvider: {id: a, status: `+state+`}}`)
 				args := testArgs{
 					XR: "openProduct", Change: patched(t, "", tc.product...).Change,
 					Required: map[string][]testObject{requireAccesses: nil, requireOtherAccesses: {holder}, requireRequests: nil},

@@ -40,7 +40,7 @@ func ofArtifact(mg v1alpha1.Managed) string {
 	status, check := mg.CommonStatus(), checkOf(mg)
 	// A create deploys the artifact, whatever its spec says.
 	provenOffline := isGone(mg) || status.ID == "" && check != nil && check.Ended && !hasPendingCreate(mg)
-	mayServe := hasObject(mg) && !provenOffline
+	mayServe := HasObject(mg) && !provenOffline
 	return cmp.Or(describe("serve calls", mayOwn(mg), deletion(mg).Cause),
 		describe("serve calls", status.UndeployPending && mayServe, "spec.forProvider.deploymentState is undeployed"))
 }

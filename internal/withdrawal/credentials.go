@@ -44,7 +44,7 @@ func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Rec
 	switch {
 	case hasLeak && !isGone(mg):
 		v.Pending = prefix + "accept a " + noun + " that has leaked"
-	case v.State == grant.Unknown && !hasObject(mg):
+	case v.State == grant.Unknown && !HasObject(mg):
 		// A new resource that begins suspended has nothing to withdraw, although its state is still unknown.
 	case v.State == grant.Unknown && v.End.Reason == xpv2.ReasonDeleting && !mayOwn(mg) && !isGone(mg):
 		// A deletion ends only a subscription or key that the resource owns.

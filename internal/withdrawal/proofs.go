@@ -89,19 +89,6 @@ func hasPendingCreate(mg v1alpha1.Managed) bool {
 	return err != nil || a != nil && a.Outcome == record.Pending
 }
 
-// SetCheck notes in status whether access has ended for an object that status.atProvider does not describe.
-func SetCheck(mg v1alpha1.Managed, ended bool) {
-	mg.CommonStatus().Withdrawal.AccessCheck = &v1alpha1.AccessCheck{Name: nameOf(mg), Ended: ended}
-}
-
-// checkOf returns status.accessCheck, or nil. A proof does not count once the resource names another object.
-func checkOf(mg v1alpha1.Managed) *v1alpha1.AccessCheck {
-	if c := mg.CommonStatus().Withdrawal.AccessCheck; c != nil && (c.Name == nameOf(mg) || !c.Ended) {
-		return c
-	}
-	return nil
-}
-
 // nameOf returns the ID or name by which a manifest asks for a certain object of the gateway, or "".
 func nameOf(mg v1alpha1.Managed) string {
 	if s, ok := mg.(*v1alpha1.Subscription); ok && meta.GetExternalName(s) == "" {
@@ -116,8 +103,8 @@ func isInStatus(mg v1alpha1.Managed) bool {
 	return s.ID != "" && (*s.Deployed || name == "" || name == s.ID)
 }
 
-// hasObject reports whether the resource may own an object of the gateway, names one, or has found one.
-func hasObject(mg v1alpha1.Managed) bool {
+// HasObject reports whether the resource may own an object of the gateway, names one, or has found one.
+func HasObject(mg v1alpha1.Managed) bool {
 	if k, ok := mg.(*v1alpha1.ApiKey); ok && len(k.Status.AtProvider.Stale)+len(k.Status.AtProvider.DeletedEarly) > 0 {
 		return true
 	}
@@ -130,5 +117,5 @@ func hasObject(mg v1alpha1.Managed) bool {
 // neverHadObject is false until the gateway has answered, because a new resource may yet take over an object. The
 // condition decides only which state users see: no withdrawal is pending without an object.
 func neverHadObject(mg v1alpha1.Managed) bool {
-	return !hasObject(mg) && mg.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionUnknown
+	return !HasObject(mg) && mg.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionUnknown
 }

@@ -52,7 +52,7 @@ func TestJudge(t *testing.T) {
 		gone      = `status: {deletedAtGateway: true}`
 		stale     = `status: {atProvider: {stale: [{id: a}]}}`
 		named     = `metadata: {annotations: {crossplane.io/external-name: a}}`
-		checked   = `status: {accessCheck: {name: a, ended: true}}`
+		checked   = `status: {accessCheck: {digest: "01153e9c51ebd5f5", ended: true}}`
 		conflict  = `status: {conditions: [{type: Applied, status: "False", reason: Conflict}]}`
 	)
 	token, key, api := parse[v1alpha1.Subscription], parse[v1alpha1.ApiKey], parse[v1alpha1.RestApi]
@@ -77,7 +77,7 @@ func TestJudge(t *testing.T) {
 		"Named":            {token(t, named, revoked, conflict), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
 		"NamedInSpec":      {token(t, revoked, conflict, `spec: {forProvider: {externalRefId: a}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
 		"NamedAndAbsent":   {token(t, named, revoked, checked), v1alpha1.ReasonSuspended, grant.Inactive, ""},
-		"NamedAnother":     {token(t, named, revoked, checked, `status: {accessCheck: {name: b}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
+		"NamedAnother":     {token(t, named, revoked, checked, `metadata: {annotations: {crossplane.io/external-name: b}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
 		"ObservedAnother":  {token(t, named, revoked, `status: {atProvider: {id: b, status: REVOKED}}`), v1alpha1.ReasonSuspended, grant.Unknown, "is REVOKED"},
 		"NamedAndDeleted":  {token(t, named, deleted, conflict), xpv2.ReasonDeleting, grant.Unknown, ""},
 		"NamedKey":         {key(t, named, suspended, conflict), v1alpha1.ReasonSuspended, grant.Unknown, "is true"},

@@ -167,7 +167,6 @@ func (a *adoption) toggleAny() {
 }
 
 func (a *adoption) switchToAnyPolicies() {
-	noCreate := xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete}
 	a.switchPolicies(rapid.SampledFrom([]xpv2.ManagementPolicies{onlyObserve, manageAll, noCreate, noDelete}).Draw(a.t, "policies"))
 }
 

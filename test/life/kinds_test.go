@@ -125,6 +125,7 @@ var (
 	manageAll   = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
 	noLateInit  = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete}
 	noDelete    = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate}
+	noCreate    = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete}
 	onlyObserve = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
 
 	policySets = map[string]xpv2.ManagementPolicies{"All": manageAll, "NoLateInitialize": noLateInit, "NoDelete": noDelete, "Observe": onlyObserve}

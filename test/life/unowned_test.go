@@ -49,14 +49,53 @@ func TestUnownedAccess(t *testing.T) {
 		"LostClustersKeyIsDeletedByHand": {key, byLostCluster, func(a *adoption) { a.suspend(); followsAdvice(a) }},
 		"SuspendedKeyGetsItsValue":       {ownKey, byHand, func(a *adoption) { a.suspend(); correctsValue(a) }},
 		"LeakedKeyGetsItsValue":          {ownKey, byHand, func(a *adoption) { a.commit(a.c, Report(a.value)); correctsValue(a) }},
-		"OtherSubscriptionsStayQuiet":    {token, byHand, othersStayQuiet},
-		"OtherKeysStayQuiet":             {ownKey, byHand, othersStayQuiet},
-		"LostCreateOfAResumedKey":        {key, byThisCluster, losesCreate},
-		"UndeployBeforeATakeover":        {token, byLostCluster, undeploysWhileAPIWaits},
+		"LeakedKeyWithoutCreate":         {ownKey, byHand, func(a *adoption) { a.switchPolicies(noCreate); a.commit(a.c, Report(a.value)); correctsValue(a) }},
+		"OverwrittenKeyWithoutCreate": {ownKey, byHand, func(a *adoption) {
+			// After a second POST, the router misses the key's deletion.
+			a.kind.byHand(a.Gateway, a.c.api, a.value)
+			a.switchPolicies(noCreate)
+			a.suspend()
+			a.wantAccess(false)
+		}},
+		"OtherSubscriptionsStayQuiet": {token, byHand, othersStayQuiet},
+		"OtherKeysStayQuiet":          {ownKey, byHand, othersStayQuiet},
+		"LostCreateOfAResumedKey":     {key, byThisCluster, losesCreate},
+		"UndeployBeforeATakeover":     {token, byLostCluster, undeploysWhileAPIWaits},
 		"LostClustersKeyWithoutExternalName": {key, byLostCluster, func(a *adoption) {
 			a.commit(a.c, dropExternalName)
 			a.suspend()
 			followsAdvice(a)
+		}},
+		"ObservedKeyWithoutExternalName": {ownKey, byHand, func(a *adoption) {
+			a.lose(a.c)
+			a.c.git.SetName(meta.GetExternalName(a.c.git))
+			dropExternalName(a.c.git)
+			a.applyGit()
+			a.switchPolicies(onlyObserve)
+			a.suspend()
+			a.wantAccess(true)
+			if a.switchPolicies(manageAll); !strings.Contains(a.wantAccess(true), meta.AnnotationKeyExternalName) {
+				a.fail(a.c, "the message does not ask for the external name")
+			}
+		}},
+		"SubscriptionWasReplaced": {setup{Legacy: true, Exclusive: true}, byLostCluster, func(a *adoption) {
+			a.deleteOf(a.c)
+			a.kind.byHand(a.Gateway, a.c.api, a.value)
+			a.toggle(apiWaits)
+			a.suspend()
+			a.wantAccess(true)
+			a.toggle(apiWaits)
+			a.wantAccess(false)
+		}},
+		"ParentIsCorrectedInAnOutage": {key, byHand, func(a *adoption) {
+			a.commit(a.c, func(o object) {
+				asKey(o).Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, ID: new("misspelt")}
+			})
+			a.suspend()
+			a.catchUp()
+			a.toggle(outage)
+			a.commit(a.c, func(o object) { referTo(o, a.c.api) })
+			a.wantAccess(true)
 		}},
 		"SecretNamesTheSubscription": {token, byThisCluster, func(a *adoption) {
 			a.judge()

@@ -75,9 +75,9 @@ type WithdrawalStatus struct {
 // An AccessCheck is the gateway's last answer about a subscription, key or API that a
 // resource names, and that status.atProvider does not describe.
 type AccessCheck struct {
-	// External name of the resource at that time. The check does not count for another name.
-	// +optional
-	Name string `json:"name,omitempty"`
+	// Digest of the fields by which the resource named the object. A proof does not count
+	// once they have changed.
+	Digest string `json:"digest"`
 
 	// True if the object is absent, admits no caller, or belongs to another resource.
 	Ended bool `json:"ended"`

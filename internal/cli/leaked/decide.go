@@ -171,7 +171,8 @@ func decideObject(h credential.Holder, unread []string, again bool) *report {
 	case len(unread) > 0:
 		r.gaps = append(r.gaps, "you may not read "+strings.Join(unread, " and ")+", so a value there may stay valid"+remedy)
 	case !hasRole(h.Values, credential.Current):
-		r.gaps = append(r.gaps, "no Secret has its current value, as after an import, so that value is not ended"+remedy)
+		r.gaps = append(r.gaps, "no Secret has its current value, as after an import, so that value is not ended"+remedy+
+			", or suspend the resource and follow the message of its condition Applied")
 	}
 	if h.Overlaps && !hasRole(h.Values, credential.Previous) {
 		r.gaps = append(r.gaps, "no Secret has its value from before the last rotation, which may work until the overlap ends"+remedy)

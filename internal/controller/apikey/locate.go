@@ -58,6 +58,8 @@ type location struct {
 	// resource owns, adopts or watches. Both are empty if the parent is missing.
 	family, keys  []gateway.APIKey
 	parentMissing bool
+	// watchedBefore is true if the resource has shown this key while it only observed, which sets no external name.
+	watchedBefore bool
 	// rival is true if another ApiKey in this cluster owns the name.
 	rival  bool
 	action action
@@ -160,6 +162,9 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	}
 	if l.action = decide(f); !own && (l.action == adopt || l.action == watch) {
 		l.keys = []gateway.APIKey{*key}
+		// A refused import clears status, and leaves only the open check.
+		check := e.cr.Status.AccessCheck
+		l.watchedBefore = isInStatus(e.cr, *key) || check != nil && !check.Ended
 	}
 	return l, e.noteMove(ctx, l, own)
 }

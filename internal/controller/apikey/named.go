@@ -66,7 +66,7 @@ func (e *external) validKeys(l location) []gateway.APIKey {
 		fromFormerCluster := former.Namespace == e.cr.Namespace && former.Name == e.cr.Name
 		// A long name is cut to make room for a rotation's suffix, so a key with that suffix may be unrelated.
 		hasName := k.Name == l.id.Name || gateway.APIKeyFamily(l.id.Name) == l.id.Name
-		isNamed := fromFormerCluster || hasName && (meta.GetExternalName(e.cr) != "" || l.action == watch)
+		isNamed := fromFormerCluster || hasName && (meta.GetExternalName(e.cr) != "" || l.action == watch || l.watchedBefore)
 		return !l.id.Covers(k.Name) || !worksAt(e.Now())(k) || !(e.owns(k) || isNamed && !l.rival)
 	})
 }
@@ -107,7 +107,6 @@ func (e *external) checkAccess(ctx context.Context, l location) {
 
 // howToEnd returns the ways to end keys that the provider may not delete.
 func (e *external) howToEnd(l location, keys []gateway.APIKey) string {
-	const allow = "add Update and Delete to spec.managementPolicies"
 	command := "curl -u USER -X DELETE"
 	for _, name := range slices.Sorted(slices.Values(names(keys))) {
 		command += " '" + strings.ReplaceAll(e.Gateway.APIKeyURL(l.id.Parent, name), "'", "%27") + "'"
@@ -116,14 +115,27 @@ func (e *external) howToEnd(l location, keys []gateway.APIKey) string {
 	// The API server refuses the policy Update for an ApiKey that names no Secret.
 	namesSecret := e.cr.Spec.ForProvider.APIKeySecretRef != nil || connectionsecret.Name(e.cr) != ""
 	switch {
+	case slices.ContainsFunc(keys, e.isOfOtherNamespace):
+		// The names of the keys may be another tenant's.
+		return "ask the gateway's administrator to delete the key, if its owner is gone"
 	case l.action == conflict, l.action == ignore:
-		return byHand // Another owner's key cannot be imported.
+		return byHand + ", if its owner is gone" // Another owner's key cannot be imported.
 	case namesSecret && slices.ContainsFunc(keys, e.owns):
-		return allow
-	case e.mayEndAccess():
-		return byHand + ", or supply its value in spec.forProvider.apiKeySecretRef"
+		return "add Update and Delete to spec.managementPolicies"
 	}
-	return byHand + ", or supply its value in spec.forProvider.apiKeySecretRef and " + allow
+	toImport := []string{"supply its value in spec.forProvider.apiKeySecretRef"}
+	if meta.GetExternalName(e.cr) == "" {
+		toImport = append(toImport, "set the annotation crossplane.io/external-name to its name")
+	}
+	if !e.mayEndAccess() {
+		toImport = append(toImport, "set spec.managementPolicies to ['*']")
+	}
+	return byHand + ", or " + strings.Join(toImport, " and ")
+}
+
+func (e *external) isOfOtherNamespace(k gateway.APIKey) bool {
+	owner, _ := record.ParseOwner(recordOf(k).Owner)
+	return hasRecord(k) && !e.owns(k) && owner.Namespace != e.cr.Namespace
 }
 
 // refuseKey is the problem of a resource that cannot import the key with its name. v is the value, if that was read.

@@ -114,9 +114,11 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		return e.planLeaving(ctx, l)
 	case l.action == conflict, l.action == ignore && len(e.validKeys(l)) > 0 && e.withdraws():
 		return step{}, e.refuseKey(l, value{})
+	case e.hasOnlyStaleNames(l) && !e.Policies.ShouldCreate():
+		return e.planOnlyRepair(ctx, l), nil
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
 		e.clearStatus()
-		e.found.problem = rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", l.id)
+		e.found.problem = e.keyMissing(l.id)
 		return step{}, nil
 	}
 	v, err := e.readValue(ctx, l)
@@ -402,6 +404,14 @@ func (e *external) recheck(reason xpv2.ConditionReason, format string, args ...a
 
 func (e *external) parentMissing(p gateway.APIKeyParent) *rules.Problem {
 	return e.recheck(v1alpha1.ReasonParentMissing, "the gateway has no %s; deploy it, or correct spec.forProvider.parent", p)
+}
+
+func (e *external) keyMissing(id gateway.APIKeyID) *rules.Problem {
+	remedy := "check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"
+	if e.withdraws() || len(e.cr.Status.Leaks) > 0 {
+		remedy = "if the key was deleted to end access for good, remove this ApiKey, and otherwise " + remedy
+	}
+	return rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; %s", id, remedy)
 }
 
 func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {

@@ -150,6 +150,27 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 	return s, until
 }
 
+// hasOnlyStaleNames reports whether the resource's keys are gone, and one of their names was stale.
+func (e *external) hasOnlyStaleNames(l location) bool {
+	at := &e.cr.Status.AtProvider
+	hasNoKey := (l.action == create || l.action == manage) && len(convert.WithoutPlaceholders(l.keys)) == 0
+	return hasNoKey && e.cr.Status.Deployed && len(at.Stale)+len(at.DeletedEarly)+len(at.UnansweredDeletes) > 0
+}
+
+// planOnlyRepair is for a resource that may not create its key again. Clearing its status would drop the stale
+// names, while the router may still accept their values.
+func (e *external) planOnlyRepair(ctx context.Context, l location) step {
+	s := step{location: l, exists: true}
+	e.trackStale(s)
+	e.showNoKey()
+	if e.suspended() {
+		return e.endAccess(ctx, s, nil)
+	}
+	e.found.problem = e.keyMissing(l.id)
+	s, _ = e.planRepair(ctx, s)
+	return s
+}
+
 // repair makes the gateway send the key under a stale name to the router. If there is no such key, it posts
 // a placeholder instead, which the next step sends.
 func (e *external) repair(ctx context.Context, s step) (err error) {

@@ -17,10 +17,13 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
@@ -92,29 +95,51 @@ func (e *external) namedIDs(ctx context.Context, b *record.Baseline) []string {
 	return slices.DeleteFunc(slices.Compact(ids), func(id string) bool { return id == "" })
 }
 
-// isAnyActive counts another resource's subscription like an absent one, so that a tenant learns nothing about it.
+// isAnyActive counts another resource's subscription as closed, so that a tenant learns nothing about its status.
 func (e *external) isAnyActive(ctx context.Context, b *record.Baseline, ids []string) (bool, error) {
-	if len(ids) > 1 {
-		// The gateway's cache follows only the ID that was read last.
-		scheduling.KeepPolling(ctx)
+	named, err := e.readNamed(ctx, ids)
+	if err != nil {
+		return false, err
 	}
-	for _, id := range ids {
-		live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
-		switch {
-		case gateway.IsAbsent(err):
-		case err != nil:
-			return false, err
-		case live.Status == gateway.SubscriptionActive:
-			if others, err := e.owners.Loses(ctx, spec.Inputs{}, owner.Imported, live); err != nil || !others {
-				return true, err
-			}
-			// The other resource may go, and leave its subscription behind.
-			scheduling.KeepPolling(ctx)
+	for _, s := range named {
+		if s.Status != gateway.SubscriptionActive {
+			continue
 		}
+		if others, err := e.owners.Loses(ctx, spec.Inputs{}, owner.Imported, &s); err != nil || !others {
+			return true, err
+		}
+		// The other resource may go, and leave its subscription behind.
+		scheduling.KeepPolling(ctx)
 	}
 	if b != nil {
 		// Another gateway's answers prove nothing.
 		return false, e.ConfirmGone(ctx, b)
 	}
 	return false, nil
+}
+
+// readNamed returns the subscriptions with these IDs. If there is none, the external-name may be mistyped, or name a
+// subscription that was replaced. It then returns those of the application, as refuseMistyped and a takeover would.
+func (e *external) readNamed(ctx context.Context, ids []string) (found []gateway.Subscription, _ error) {
+	for _, id := range ids {
+		if live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id); err == nil {
+			found = append(found, *live)
+		} else if !gateway.IsAbsent(err) {
+			return nil, err
+		}
+	}
+	p := e.CR.Spec.ForProvider
+	mayMeanAnother := len(found) == 0 && meta.GetExternalName(e.CR) != "" && e.Policies.ShouldCreate() && (p.ExternalRefID == nil || e.Gateway.Exclusive())
+	if len(ids) > 1 || mayMeanAnother {
+		// The gateway's cache follows only the ID that was read last.
+		scheduling.KeepPolling(ctx)
+	}
+	if !mayMeanAnother {
+		return found, nil
+	}
+	// Without the API's handle, the application's subscriptions to all APIs count.
+	api, _, _ := e.references.ResolveAPI(ctx, e.CR, spec.Inputs{})
+	filter := gateway.SubscriptionFilter{APIID: cmp.Or(api, e.references.AwaitedAPI(ctx)), ApplicationID: strings.TrimSpace(spec.Value(p.ApplicationID))}
+	listed, err := e.Gateway.ListSubscriptions(ctx, filter)
+	return spec.OfApplication(listed, filter.ApplicationID), resource.Ignore(gateway.IsAPIMissing, err)
 }

@@ -863,15 +863,16 @@ spec:
                 description: Whether access has ended, if atProvider cannot show that,
                   as before an import. For the provider's own use.
                 properties:
+                  digest:
+                    description: Digest of the fields by which the resource named
+                      the object. A proof does not count once they have changed.
+                    type: string
                   ended:
                     description: True if the object is absent, admits no caller, or
                       belongs to another resource.
                     type: boolean
-                  name:
-                    description: External name of the resource at that time. The check
-                      does not count for another name.
-                    type: string
                 required:
+                - digest
                 - ended
                 type: object
               atProvider:
