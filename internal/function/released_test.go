@@ -265,7 +265,7 @@ func providersVeto(t *testing.T, req *fnv1.RunFunctionRequest) products.Veto {
 	if err := decode(req.GetObserved().GetResources()[nameSubscription].GetResource().AsMap(), s); err != nil {
 		t.Fatal(err)
 	}
-	return all.Judge(t.Context(), s, products.Observed{Grant: s.Status.Grant})
+	return all.Judge(t.Context(), s)
 }
 
 func requestLine(t *testing.T, args testArgs) []byte {
