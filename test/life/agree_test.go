@@ -97,6 +97,8 @@ func (w *world) onRealClock(o object) object {
 		}
 		return string(grant.InstantOf(at.Add(offset)))
 	})), shifted))
+	// Nobody compares the annotations' times with a clock, and status.accessCheck has a digest of one.
+	shifted.SetAnnotations(o.GetAnnotations())
 	kind, err := w.Kube.GroupVersionKindFor(o)
 	w.must(err)
 	shifted.GetObjectKind().SetGroupVersionKind(kind)
