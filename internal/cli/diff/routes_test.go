@@ -168,7 +168,10 @@ func BenchmarkCrossingPaths(b *testing.B) {
 					return `{displayName: api, version: v1.0, context: /api, upstream: {main: {url: "http://b"}}, operations: [` + strings.Join(operations, ", ") + "]}"
 				}
 				gw := startGateway(b, emulator.Options{})
-				for doc := range input.Parse(name, "{apiVersion: gateway.api-platform.wso2.com/v1, kind: RestApi, metadata: {name: api}, spec: "+spec(0)+"}") {
+				for doc, err := range input.Parse(name, "{apiVersion: gateway.api-platform.wso2.com/v1, kind: RestApi, metadata: {name: api}, spec: "+spec(0)+"}") {
+					if err != nil {
+						b.Fatal(err)
+					}
 					gw.Do(http.MethodPost, "/rest-apis", doc.Object())
 				}
 				manifest := resourceYAML("RestApi", "a", "api", "forProvider: "+spec(n))

@@ -161,10 +161,7 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		f.foreign = f.foreign || rotated || l.rival
 	}
 	if l.action = decide(f); !own && (l.action == adopt || l.action == watch) {
-		l.keys = []gateway.APIKey{*key}
-		// A refused import clears status, and leaves only the open check.
-		check := e.cr.Status.AccessCheck
-		l.watchedBefore = isInStatus(e.cr, *key) || check != nil && !check.Ended
+		l.keys, l.watchedBefore = []gateway.APIKey{*key}, hasShown(e.cr, *key)
 	}
 	return l, e.noteMove(ctx, l, own)
 }
@@ -181,6 +178,12 @@ func (e *external) owns(k gateway.APIKey) bool {
 func isInStatus(cr apiKey, k gateway.APIKey) bool {
 	at := cr.Status.AtProvider
 	return hasStamp(k, at.CreationStamp) || at.Pending != nil && hasStamp(k, at.Pending.CreationStamp) || at.Retiring != nil && hasStamp(k, at.Retiring.CreationStamp)
+}
+
+func hasShown(cr apiKey, k gateway.APIKey) bool {
+	// A refused import clears status, and leaves only the open check.
+	check := cr.Status.AccessCheck
+	return isInStatus(cr, k) || check != nil && !check.Ended
 }
 
 type action string

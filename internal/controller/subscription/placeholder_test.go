@@ -158,12 +158,13 @@ func TestPlaceholderCheckOutlastsRestart(t *testing.T) {
 	w := newOwnTokenWorld(t, emulator.InPlace, secretToken)
 	created, _ := w.reconcile("s")
 	w.restart()
-	defer w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
+	stop := w.h.Intercept(interceptor.Funcs{Get: func(ctx context.Context, c client.WithWatch, key client.ObjectKey, o client.Object, opts ...client.GetOption) error {
 		if _, whole := o.(*corev1.Secret); whole && key.Name == "tok" {
 			t.Error("the token's Secret is read")
 		}
 		return c.Get(ctx, key, o, opts...)
-	}})()
+	}})
+	defer stop()
 	if diff := cmp.Diff(created.Status, w.settle("s").Status); diff != "" {
 		t.Errorf("status is written again: -before, +after:\n%s", diff)
 	}
