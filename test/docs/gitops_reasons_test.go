@@ -263,7 +263,7 @@ func TestHealthOfEveryReason(t *testing.T) {
 
 		// The router may accept a key that the gateway lacks.
 		for _, stale := range []string{"Repairing", "RestartNeeded"} {
-			add(group, "ApiKey", applied("ApiKey", reason), nil, stale)
+			add(group, "ApiKey", applied("ApiKey", reason), map[string]any{"id": "any", "stale": []any{map[string]any{"id": "any", "since": past}}}, stale)
 			addCondition(objects[len(objects)-1], report{"StaleAtRouter", "True", stale})
 		}
 	}
