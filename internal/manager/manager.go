@@ -208,6 +208,7 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 		Metrics:                             server.Options{BindAddress: o.MetricsBindAddress},
 		HealthProbeBindAddress:              o.HealthProbeBindAddress,
 		PprofBindAddress:                    o.PprofBindAddress,
+		EventBroadcaster:                    newEventBroadcaster(), //nolint:staticcheck // Deprecated because it outlives the manager, which here ends with the process.
 		// Fill the caches of a standby replica before it becomes the leader.
 		Controller: config.Controller{SkipNameValidation: &o.SkipNameValidation, EnableWarmup: new(true)},
 	})

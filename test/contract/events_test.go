@@ -213,3 +213,24 @@ func TestRefusalIsToldRarely(t *testing.T) {
 		}
 	})
 }
+
+// client-go lets an object have 25 warnings, and then one in five minutes.
+//
+// contract: A8
+func TestRepeatedWarningsHideNoOtherEvent(t *testing.T) {
+	in(t, emulator.InPlace, func(_ *testing.T, w *world) {
+		s := w.subscribed("one")
+		creates := emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}
+		accept := w.gw.Inject(emulator.Always(creates, emulator.Status(http.StatusBadRequest, "refused")))
+		w.gw.DeleteSubscription(externalName(s))
+		w.eventually("the gateway has refused 30 creates", func() error {
+			if w.gw.Count(creates) > 30 {
+				return nil
+			}
+			w.poked(s)
+			return errNotYet
+		})
+		accept()
+		w.tells(s, "Recreated")
+	})
+}
