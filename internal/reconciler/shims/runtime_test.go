@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/customresourcesgate"
@@ -363,5 +364,45 @@ func TestRuntimeFinalizerName(t *testing.T) {
 	}
 	if len(logged) != 1 || !strings.Contains(logged[0], "unknown field") {
 		t.Errorf("want only the warning about the field, got %q", logged)
+	}
+}
+
+// A countingRecorder counts the runtime's events.
+type countingRecorder struct{ events int }
+
+func (r *countingRecorder) Event(runtime.Object, event.Event)        { r.events++ }
+func (r *countingRecorder) WithAnnotations(...string) event.Recorder { return r }
+
+// The runtime reports every error of Connect and Observe, except that of EndQuietly.
+func TestRuntimeEndsQuietly(t *testing.T) {
+	for name, tc := range map[string]struct {
+		connect, observe error
+		reports          int
+	}{
+		"Connect":      {connect: EndQuietly()},
+		"Observe":      {observe: EndQuietly()},
+		"AnotherError": {observe: context.DeadlineExceeded, reports: 1},
+	} {
+		t.Run(name, func(t *testing.T) {
+			mg := fakeapi.Subscription()
+			api, recorder, connected := fakeapi.New(t, mg), &countingRecorder{}, false
+			connect := managed.TypedExternalConnectorFn[subscription](func(context.Context, subscription) (managed.TypedExternalClient[subscription], error) {
+				connected = true
+				return managed.TypedExternalClientFns[subscription]{
+					ObserveFn: func(context.Context, subscription) (managed.ExternalObservation, error) {
+						return managed.ExternalObservation{}, tc.observe
+					},
+					DisconnectFn: func(context.Context) error { return nil },
+				}, tc.connect
+			})
+			r := managed.NewReconciler(&testManager{kube: api}, resource.ManagedKind(gatewayv1alpha1.SubscriptionGroupVersionKind),
+				managed.WithTypedExternalConnector(connect), managed.WithRecorder(recorder), managed.WithInitializers())
+			if _, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}); err != nil || !connected {
+				t.Fatalf("connected: %t, error: %v", connected, err)
+			}
+			if writes := api.Calls["status"] + api.Calls["update"] + api.Calls["patch"]; writes != tc.reports || recorder.events != tc.reports {
+				t.Errorf("%d writes and %d events, want %d of each", writes, recorder.events, tc.reports)
+			}
+		})
 	}
 }
