@@ -56,6 +56,10 @@ func (g *Gateway) Taken(key string, isTaken func(context.Context) (bool, error))
 	})
 }
 
+// Occupied returns the obstacle of a unique value that another resource of the same kind may have. It is never
+// read from the gateway: see Pool.Waiters.
+func Occupied(key string) Obstacle { return Obstacle{id: obstacleID{key: key}} }
+
 // AsObstacle changes when other requests show that the gateway was upgraded or replaced. It costs no request.
 func (g *Gateway) AsObstacle() Obstacle {
 	describe := func() string { return fmt.Sprintln(g.Generation(), g.Location(), g.GatewayID()) }
@@ -76,6 +80,21 @@ func (p *Pool) Await(who Subscriber, all ...Obstacle) {
 	if p.obstacles.byWaiter[who] = all; len(all) == 0 {
 		delete(p.obstacles.byWaiter, who)
 	}
+}
+
+// Waiters returns the other resources of the owner's kind that await an obstacle with one of the keys.
+func (p *Pool) Waiters(owner Subscriber, keys []string) (names []types.NamespacedName) {
+	if len(keys) == 0 {
+		return nil
+	}
+	p.obstacles.mu.Lock()
+	defer p.obstacles.mu.Unlock()
+	for waiter, all := range p.obstacles.byWaiter {
+		if waiter.Kind == owner.Kind && waiter != owner && slices.ContainsFunc(all, func(o Obstacle) bool { return slices.Contains(keys, o.id.key) }) {
+			names = append(names, waiter.Name)
+		}
+	}
+	return names
 }
 
 // checkObstacles reads the obstacles at one gateway once per poll, and enqueues the resources whose obstacle has changed.

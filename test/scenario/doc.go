@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package scenario reconciles managed resources through the provider's own wiring, against an
+// Package scenario reconciles managed resources through the provider's own controller, against an
 // emulated gateway and an in-memory API server. The test decides when each reconcile runs, and
 // time stands still unless the test advances it. A Manager adds the provider's queues, watches and
 // back-off, on the same clock.

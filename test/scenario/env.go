@@ -117,7 +117,7 @@ type Env struct {
 	enqueuer    *scheduling.Enqueuer
 	requestTime time.Duration
 
-	ids, uids, writes atomic.Int64
+	ids, uids, writes, failedWrites atomic.Int64
 }
 
 // NewEnv returns an environment that lasts as long as the test. It records nothing.
@@ -170,6 +170,9 @@ func (e *Env) newPool() {
 			e.Advance(e.requestTime)
 			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonSkipped {
 				e.writes.Add(1)
+				if err != nil {
+					e.failedWrites.Add(1)
+				}
 			}
 		},
 	})
@@ -212,6 +215,9 @@ func (e *Env) NewAlias() *emulator.Server {
 
 // GatewayWrites counts the writes that the provider has sent to any gateway.
 func (e *Env) GatewayWrites() int { return int(e.writes.Load()) }
+
+// FailedWrites counts those of GatewayWrites that were refused or got no response.
+func (e *Env) FailedWrites() int { return int(e.failedWrites.Load()) }
 
 // EditConfig changes the provider config.
 func (e *Env) EditConfig(change func(*v1alpha1.ClusterProviderConfig)) {

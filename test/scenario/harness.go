@@ -23,8 +23,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource/fake"
@@ -93,14 +91,22 @@ func (h *Harness[T]) Restart() {
 	h.newPool()
 }
 
-func (h *Harness[T]) reconciler() *scheduling.ManagedReconciler {
-	o := scheduling.Options{
-		Options:   controller.Options{Logger: h.Log, PollInterval: h.PollInterval, Features: &feature.Flags{}},
-		ClusterID: ClusterID, Gateways: h.Pool, Clock: h.Clock, Metrics: h.Metrics, Products: h.Products,
+// force runs the provider's controller once, as if an input of the resource had changed.
+func (h *Harness[T]) force(req reconcile.Request) (r Result[T]) {
+	h.t.Helper()
+	o := h.options()
+	o.Logger, o.PollInterval, o.Metrics = h.Log, h.PollInterval, h.Metrics
+	o.OnError = func(err error) { r.ExternalErr = err }
+	c := h.Kind.NewController(&fake.Manager{Client: h.provider, Scheme: h.Kube.Scheme()}, h.provider, h.Events, h.Log, o)
+
+	h.Kind.NoteChange(req)
+	failedBefore := h.FailedWrites()
+	res, err := c.Reconcile(h.t.Context(), req)
+	if h.FailedWrites() > failedBefore && res.RequeueAfter > 0 && res.RequeueAfter < shortestPause {
+		h.t.Fatalf("the gateway refused a write of %s, which is requeued after only %s", req, res.RequeueAfter)
 	}
-	o.Features.Enable(feature.EnableBetaManagementPolicies)
-	mgr := &fake.Manager{Client: h.provider, Scheme: h.Kube.Scheme()}
-	return h.Kind.NewManagedReconciler(mgr, h.provider, h.Events, h.Log, o)
+	r.RuntimeErr = err
+	return r
 }
 
 // A Result of one reconcile.
@@ -116,14 +122,14 @@ type Result[T resource.ModernManaged] struct {
 	RuntimeErr error
 }
 
-// Run one reconcile, and leave it to the caller to judge its errors.
+// Run one reconcile, whatever the back-off, and leave it to the caller to judge its errors. The test fails if a
+// refused write is requeued without a pause.
 func (h *Harness[T]) Run(key client.ObjectKey) Result[T] {
 	h.t.Helper()
 	before, existed := h.Find(key)
 	events := h.Events.len()
 
-	var r Result[T]
-	r.ExternalErr, r.RuntimeErr = h.reconciler().ReconcileNow(h.t.Context(), reconcile.Request{NamespacedName: key})
+	r := h.force(reconcile.Request{NamespacedName: key})
 	for _, err := range []error{r.ExternalErr, r.RuntimeErr} {
 		if err != nil {
 			h.Errors = append(h.Errors, err)

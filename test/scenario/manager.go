@@ -43,6 +43,9 @@ const (
 	// refreshTick is how often a Manager lets the gateways' caches check whether a list is due.
 	refreshTick = 5 * time.Second
 
+	// shortestPause is the shortest wait that counts as a pause.
+	shortestPause = 100 * time.Millisecond
+
 	// maxBusySteps is how many steps may follow each other without a pause, before they count as a loop.
 	maxBusySteps = 100
 )
@@ -106,11 +109,42 @@ func NewManager(t TB, o Options, kinds ...ScheduledKind) *Manager {
 
 // Schedule restarts the provider under a Manager. The scenario must have been started with these kinds.
 func (e *Env) Schedule(kinds ...ScheduledKind) *Manager {
-	m := &Manager{Env: e, ClusterID: ClusterID, kinds: kinds, Around: func(_ string, _ client.ObjectKey, reconcile func()) { reconcile() }}
-	// On a clock that stands still, the cache would serve a live read.
-	e.DriftInterval, e.requestTime, e.tracker.watched = Poll, time.Microsecond, true
+	m := e.newManager(kinds...)
+	e.DriftInterval = Poll
 	m.Restart()
 	return m
+}
+
+// HandOver lets a Manager go on with the harness's provider, which keeps its memory and its connections. The
+// scenario must have a DriftInterval.
+func (h *Harness[T]) HandOver() *Manager {
+	m := h.newManager(Scheduled(func(client.Client) *scheduling.Kind[T] { return h.Kind }))
+	m.startKinds()
+	return m
+}
+
+func (e *Env) newManager(kinds ...ScheduledKind) *Manager {
+	// On a clock that stands still, the cache would serve a live read.
+	e.requestTime, e.tracker.watched = time.Microsecond, true
+	return &Manager{Env: e, ClusterID: ClusterID, kinds: kinds, Around: func(_ string, _ client.ObjectKey, reconcile func()) { reconcile() }}
+}
+
+// Settle runs until the gateways have accepted no write twice in a row, each time for longer than any back-off.
+func (m *Manager) Settle() {
+	m.t.Helper()
+	accepted := func() int { return m.GatewayWrites() - m.FailedWrites() }
+	for round, quiet := 0, 0; quiet < 2; round++ {
+		if round == 12 {
+			m.t.Fatal("the provider does not stop writing")
+		}
+		before := accepted()
+		m.Advance(11 * time.Minute)
+		if m.Run(m.DriftInterval); accepted() == before {
+			quiet++
+		} else {
+			quiet = 0
+		}
+	}
 }
 
 // WantLongBackoff runs until a resource with a new problem has over six minutes to wait for its next retry. It
@@ -139,22 +173,32 @@ func (m *Manager) RunOnePoll() {
 // Restart the provider, which loses its memory, its connections and its queues. No time passes.
 func (m *Manager) Restart() {
 	m.newPool()
-	o := scheduling.Options{
-		Options: controller.Options{
-			Logger: logging.NewNopLogger(), PollInterval: Poll, Features: &feature.Flags{}, MaxConcurrentReconciles: 24,
-			// The provider's rate limit reads the real clock.
-			GlobalRateLimiter: workqueue.NewTypedMaxOfRateLimiter[string](),
-		},
-		ResyncInterval: time.Hour, ClusterID: m.ClusterID, NamespaceLabels: true, Clock: m.Clock, Jitter: func() float64 { return 0.5 },
-		Gateways: m.Pool, Products: m.Products, Enqueuer: m.enqueuer, Metrics: m.enqueuer.Metrics, Writes: &scheduling.Writes{},
-	}
-	o.Features.Enable(feature.EnableBetaManagementPolicies)
+	m.startKinds()
+}
+
+func (m *Manager) startKinds() {
+	o := m.options()
+	o.ClusterID = m.ClusterID
 	m.running, m.tracker.changes = nil, nil
 	for _, k := range m.kinds {
 		r := k.start(m.Env, o)
 		m.must(r.Source.Start(m.t.Context(), r.queue))
 		m.running = append(m.running, r)
 	}
+}
+
+func (e *Env) options() scheduling.Options {
+	o := scheduling.Options{
+		Options: controller.Options{
+			Logger: logging.NewNopLogger(), PollInterval: Poll, Features: &feature.Flags{}, MaxConcurrentReconciles: 24,
+			// The provider's rate limit reads the real clock.
+			GlobalRateLimiter: workqueue.NewTypedMaxOfRateLimiter[string](),
+		},
+		ResyncInterval: time.Hour, ClusterID: ClusterID, NamespaceLabels: true, Clock: e.Clock, Jitter: func() float64 { return 0.5 },
+		Gateways: e.Pool, Products: e.Products, Enqueuer: e.enqueuer, Metrics: e.enqueuer.Metrics, Writes: &scheduling.Writes{},
+	}
+	o.Features.Enable(feature.EnableBetaManagementPolicies)
+	return o
 }
 
 // Run lets the provider run for a time. Advance, in contrast, lets time pass while the provider is frozen.
@@ -166,7 +210,7 @@ func (m *Manager) Run(d time.Duration) {
 		for _, k := range m.running {
 			wait = k.queue.wait(wait)
 		}
-		if m.Advance(wait); wait >= 100*time.Millisecond {
+		if m.Advance(wait); wait >= shortestPause {
 			busy = 0
 		} else if busy == maxBusySteps {
 			m.t.Fatal("the provider reconciles without a pause")

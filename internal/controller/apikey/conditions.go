@@ -17,6 +17,8 @@ limitations under the License.
 package apikey
 
 import (
+	"context"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -28,9 +30,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
@@ -61,7 +65,7 @@ type findings struct {
 
 // finish is the closing step of each observation and write. It sets the conditions from the findings and
 // from the error, which overrules them. It returns the error for Crossplane.
-func (e *external) finish(err error) error {
+func (e *external) finish(ctx context.Context, err error) error {
 	f := e.found
 	e.found = findings{}
 	if f.compared {
@@ -84,6 +88,10 @@ func (e *external) finish(err error) error {
 	// A failure or an update must not leave Ready true while the gateway refuses the published value.
 	if e.refused && (err != nil || f.updated) && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
 		conditions.Set(e.cr, e.availability())
+	}
+	if p := (*rules.Problem)(nil); errors.As(err, &p) {
+		// The keys of Kind.Occupies are the reasons that another ApiKey can cause.
+		scheduling.Await(ctx, connection.Occupied(string(p.Reason)))
 	}
 	return rules.Report(e.cr, err)
 }
@@ -153,8 +161,8 @@ func (e *external) setStaleAtRouter(n *staleNames) {
 
 // Apart from finish, only the functions below read a condition. Neither the records nor the gateway have their facts.
 
-// lastReason is the reason of Applied. It says what a resource waits for, which decides whether to wake the
-// resource and whether to bypass the cached list.
+// lastReason is the reason of Applied. It says what a resource waits for, which decides whether to
+// bypass the cached list.
 func lastReason(mg resource.Conditioned) xpv2.ConditionReason {
 	return mg.GetCondition(v1alpha1.TypeApplied).Reason
 }

@@ -34,7 +34,7 @@ func (c *controller) closeExcluded(ctx context.Context, cr apiKey, given schedul
 	if err != nil {
 		return err
 	}
-	return e.finish(e.closeAll(ctx))
+	return e.finish(ctx, e.closeAll(ctx))
 }
 
 // closeAll deletes the resource's valid keys under the parent in status. It leaves their holders (see

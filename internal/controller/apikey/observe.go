@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -41,6 +40,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
@@ -81,7 +81,7 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 			return managed.ExternalObservation{}, err
 		}
 	}
-	err := e.finish(e.planNext(ctx))
+	err := e.finish(ctx, e.planNext(ctx))
 	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, err
 }
 
@@ -107,7 +107,8 @@ func (e *external) planNext(ctx context.Context) error {
 func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	switch {
 	case l.action == elsewhere:
-		return step{}, e.recheck(v1alpha1.ReasonGatewayChanged, "%s", rules.GatewayChanged(noun).Message)
+		scheduling.KeepPolling(ctx)
+		return step{}, rules.Problemf(v1alpha1.ReasonGatewayChanged, "%s", rules.GatewayChanged(noun).Message)
 	case meta.WasDeleted(e.cr):
 		return e.planDeletion(ctx, l)
 	case l.leaving:
@@ -181,7 +182,7 @@ func (e *external) planFor(ctx context.Context, l location, v value) (s step, er
 		return e.endAccess(ctx, s, expiry), nil
 	case !s.exists:
 		s.name = e.nameFor(s)
-		return s, e.prepareCreate(s)
+		return s, e.prepareCreate(ctx, s)
 	}
 	if s, err = e.compare(ctx, s); err != nil {
 		return s, err
@@ -372,14 +373,15 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 }
 
 // prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.
-func (e *external) prepareCreate(s step) error {
+func (e *external) prepareCreate(ctx context.Context, s step) error {
 	switch p := cmp.Or(s.spec.problem, s.value.problem); {
 	case p != nil:
 		return p
 	case e.cr.Spec.ForProvider.APIKeySecretRef == nil && connectionsecret.CheckName(e.cr) != nil:
 		return connectionsecret.CheckName(e.cr) // A generated value would be lost.
 	case s.parentMissing:
-		return e.parentMissing(s.id.Parent)
+		scheduling.KeepPolling(ctx)
+		return parentMissing(s.id.Parent)
 	case e.Contests.RecreationPaused(e.Now()):
 		return rules.Contested(conditions.RepeatedlyDeleted())
 	}
@@ -395,15 +397,8 @@ func (e *external) awaitCreate(l location) error {
 	return rules.WaitFor(e.Target.CreateDeadline(e.cr, nil, e.Now()).Sub(e.Now()), "waiting for an earlier create: its response was lost, and it may still take effect")
 }
 
-// recheck returns a problem that is checked again at every poll, because nothing announces its end at the gateway.
-func (e *external) recheck(reason xpv2.ConditionReason, format string, args ...any) *rules.Problem {
-	p := rules.Problemf(reason, format, args...)
-	p.RetryWithin = e.Options.PollInterval
-	return p
-}
-
-func (e *external) parentMissing(p gateway.APIKeyParent) *rules.Problem {
-	return e.recheck(v1alpha1.ReasonParentMissing, "the gateway has no %s; deploy it, or correct spec.forProvider.parent", p)
+func parentMissing(p gateway.APIKeyParent) *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonParentMissing, "the gateway has no %s; deploy it, or correct spec.forProvider.parent", p)
 }
 
 func (e *external) keyMissing(id gateway.APIKeyID) *rules.Problem {

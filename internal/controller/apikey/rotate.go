@@ -110,7 +110,8 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 	s.name = e.nameFor(s)
 	switch {
 	case named(s.family, s.name) != nil && named(s.location.keys, s.name) == nil:
-		return s, e.recheck(v1alpha1.ReasonConflict, "another client has created the key %q%s, and this ApiKey needs that name for its value; delete that key", s.name, e.nameHolder(s.id, s.family))
+		scheduling.KeepPolling(ctx)
+		return s, rules.Problemf(v1alpha1.ReasonConflict, "another client has created the key %q%s, and this ApiKey needs that name for its value; delete that key", s.name, e.nameHolder(s.id, s.family))
 	case s.keys.desired != nil:
 		if slices.Equal(s.differences, []string{convert.APIKeyFieldExpiry}) {
 			s.inPlace = s.keys.desired

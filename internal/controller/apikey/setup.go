@@ -129,7 +129,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			}
 			return []string{connectionsecret.Name(cr)}
 		},
-		// Deleting or replacing any key may free a name, a value or quota, so it wakes all ApiKeys that report these reasons.
+		// Deleting or replacing any key may free a name, a value or quota, so it wakes all ApiKeys whose problem has one of these reasons.
 		Occupies: func(cr apiKey) scheduling.UniqueValues {
 			at := cr.Status.AtProvider
 			if at.ID == "" {
@@ -137,7 +137,6 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			}
 			return scheduling.UniqueValues{string(v1alpha1.ReasonConflict): fmt.Sprint(at.ID, at.CreationStamp), string(v1alpha1.ReasonQuotaExceeded): at.ID}
 		},
-		Awaits: func(cr apiKey) []string { return []string{string(lastReason(cr))} },
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
 			return indexer.IndexField(ctx, &v1alpha1.ApiKey{}, indexOwns, func(o client.Object) []string {
 				if cr, ok := o.(apiKey); ok && cr.Status.Deployed {

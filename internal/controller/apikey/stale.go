@@ -183,9 +183,10 @@ func (e *external) repair(ctx context.Context, s step) (err error) {
 	if err == nil {
 		return nil
 	}
-	// A failure that may pass, such as a full quota, must not block a deletion.
-	explained, p := e.explain(ctx, s, err), (*rules.Problem)(nil)
-	if errors.As(explained, &p) && (p.RetryWithin == 0 || meta.WasDeleted(e.cr)) || gateway.ReasonOf(err) == gateway.ReasonForbidden {
+	explained, reason := e.explain(ctx, s, err), gateway.ReasonOf(err)
+	lasts := reason == gateway.ReasonInvalid || reason == gateway.ReasonForbidden
+	// A refusal that may pass, such as a full quota, must not block a deletion.
+	if lasts || meta.WasDeleted(e.cr) && errors.As(explained, new(*rules.Problem)) {
 		n.RestartNeeded = true
 		return nil
 	}

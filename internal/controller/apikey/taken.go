@@ -59,7 +59,7 @@ func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) 
 	switch p := (*rules.Problem)(nil); {
 	case !errors.As(err, &p):
 		e.refused = e.refused || s.keys.published != nil // Even without a response, the old value may have ended.
-	case p.Reason == v1alpha1.ReasonRefused && p.RetryWithin > 0 && !failedBefore:
+	case errors.As(err, new(unexplainedError)) && !failedBefore:
 		// Only its repetition tells a refusal with status 500 from a passing fault.
 		e.tryFailed = true
 	case p.Reason != v1alpha1.ReasonConflict:

@@ -67,7 +67,7 @@ func (e *external) Create(ctx context.Context, _ apiKey) (managed.ExternalCreati
 	case !unknown && !s.pending:
 		record.Refuse(e.cr, new(*v1alpha1.CreateAttempt))
 	}
-	return managed.ExternalCreation{}, e.finish(err)
+	return managed.ExternalCreation{}, e.finish(ctx, err)
 }
 
 // create posts a key only if a fresh list shows that no other owner has its name, because a POST overwrites.
@@ -190,15 +190,23 @@ func (e *external) putExpiry(ctx context.Context, s step) (done, unknown bool, e
 	return err == nil, unknown, explained
 }
 
+// An unexplainedError is the problem of a write that got the status 500, which may be a refusal or a passing fault.
+type unexplainedError struct{ error }
+
+func (u unexplainedError) Unwrap() error { return u.error }
+
 // explain returns the problem behind a failed request. Most of the gateway's refusals are a 500
-// without a reason, which a successful list tells from an outage.
+// without a reason, which a successful list tells from an outage. Nothing announces the end of a refusal, so the
+// request is repeated at each poll, unless it is invalid.
 func (e *external) explain(ctx context.Context, s step, err error) error {
 	switch failure := gateway.AsError(err); {
 	case failure == nil:
 	case failure.Reason == gateway.ReasonMissingDependency:
-		return e.parentMissing(s.id.Parent)
+		scheduling.RetryAtEachPoll(ctx)
+		return parentMissing(s.id.Parent)
 	case failure.Reason == gateway.ReasonConflict:
-		return e.recheck(v1alpha1.ReasonConflict, "another key at the gateway has the same value; put another value into the Secret%s", e.valueHolder(ctx))
+		scheduling.RetryAtEachPoll(ctx)
+		return rules.Problemf(v1alpha1.ReasonConflict, "another key at the gateway has the same value; put another value into the Secret%s", e.valueHolder(ctx))
 	case failure.Reason == gateway.ReasonInvalid:
 		return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: failure.Refusal(noun)}
 	case failure.Envelope && failure.HTTPStatus == http.StatusInternalServerError && failure.Verb.Writes():
@@ -206,11 +214,12 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 		if listErr != nil {
 			break
 		}
+		scheduling.RetryAtEachPoll(ctx)
 		if gateway.IsAPIKeyQuotaFull(failure, keys) {
-			return e.recheck(v1alpha1.ReasonQuotaExceeded, "the gateway user's quota of keys for %s is full, so the gateway creates none; "+
+			return rules.Problemf(v1alpha1.ReasonQuotaExceeded, "the gateway user's quota of keys for %s is full, so the gateway creates none; "+
 				"delete a key, such as an expired one, or raise the gateway's api_key.api_keys_per_user_per_api (a key whose expiry was changed counts twice)", s.id.Parent)
 		}
-		return e.recheck(v1alpha1.ReasonRefused, "%s; possible causes are a full quota (api_key.api_keys_per_user_per_api) and an expiry that has passed on the gateway's clock; see the gateway's log", failure.Refusal(noun))
+		return unexplainedError{rules.Problemf(v1alpha1.ReasonRefused, "%s; possible causes are a full quota (api_key.api_keys_per_user_per_api) and an expiry that has passed on the gateway's clock; see the gateway's log", failure.Refusal(noun))}
 	}
 	return rules.Unavailable(err)
 }
@@ -224,7 +233,7 @@ func (e *external) Update(ctx context.Context, _ apiKey) (managed.ExternalUpdate
 	e.Read = e.Read.Live()
 	err := e.takeSteps(ctx)
 	e.found.updated = true
-	return managed.ExternalUpdate{}, e.finish(err)
+	return managed.ExternalUpdate{}, e.finish(ctx, err)
 }
 
 // takeSteps sends a step, reads the keys and plans again, until nothing is left to send. The steps cannot be
@@ -243,7 +252,7 @@ func (e *external) takeSteps(ctx context.Context) error {
 		if err := e.planNext(ctx); err != nil {
 			return err
 		}
-		_ = e.finish(nil) // The next step starts from these conditions, as it would in a new reconcile.
+		_ = e.finish(ctx, nil) // The next step starts from these conditions, as it would in a new reconcile.
 
 		next := e.next
 		upToDate := next.exists && next.reason == ""
@@ -274,7 +283,7 @@ func (e *external) stepFailed(ctx context.Context, s step, unknown bool, err err
 	case (s.repair != "" || s.placeholders) && errors.As(err, &p):
 		// An error would hide the state of the key, and delay the steps of a rotation.
 		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Wrap(err, "cannot repair the router yet")))
-		scheduling.ReconcileAt(ctx, e.Now().Add(p.RetryWithin))
+		scheduling.RetryAtEachPoll(ctx)
 		return nil
 	case s.name == "":
 	case e.cr.Spec.Rotation == nil || !s.keys.isNew:

@@ -68,25 +68,22 @@ func (f facts) validity() convert.Validity { return f.source.certificates.Validi
 
 // unsendable returns a problem if the source must not be sent: it has expired, is not valid yet, or would
 // replace a working identity with a certificate that is not issued for client authentication.
-func (f facts) unsendable() error {
+// If the problem ends by itself, until is its end.
+func (f facts) unsendable() (until time.Time, _ error) {
 	if f.source.certificates == nil {
-		return nil
+		return time.Time{}, nil
 	}
 	expired, start := f.expired(), f.start()
 	switch {
 	case expired != nil && !f.servesDespiteExpiry():
-		return expired
+		return time.Time{}, expired
 	case start.After(f.now):
-		p := rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "a certificate in %s is not valid before %s, so nothing is sent until then; wait, or use a certificate that is valid now", f.source.field, start.Format(time.RFC3339))
-		p.RetryWithin = start.Sub(f.now)
-		return p
+		return start, rules.Problemf(v1alpha1.ReasonCertificateNotYetValid, "a certificate in %s is not valid before %s, so nothing is sent until then; wait, or use a certificate that is valid now", f.source.field, start.Format(time.RFC3339))
 	case f.usage == gateway.UsageIdentity && !f.source.certificates.IsForClients() && f.hasIdentityForClients():
-		p := rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it; the gateway keeps the former certificate until it expires; "+
+		return f.recorded.identity.notAfter, rules.Problemf(v1alpha1.ReasonRefused, "the certificate in %s is not issued for client authentication, so most backends would refuse it; the gateway keeps the former certificate until it expires; "+
 			"have the certificate issued with the usage client auth", f.source.field)
-		p.RetryWithin = f.recorded.identity.notAfter.Sub(f.now)
-		return p
 	}
-	return nil
+	return time.Time{}, nil
 }
 
 // servesDespiteExpiry reports whether a source that counts as expired should be sent anyway, because some

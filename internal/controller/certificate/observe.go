@@ -94,12 +94,14 @@ func (e *external) observe(ctx context.Context, mg certificate) (managed.Externa
 	}
 	s, unusable := readSource(ctx, e.Kube, mg)
 	f = f.withSource(s)
-	unusable = cmp.Or(unusable, f.unsendable())
+	until, unsendable := f.unsendable()
+	scheduling.ReconcileAt(ctx, until)
+	unusable = cmp.Or(unusable, unsendable)
 	if misfiled := f.misfiled(); len(misfiled) > 0 {
 		return e.observeMisfiled(ctx, mg, f, misfiled)
 	}
 	if !e.ObserveOnly() {
-		if err := e.checkFit(f, append(where(f.listed, f.isImported), f.uploadedBy(f.owner)...)); err != nil {
+		if err := e.checkFit(ctx, f, append(where(f.listed, f.isImported), f.uploadedBy(f.owner)...)); err != nil {
 			return managed.ExternalObservation{}, err
 		}
 	}
@@ -194,14 +196,13 @@ func (e *external) recordOwnership(ctx context.Context, mg certificate, f facts)
 	}
 	next := e.baselineFor(f)
 	if imports {
-		if err := e.checkFit(f, candidates); err != nil {
+		if err := e.checkFit(ctx, f, candidates); err != nil {
 			return f.recorded, err
 		}
 		if len(f.differences(candidates)) > 0 {
-			p := rules.Problemf(v1alpha1.ReasonConflict, "the gateway has other certificates under the name %q; to import them, give the same certificates in spec.forProvider, "+
+			scheduling.KeepPolling(ctx)
+			return f.recorded, rules.Problemf(v1alpha1.ReasonConflict, "the gateway has other certificates under the name %q; to import them, give the same certificates in spec.forProvider, "+
 				"or choose another name with the annotation crossplane.io/external-name", f.base)
-			p.RetryWithin = e.Options.PollInterval
-			return f.recorded, p
 		}
 		next.importedID = candidates[0].ID
 	}

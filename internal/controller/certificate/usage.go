@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // fits reports whether a bundle at the gateway has this Certificate's usage, and no role that an upload would lose.
@@ -36,7 +37,7 @@ func (f facts) fits(c gateway.Certificate) bool {
 
 // checkFit refuses to manage a bundle with another usage or a special role. The provider would replace the
 // bundle with its own upload, and so change what the gateway trusts it for.
-func (e *external) checkFit(f facts, bundles []gateway.Certificate) error {
+func (e *external) checkFit(ctx context.Context, f facts, bundles []gateway.Certificate) error {
 	for _, c := range bundles {
 		if f.fits(c) {
 			continue
@@ -46,7 +47,7 @@ func (e *external) checkFit(f facts, bundles []gateway.Certificate) error {
 		if c.HasSpecialRole() {
 			p = rules.Problemf(v1alpha1.ReasonConflict, "the gateway's certificate %q has the role %s, which an import would lose; set spec.managementPolicies to [Observe]", c.Name, c.Role)
 		}
-		p.RetryWithin = e.Options.PollInterval
+		scheduling.KeepPolling(ctx)
 		return p
 	}
 	return nil
@@ -61,9 +62,8 @@ func (e *external) checkSupport(ctx context.Context, usage string) error {
 	if supported, err := e.Gateway.SupportsMutualTLS(ctx); supported || err != nil {
 		return rules.Unavailable(err)
 	}
-	p := unsupported(usage)
-	p.RetryWithin = e.Options.PollInterval
-	return p
+	scheduling.KeepPolling(ctx)
+	return unsupported(usage)
 }
 
 func unsupported(usage string) *rules.Problem {
@@ -101,7 +101,7 @@ func (e *external) observeMisfiled(ctx context.Context, mg certificate, f facts,
 	if len(users) > 0 {
 		p := rules.Problemf(v1alpha1.ReasonRefused, "at least one replica of the gateway is older than %s, and so trusts the certificate %q for backends by mistake; the certificate is not deleted, because it is used by %s; "+
 			"upgrade every replica of the gateway, or remove mutual TLS from those APIs", gateway.MutualTLSSince, misfiled[0].Name, describeAPIs(users))
-		p.RetryWithin = slowCheck
+		scheduling.ReconcileAt(ctx, e.Now().Add(slowCheck))
 		return managed.ExternalObservation{}, p
 	}
 	mg.Status.AtProvider = v1alpha1.CertificateObservation{}

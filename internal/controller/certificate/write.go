@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Create uploads the first bundles.
@@ -74,7 +75,8 @@ func (e *external) update(ctx context.Context, mg certificate) error {
 	case err != nil:
 		return err
 	case e.plan.Problem != nil:
-		return &rules.Problem{Reason: e.plan.Problem.Reason, Message: e.plan.Problem.Message, RetryWithin: e.Options.PollInterval}
+		scheduling.RetryAtEachPoll(ctx)
+		return &rules.Problem{Reason: e.plan.Problem.Reason, Message: e.plan.Problem.Message}
 	case len(e.writes.remove) >= len(f.superseded()):
 		confirmRemovals(&mg.Status.AtProvider)
 	}

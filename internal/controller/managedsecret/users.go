@@ -80,7 +80,7 @@ func (a *adapter) awaitBackend(ctx context.Context, handle string, kind gateway.
 	}
 	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: the new value waits until the new upstream of %s %q is applied, because the gateway would send the value to the former upstream; see that resource's conditions, and correct or revert its edit",
 		valueField, kind, user.GetName())
-	p.RetryWithin = a.Options.PollInterval
+	scheduling.RetryAtEachPoll(ctx)
 	// If the edit needs a correction, the edited resource fails the deployment.
 	return p.Passing()
 }

@@ -33,16 +33,19 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"pgregory.net/rapid"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // After any sequence of edits, forgeries, external changes, faults and restarts, each of two
 // gateways has exactly the declared subscriptions. No other subscription was touched, and no token
-// reached another tenant or gateway.
+// reached another tenant or gateway. Deleting all resources then leaves nothing behind.
 //
 // The result equals that of one undisturbed apply, with these exceptions:
 //   - A recovered, adopted or imported subscription keeps its ID.
@@ -52,7 +55,7 @@ import (
 //   - An ambiguous result on a legacy gateway is reported (AmbiguousAttempt, LeftBehind).
 //   - An unowned subscription is imported, also through a config that points at its gateway later.
 //
-// contract: S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11
+// contract: S6, S10, S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11
 func TestChaos(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -60,24 +63,33 @@ func TestChaos(t *testing.T) {
 			rapid.Check(t, func(t *rapid.T) {
 				c := newChaos(t, g)
 				t.Repeat(map[string]func(*rapid.T){
-					"declare":      c.declare,
-					"edit":         c.edit,
-					"rotate":       c.rotate,
-					"delete":       c.delete,
-					"reconcile":    c.reconcile,
-					"wait":         c.pause,
-					"restart":      func(*rapid.T) { c.restart() },
-					"fault":        c.fault,
-					"unwritable":   c.unwritable,
-					"write there":  c.writeThere,
-					"delete there": c.deleteThere,
-					"lose API":     c.loseAPI,
-					"lose status":  c.loseStatusOf,
-					"strip":        c.strip,
-					"forge":        c.forge,
-					"lead astray":  c.misdirect,
+					"declare":        c.declare,
+					"edit":           c.edit,
+					"rotate":         c.rotate,
+					"delete":         c.delete,
+					"reconcile":      c.reconcile,
+					"wait":           c.pause,
+					"restart":        func(*rapid.T) { c.restart() },
+					"fault":          c.fault,
+					"unwritable":     c.unwritable,
+					"write there":    c.writeThere,
+					"delete there":   c.deleteThere,
+					"lose API":       c.loseAPI,
+					"lose status":    c.loseStatusOf,
+					"strip":          c.strip,
+					"forge":          c.forge,
+					"lead astray":    c.misdirect,
+					"kill":           c.kill,
+					"lose response":  c.loseResponse,
+					"delay create":   c.delayCreate,
+					"arrive late":    c.arriveLate,
+					"lose Secret":    c.loseSecret,
+					"edit immutable": c.editImmutable,
+					"stranger":       c.addStranger,
 				})
 				c.calm()
+				c.check()
+				c.removeAll(customers)
 				c.check()
 			})
 		})
@@ -90,6 +102,8 @@ type chaos struct {
 
 	// places are the world's own gateway and another one.
 	places []*place
+	// generationDeclared is true if the first gateway's config names its generation.
+	generationDeclared bool
 	// astray is true while the first gateway's config points at the second.
 	astray bool
 	// wanted are the Subscriptions that are declared.
@@ -102,6 +116,10 @@ type chaos struct {
 	uids int
 	// writes at the gateways.
 	writes int
+	// delayed are the creates that a gateway may still carry out.
+	delayed []delayedCreate
+	// manager runs the provider once the faults have ended.
+	manager *scenario.Manager
 }
 
 // A place is a gateway, its provider config, and the creators of its subscriptions.
@@ -140,12 +158,15 @@ type declared struct {
 	// imported is true if it names one that was made by hand.
 	imported bool
 
-	// late is true if API or application were edited after they had been requested.
+	// late is true if API, application or ID were edited after they had been requested.
 	late bool
 }
 
 func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 	c := &chaos{world: newWorld(t, g), wanted: map[string]*declared{}}
+	if c.generationDeclared = rapid.Bool().Draw(t, "generation is declared"); c.generationDeclared {
+		c.declareReal(g)
+	}
 	// Most reconciles use cached reads.
 	c.h.DriftInterval = 30 * time.Second
 	c.restart()
@@ -331,7 +352,8 @@ func (c *chaos) declare(t *rapid.T) {
 			named = externalName(c.makeByHand(t, d))
 		}
 	}
-	c.add(subscription(name, d.spec(), c.newUID, tokenSource, named))
+	policy := spectest.OneOf(t, "adoption", v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptNever)
+	c.add(subscription(name, d.spec(), c.newUID, tokenSource, named, adopt(policy)))
 	c.wanted[name] = d
 }
 
@@ -399,8 +421,9 @@ func (c *chaos) generatedFor(cr *v1alpha1.Subscription) string {
 	return string(s.Data[keyToken])
 }
 
-func (c *chaos) edit(t *rapid.T) {
-	name := c.someone(t)
+func (c *chaos) edit(t *rapid.T) { c.editSpec(t, c.someone(t)) }
+
+func (c *chaos) editSpec(t *rapid.T, name string) {
 	d := c.wanted[name]
 	d.plan, d.planBy = rapid.SampledFrom(chaosPlans).Draw(t, "plan"), spectest.OneOf(t, "plan by", byID, byName, byReference)
 	d.status = rapid.SampledFrom(append(chaosStatus, "")).Draw(t, "status")
@@ -419,6 +442,7 @@ func (c *chaos) edit(t *rapid.T) {
 		d.late = attemptOf(c.t, cr) != nil || confirmedCreate(cr) != nil
 		d.api = rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 		d.app = rapid.SampledFrom([]string{"app-a", "app-b"}).Draw(t, "application")
+		d.ref = spectest.OneOf(t, "ref", d.ref, "", "shared")
 	}
 	c.world.edit(name, d.spec())
 }
@@ -444,7 +468,7 @@ func (c *chaos) reconcile(t *rapid.T) {
 	if c.stored(name) == nil {
 		t.Skip("nobody is there")
 	}
-	_, _ = c.reconcileChecked(name)
+	c.reconcileChecked(name)
 }
 
 // loseStatusOf a Subscription, as a restore does.
@@ -594,6 +618,7 @@ func (c *chaos) deleteThere(t *rapid.T) {
 	p, s := c.something(t)
 	c.allowOnePoll()
 	p.DeleteSubscription(s.ID)
+	c.delayed = nil
 }
 
 // loseAPI deletes an API at a gateway, with all that subscribes to it, and creates
@@ -602,6 +627,8 @@ func (c *chaos) loseAPI(t *rapid.T) {
 	p, api := c.somewhere(t), rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 	c.allowOnePoll()
 	p.DeleteAPI(api)
+	c.delayed = nil
+	c.reconcileRepeatedly(rapid.SampledFrom(customers).Draw(t, "meanwhile"), 1)
 	p.addAPI(api)
 	p.strangers = slices.DeleteFunc(p.strangers, func(s emulator.Subscription) bool {
 		_, there := p.Subscription(s.ID)
@@ -609,16 +636,25 @@ func (c *chaos) loseAPI(t *rapid.T) {
 	})
 }
 
-// reconcileChecked reconciles a Subscription, which may write only its own subscription and those
+func (c *chaos) reconcileChecked(name string) {
+	c.judge(name, func() { _, _ = c.world.reconcile(name) })
+}
+
+// judge checks one reconcile of a Subscription, which may write only its own subscription and those
 // that no existing resource made.
-func (c *chaos) reconcileChecked(name string) (*v1alpha1.Subscription, error) {
+func (c *chaos) judge(name string, reconcile func()) {
 	before := c.stored(name)
+	if before == nil {
+		reconcile()
+		return
+	}
 	// No two reconciles happen at the same time.
 	c.wait(time.Millisecond)
 	for _, p := range c.places {
 		p.forgetGone()
 	}
-	after, err := c.world.reconcile(name)
+	reconcile()
+	after := c.stored(name)
 	for _, p := range c.places {
 		c.writes += p.attribute(before.GetUID())
 		if after == nil {
@@ -629,19 +665,14 @@ func (c *chaos) reconcileChecked(name string) (*v1alpha1.Subscription, error) {
 		c.noteToken(issued{token, before.GetNamespace(), c.of(before)})
 	}
 	c.checkPlaces()
-	return after, err
+	c.checkNoneDoubled(before)
 }
 
-// reconcileRepeatedly reconciles a Subscription while it exists, and reports whether no reconcile
-// failed.
-func (c *chaos) reconcileRepeatedly(name string, n int) (quiet bool) {
-	quiet = true
+// reconcileRepeatedly reconciles a Subscription while it exists.
+func (c *chaos) reconcileRepeatedly(name string, n int) {
 	for ; n > 0 && c.stored(name) != nil; n-- {
-		if _, err := c.reconcileChecked(name); err != nil {
-			quiet = false
-		}
+		c.reconcileChecked(name)
 	}
-	return quiet
 }
 
 // attribute to a Subscription what was written since the last reconcile, and return how
@@ -692,38 +723,32 @@ func (c *chaos) calm() {
 	if c.astray {
 		c.lead(false)
 	}
-	c.settleAll()
-	for _, name := range thieves {
-		if c.stored(name) != nil {
-			c.remove(name)
-		}
-	}
-	c.settleAll()
+	c.manager = c.h.HandOver()
+	c.manager.Around = func(_ string, key client.ObjectKey, reconcile func()) { c.judge(key.String(), reconcile) }
+	c.manager.Settle()
+	c.removeAll(thieves)
 	edited := false
 	for name, d := range sorted(c.wanted) {
 		cr := c.stored(name)
 		if b := baselineOf(c.t, cr); d.late && b != nil && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonImmutableField {
 			// The edit came too late; the user sets it back, as the message says.
-			d.api, d.app, edited = b.Fields[fieldAPIID], b.Fields[fieldApplicationID], true
+			d.api, d.app, d.ref, edited = b.Fields[fieldAPIID], b.Fields[fieldApplicationID], b.Fields[fieldExternalRefID], true
 			c.world.edit(name, d.spec())
 		}
 	}
 	if edited {
-		c.settleAll()
+		c.manager.Settle()
 	}
 }
 
-func (c *chaos) settleAll() {
-	for range 12 {
-		// Longer than any wait, with reconciles in between.
-		c.wait(11 * time.Minute)
-		before, quiet := c.writes, true
-		for _, name := range everybody {
-			quiet = c.reconcileRepeatedly(name, 3) && quiet
-		}
-		if quiet && c.writes == before {
-			return
-		}
+func (c *chaos) removeAll(names []string) {
+	names = slices.DeleteFunc(slices.Clone(names), func(name string) bool { return c.stored(name) == nil })
+	for _, name := range names {
+		c.remove(name)
+		delete(c.wanted, name)
+	}
+	if len(names) > 0 {
+		c.manager.Settle()
 	}
 }
 
@@ -756,7 +781,7 @@ func (c *chaos) check() {
 		switch {
 		case ready && b == nil:
 			t.Errorf("%s is ready and holds nothing", name)
-		case !ready && applied.Reason == v1alpha1.ReasonConflict && d.ref != "" && cr.Status.AtProvider.ID == "":
+		case !ready && conditions.HasConflict(cr) && d.ref != "" && cr.Status.AtProvider.ID == "":
 			// Another of the resources that request this ID owns it.
 			lost[spot{d.at, d.ref}] = name
 		case b != nil && held[is] != "":
@@ -836,7 +861,7 @@ func (c *chaos) checkIdle() {
 		if was.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 			continue
 		}
-		_, _ = c.reconcileChecked(name)
+		c.reconcileChecked(name)
 		if diff := gocmp.Diff(was, c.stored(name), cmpopts.IgnoreFields(metav1.ObjectMeta{}, "ResourceVersion")); diff != "" {
 			c.t.Errorf("%s is idle and changes: -before, +after:\n%s", name, diff)
 		}

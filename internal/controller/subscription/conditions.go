@@ -232,9 +232,10 @@ func (e *external) setError(ctx context.Context, err error, creating bool) error
 		// Nothing announces an API that another client deploys. The resources that wait for it share one request.
 		scheduling.KeepPolling(ctx)
 	}
+	awaitOwners(ctx, e.CR, p)
 	reported := *p
 	reported.Creating, reported.Message = creating, e.owners.WithUnowned(p.Message)
-	if p.Reason == v1alpha1.ReasonConflict || p.Reason == v1alpha1.ReasonAdoptionRefused {
+	if rules.IsConflict(p) {
 		if holder := e.owners.DescribeHolder(ctx); holder != "" {
 			reported.Message += ". " + holder
 		}

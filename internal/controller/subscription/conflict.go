@@ -77,13 +77,13 @@ func (e *external) checkMissedRead(c creation, there owner.Obstacles) error {
 }
 
 // refuseConflict records and reports a 409 that led to no adoption.
-func (e *external) refuseConflict(c creation, t token.Token, there owner.Obstacles) error {
+func (e *external) refuseConflict(ctx context.Context, c creation, t token.Token, there owner.Obstacles) error {
 	e.memory.refusals.fingerprint = e.conflictFingerprint(t, there)
 	if !c.earlierInFlight {
 		kubestore.SetConflict(e.CR, *c.Attempt, e.memory.refusals.fingerprint)
 	}
 	e.closeAttempt(c)
-	return e.owners.ConflictWith(c.Inputs, there)
+	return e.owners.ConflictWith(ctx, c.Inputs, there)
 }
 
 // checkKnownConflict returns the fingerprint of a create. It refuses to repeat a create with an
@@ -101,7 +101,7 @@ func (e *external) checkKnownConflict(ctx context.Context, c creation, t token.T
 	if fingerprint := e.conflictFingerprint(t, there); fingerprint != e.memory.refusals.fingerprint {
 		return fingerprint, nil
 	}
-	return "", e.owners.ConflictWith(c.Inputs, there)
+	return "", e.owners.ConflictWith(ctx, c.Inputs, there)
 }
 
 // conflictFingerprint changes whenever a create that got a 409 is worth repeating. It is a hash, because it is

@@ -63,7 +63,6 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		},
 		MayOwn:        kubestore.MayOwn,
 		Occupies:      occupies,
-		Awaits:        awaits,
 		Secrets:       secretNames,
 		Due:           dueTimes,
 		Leaks:         func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },

@@ -118,7 +118,9 @@ func (e *external) create(ctx context.Context, c creation) error {
 		e.closeAttempt(c)
 		return err
 	}
-	return e.post(ctx, c, t, fingerprint)
+	err = e.post(ctx, c, t, fingerprint)
+	e.references.AwaitPlan(ctx, c.Desired, problemOf(err))
+	return err
 }
 
 // Update changes the subscription in place, or takes the next step of its replacement.
@@ -146,8 +148,10 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 	var b *record.Baseline
 	if o.replace != nil {
 		b, err = o.replace.Baseline, e.replacer.Take(ctx, *o.replace)
+		e.references.AwaitPlan(ctx, o.replace.Desired, problemOf(err))
 	} else {
 		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
+		e.references.AwaitPlan(ctx, o.change.Desired, problemOf(err))
 		if err == nil && e.leaks.State().Replaces {
 			// Reconcile again soon, to activate the subscription that was suspended for the leak.
 			scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
@@ -337,7 +341,7 @@ func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 			}
 		}
 	}
-	return e.refuseConflict(c, t, there)
+	return e.refuseConflict(ctx, c, t, there)
 }
 
 // recordCreated records the baseline of a created, recovered or adopted subscription, in the

@@ -92,7 +92,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	case v.Doubt != nil && (in.Baseline != nil || spec.GeneratesToken(e.CR) || only):
 		// A create would add a second token, or bring back a token that a replacement withdrew. Only a first create
 		// with a user's token goes ahead: if a candidate has that token, the 409 leads to an adoption.
-		return in, nil, e.owners.RefuseCandidates(in.Desired, v.Candidates, v.Doubt)
+		return in, nil, e.owners.RefuseCandidates(ctx, in.Desired, v.Candidates, v.Doubt)
 	case only:
 		return in, nil, nil
 	}
@@ -206,8 +206,9 @@ func (e *external) claimForCreate(ctx context.Context, in spec.Inputs, secret ku
 		return in, err
 	}
 	if i := slices.IndexFunc(unowned, secret.Predates); i >= 0 && spec.GeneratesToken(e.CR) {
-		return in, remote.RetryWithin(e.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q names subscription %q, which the unowned subscription %q seems to have replaced; "+
-			"set the provider config's spec.ownership to Exclusive, restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(e.CR), secret.ID, unowned[i].ID))
+		scheduling.KeepPolling(ctx)
+		return in, rules.Problemf(v1alpha1.ReasonAdoptionRefused, "connection Secret %q names subscription %q, which the unowned subscription %q seems to have replaced; "+
+			"set the provider config's spec.ownership to Exclusive, restore a later copy of the Secret, or name another Secret in spec.writeConnectionSecretToRef, which gets a new token", connectionsecret.Name(e.CR), secret.ID, unowned[i].ID)
 	}
 	if err := kubestore.LeaveToItsWriter(ctx, e.Kube, e.CR, connectionsecret.Name(e.CR)); err != nil {
 		return in, err

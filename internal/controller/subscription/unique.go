@@ -25,11 +25,13 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
@@ -57,19 +59,19 @@ func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
 	return values
 }
 
-// awaits returns the keys of the ID and the token that a refused resource is waiting for.
-func awaits(cr *v1alpha1.Subscription) []string {
+// awaitOwners has a refused resource woken when another Subscription frees the ID that it asks for, or a token on its API.
+func awaitOwners(ctx context.Context, cr *v1alpha1.Subscription, p *rules.Problem) {
 	// An import that another resource owns reports ImmutableField, like a mismatch.
-	previous := spec.PreviousOf(cr)
-	refusedImport := !cr.Status.Deployed && previous.Reason == v1alpha1.ReasonImmutableField
-	if !previous.Conflict && !refusedImport {
-		return nil
+	refusedImport := !cr.Status.Deployed && p.Reason == v1alpha1.ReasonImmutableField
+	if !rules.IsConflict(p) && !refusedImport {
+		return
 	}
 	api := cr.Status.AtProvider.APIID
 	if a, err := record.ReadAttempt(cr); err == nil && a != nil {
 		api = cmp.Or(api, a.APIID)
 	}
-	return []string{uniqueID(cmp.Or(meta.GetExternalName(cr), spec.Value(cr.Spec.ForProvider.ExternalRefID))), uniqueToken(api)}
+	id := cmp.Or(meta.GetExternalName(cr), spec.Value(cr.Spec.ForProvider.ExternalRefID))
+	scheduling.Await(ctx, connection.Occupied(uniqueID(id)), connection.Occupied(uniqueToken(api)))
 }
 
 // awaitObstacles has a write that got a 409 repeated once the API's subscriptions change, or the requested ID is free.

@@ -111,7 +111,7 @@ func (e *external) checkSpecToken(ctx context.Context, in spec.Inputs, seen secr
 	t, err := e.tokens.Doubted(ctx, in, seen)
 	switch {
 	case t != nil && (revokes || !e.tokens.MayAsk()):
-		return nil, e.tokens.HoldBack(), nil
+		return nil, e.tokens.HoldBack(ctx), nil
 	case t == nil && err == nil && !revokes:
 		t, err = e.tokens.Unproven(ctx, in, seen.Owned)
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"fmt"
 	"net/http"
 	"slices"
 	"testing"
@@ -28,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -189,5 +191,31 @@ func TestRefusedReplacementBacksOff(t *testing.T) {
 	before := w.Writes()
 	if m.Run(5 * time.Minute); w.Writes() != before || w.count(http.MethodPost) < 2 {
 		t.Errorf("%d writes before the back-off, and %d during it", before, w.Writes()-before)
+	}
+}
+
+// contract: A3
+func TestRefusedWritesPause(t *testing.T) {
+	for name, cause := range map[string]func(*world){
+		"Create":   func(w *world) { w.add(subscription("other", generated)) },
+		"Recreate": func(w *world) { w.DeleteSubscription(w.only().ID) },
+		"Revoke":   func(w *world) { w.edit("s", status(v1alpha1.SubscriptionRevoked)) },
+		"Rotate":   func(w *world) { w.setToken("tok", otherToken) },
+		"Leak":     func(w *world) { w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(secretToken))) },
+		"Delete":   func(w *world) { w.remove("s") },
+	} {
+		for generation, g := range generations() {
+			for _, code := range scenario.Refusals() {
+				t.Run(fmt.Sprint(name, generation, code), func(t *testing.T) {
+					w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok", secretToken), subscription("s", application("app")))
+					m := w.h.Schedule(scenario.Scheduled(Kind))
+					m.StampWrites()
+					m.RunOnePoll()
+					w.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.Status(code, "refused")))
+					cause(w)
+					m.WantPauses()
+				})
+			}
+		}
 	}
 }

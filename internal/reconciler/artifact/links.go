@@ -110,9 +110,8 @@ func (l Links[M]) checkExists(ctx context.Context, env lifecycle.Env, link Link,
 	if !gateway.IsAbsent(err) {
 		return rules.Unavailable(err)
 	}
-	p := rules.Problemf(l.MissingReason, "%s: the gateway has no %s %q; create it, or name another", link.Field, l.Noun, handle)
-	p.RetryWithin = env.Options.PollInterval
-	return p
+	scheduling.KeepPolling(ctx)
+	return rules.Problemf(l.MissingReason, "%s: the gateway has no %s %q; create it, or name another", link.Field, l.Noun, handle)
 }
 
 // follow returns the status of the resource that a link leads to. A selector keeps a handle in use.

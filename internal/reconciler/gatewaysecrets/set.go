@@ -215,7 +215,7 @@ func (s *Set) observe(ctx context.Context, auths map[string]*gateway.Auth) error
 			s.headers[i].value = value.Secret
 		}
 	}
-	if err := s.checkAuths(auths); err != nil {
+	if err := s.checkAuths(ctx, auths); err != nil {
 		return err
 	}
 	slot := 0
@@ -249,7 +249,7 @@ func (s *Set) observeOwn(ctx context.Context, slot int, handle, recorded string)
 	own := s.own[handle]
 	observed, err := s.subscribe(ctx, slot, handle)
 	if err != nil {
-		return s.explain(own.field, err)
+		return s.explain(ctx, own.field, err)
 	}
 	if !s.mayWrite(observed) {
 		return rules.Problemf(v1alpha1.ReasonConflict, "%s: the secret %q at the gateway has another owner; delete that secret, or name another Secret or key", own.field, handle)
@@ -289,7 +289,7 @@ func (s *Set) mayWrite(observed *gateway.ManagedSecret) bool {
 func (s *Set) checkOwned(ctx context.Context, slot int, use managedUse) error {
 	observed, err := s.subscribe(ctx, slot, use.secret.Status.AtProvider.ID)
 	if err != nil {
-		return s.explain(use.field, err)
+		return s.explain(ctx, use.field, err)
 	}
 	if observed == nil {
 		return s.notAtGateway(use.field, use.secret.GetName())
@@ -332,8 +332,8 @@ func versionOf(s *v1alpha1.ManagedSecret) string {
 }
 
 // explain returns the error to report for a failed request about the secret of a field.
-func (s *Set) explain(field string, err error) error {
-	p := &rules.Problem{Reason: v1alpha1.ReasonRefused, RetryWithin: s.env.Options.PollInterval}
+func (s *Set) explain(ctx context.Context, field string, err error) error {
+	p := &rules.Problem{Reason: v1alpha1.ReasonRefused}
 	switch failure := gateway.AsError(err); {
 	case gateway.LacksRole(err):
 		config := s.env.Gateway.Ref()
@@ -343,6 +343,7 @@ func (s *Set) explain(field string, err error) error {
 	default:
 		return rules.Unavailable(err)
 	}
+	scheduling.RetryAtEachPoll(ctx)
 	return p
 }
 

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // headerParam matches the field of a header's value in the params of a policy such as set-headers.
@@ -52,7 +53,7 @@ func anyOf(characters string) string { return strings.Join(strings.Split(charact
 
 // checkAuths refuses the auths of a body if a header or value would not reach the upstream whole.
 // It runs before any secret is written, since the gateway may fail to start with such a value.
-func (s *Set) checkAuths(auths map[string]*gateway.Auth) error {
+func (s *Set) checkAuths(ctx context.Context, auths map[string]*gateway.Auth) error {
 	inText, inSecret := s.env.Gateway.AlteredInAuth(gateway.Kind(s.kind))
 	for _, path := range slices.Sorted(maps.Keys(auths)) {
 		if strings.ContainsAny(auths[path].Header+auths[path].Value, inText) {
@@ -62,10 +63,9 @@ func (s *Set) checkAuths(auths map[string]*gateway.Auth) error {
 	}
 	for _, h := range s.headers {
 		if why := whyNotInHeader(h.value, inSecret); why != "" {
-			p := rules.Problemf(v1alpha1.ReasonRefused, "%s: the value would not reach the upstream whole: %s", h.field, why)
 			// Nothing announces that the Secret of a ManagedSecret has its former value again.
-			p.RetryWithin = s.env.Options.PollInterval
-			return p
+			scheduling.KeepPolling(ctx)
+			return rules.Problemf(v1alpha1.ReasonRefused, "%s: the value would not reach the upstream whole: %s", h.field, why)
 		}
 	}
 	return nil
@@ -94,7 +94,6 @@ func CheckUsers(ctx context.Context, env lifecycle.Env, field, handle string, va
 	user := slices.MinFunc(documents, func(a, b gateway.Document) int {
 		return cmp.Or(cmp.Compare(a.Kind, b.Kind), cmp.Compare(a.Metadata.Name, b.Metadata.Name))
 	})
-	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: the auth of %s %q cannot send the new value: %s", field, user.Kind, user.Metadata.Name, why(user.Kind))
-	p.RetryWithin = env.Options.PollInterval
-	return p
+	scheduling.RetryAtEachPoll(ctx)
+	return rules.Problemf(v1alpha1.ReasonRefused, "%s: the auth of %s %q cannot send the new value: %s", field, user.Kind, user.Metadata.Name, why(user.Kind))
 }

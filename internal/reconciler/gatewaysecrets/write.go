@@ -59,7 +59,7 @@ func (s *Set) Write(ctx context.Context) (context.Context, error) {
 	for slot, handle := range s.handles() {
 		own := s.own[handle]
 		if err := s.write(ctx, slot, handle, own); err != nil {
-			return ctx, s.explain(own.field, err)
+			return ctx, s.explain(ctx, own.field, err)
 		}
 		values = append(values, own.value.Secret)
 	}

@@ -113,7 +113,7 @@ func (e *external[M, O, D]) recordAttempt(mg M, o observation[M, O]) {
 // Create creates or adopts the object. Crossplane stores the annotations afterwards, even if Create returns
 // an error.
 func (e *external[M, O, D]) Create(ctx context.Context, mg M) (managed.ExternalCreation, error) {
-	return managed.ExternalCreation{}, rules.Report(mg, e.create(ctx, mg, e.next))
+	return managed.ExternalCreation{}, e.report(ctx, mg, e.create(ctx, mg, e.next))
 }
 
 func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) error {

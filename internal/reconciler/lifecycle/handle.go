@@ -27,9 +27,9 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -54,16 +54,6 @@ func ByHandle[M resource.ModernManaged, O, D any](kube client.Client, def Defini
 		deleted := strconv.FormatBool(meta.WasDeleted(mg))
 		return scheduling.UniqueValues{"handle/" + status.ID: deleted, "name/" + status.Name: deleted}
 	}
-	k.Awaits = func(mg M) []string {
-		if !conditions.HasConflict(mg) {
-			return nil
-		}
-		handle, _ := handleOf(mg, nil, nil)
-		if def.Name == nil {
-			return []string{"handle/" + handle}
-		}
-		return []string{"handle/" + handle, "name/" + def.Name(mg)}
-	}
 	watchSuccessors(k, kube, &def)
 	return k
 }
@@ -72,6 +62,15 @@ type handleScheme[M resource.ModernManaged, O, D any] struct {
 	scope[M]
 
 	adapter Adapter[M, O, D]
+}
+
+func (s handleScheme[M, O, D]) wantedValues(mg M) []connection.Obstacle {
+	handle, _ := handleOf(mg, nil, nil)
+	wanted := []connection.Obstacle{connection.Occupied("handle/" + handle)}
+	if s.def.Name != nil {
+		wanted = append(wanted, connection.Occupied("name/"+s.def.Name(mg)))
+	}
+	return wanted
 }
 
 // handleBaseline returns the baseline that status implies if the annotation was removed or names another
@@ -199,7 +198,7 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 	case gateway.IsAbsent(err):
 		return o, lagging
 	case err != nil:
-		return o, s.ReadFailed(err)
+		return o, s.ReadFailed(ctx, err)
 	}
 	s.Lag.End()
 	o.object, o.identity = object, s.adapter.Identify(object)

@@ -17,11 +17,13 @@ limitations under the License.
 package lifecycle
 
 import (
+	"context"
 	"fmt"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // A gateway that starts with an image that lacks a policy's major version serves the routes without that
@@ -34,7 +36,7 @@ type policyHolder interface {
 }
 
 // explainLostPolicy adds a warning to the refusal of an update, if that shows that the gateway skips a policy.
-func (e *external[M, O, D]) explainLostPolicy(mg M, s step[M, O, D], refusal error) error {
+func (e *external[M, O, D]) explainLostPolicy(ctx context.Context, mg M, s step[M, O, D], refusal error) error {
 	artifact, ok := any(s.object).(policyHolder)
 	if !ok || gateway.ReasonOf(refusal) != gateway.ReasonInvalid {
 		return refusal
@@ -54,6 +56,6 @@ func (e *external[M, O, D]) explainLostPolicy(mg M, s step[M, O, D], refusal err
 	// The reason Unavailable would suggest that no call passes.
 	p.ReadyReason = v1alpha1.ReasonPolicySkipped
 	// The image can change without the provider noticing.
-	p.RetryWithin = e.Options.PollInterval
+	scheduling.RetryAtEachPoll(ctx)
 	return p
 }

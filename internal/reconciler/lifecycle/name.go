@@ -28,8 +28,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
@@ -53,13 +53,7 @@ func ByName[M resource.ModernManaged, O, D any](kube client.Client, def Definiti
 		if !*status.Deployed {
 			return nil
 		}
-		return scheduling.UniqueValues{status.Name: strconv.FormatBool(meta.WasDeleted(mg))}
-	}
-	k.Awaits = func(mg M) []string {
-		if !conditions.HasConflict(mg) {
-			return nil
-		}
-		return []string{def.Name(mg)}
+		return scheduling.UniqueValues{"name/" + status.Name: strconv.FormatBool(meta.WasDeleted(mg))}
 	}
 	rules.AddIndex(k, indexCreates, func(mg M) []string {
 		if a := *def.Status(mg).CreateAttempt; a != nil {
@@ -75,6 +69,10 @@ type nameScheme[M resource.ModernManaged, O, D any] struct {
 	scope[M]
 
 	adapter NameAdapter[M, O, D]
+}
+
+func (s nameScheme[M, O, D]) wantedValues(mg M) []connection.Obstacle {
+	return []connection.Obstacle{connection.Occupied("name/" + s.def.Name(mg))}
 }
 
 // nameBaseline returns the baseline that status implies if the annotation was removed, or if it names

@@ -78,15 +78,23 @@ func (e *external[M, O, D]) Observe(ctx context.Context, mg M) (managed.External
 	o, err := e.observe(ctx, mg, e.Target, e.Read)
 	e.seen = o
 	if err != nil {
-		return managed.ExternalObservation{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, err))
+		return managed.ExternalObservation{}, e.report(ctx, mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	s, err := e.act(ctx, mg, o)
 	checkUndeploy(mg, o)
 	if err != nil {
-		return managed.ExternalObservation{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, err))
+		return managed.ExternalObservation{}, e.report(ctx, mg, e.warnOfWithdrawal(ctx, mg, err))
 	}
 	e.next = e.planned(mg, s)
 	return e.next.result(e.Policies.ShouldCreate()), nil
+}
+
+// report is rules.Report. After a conflict, it also has the resource woken when the other resource frees the handle or name.
+func (e *external[M, O, D]) report(ctx context.Context, mg M, err error) error {
+	if rules.IsConflict(err) {
+		scheduling.Await(ctx, e.scheme.wantedValues(mg)...)
+	}
+	return rules.Report(mg, err)
 }
 
 // Disconnect does nothing: connections are shared.

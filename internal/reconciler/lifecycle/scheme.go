@@ -36,6 +36,9 @@ type scheme[M resource.ModernManaged, O any] interface {
 	// resource's baseline and attempt, and the gateway to read.
 	locate(ctx context.Context, mg M, o observation[M, O]) (observation[M, O], error)
 
+	// wantedValues returns the unique values that the resource asks for, under the keys of Kind.Occupies.
+	wantedValues(mg M) []connection.Obstacle
+
 	// baseline returns the baseline that makes the resource the owner of the object with this identity.
 	baseline(mg M, o observation[M, O], id Identity) record.Baseline
 

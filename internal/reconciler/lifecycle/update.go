@@ -29,11 +29,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Update applies the spec to the object.
 func (e *external[M, O, D]) Update(ctx context.Context, mg M) (managed.ExternalUpdate, error) {
-	return managed.ExternalUpdate{}, rules.Report(mg, e.warnOfWithdrawal(ctx, mg, e.update(ctx, mg, e.next)))
+	return managed.ExternalUpdate{}, e.report(ctx, mg, e.warnOfWithdrawal(ctx, mg, e.update(ctx, mg, e.next)))
 }
 
 func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) error {
@@ -54,7 +55,7 @@ func (e *external[M, O, D]) update(ctx context.Context, mg M, s step[M, O, D]) e
 		if len(s.differences) > 0 {
 			conditions.Set(mg, conditions.Differs(s.differences))
 		}
-		return e.writeFailed(ctx, mg, s, e.explainLostPolicy(mg, s, err), false)
+		return e.writeFailed(ctx, mg, s, e.explainLostPolicy(ctx, mg, s, err), false)
 	}
 	e.Contests.Wrote(mg.GetGeneration(), s.desired.contestKey(s.differences), e.Now())
 
@@ -75,6 +76,10 @@ func (e *external[M, O, D]) writeFailed(ctx context.Context, mg M, s step[M, O, 
 	p := e.diagnose(ctx, mg, s.object, err)
 	if (p != nil || !gateway.MayHaveBeenApplied(err)) && !s.earlierCreate {
 		e.giveUp(mg, s)
+	}
+	if gateway.ReasonOf(err) == gateway.ReasonMissingDependency {
+		// The dependency can appear at the gateway without the provider noticing.
+		scheduling.RetryAtEachPoll(ctx)
 	}
 	if p = cmp.Or(p, e.rejection(err)); p != nil {
 		return p.WhileCreating(creating)
@@ -105,10 +110,5 @@ func (e *external[M, O, D]) rejection(err error) *rules.Problem {
 		field := strings.Replace(f.Field, "spec.", "spec.forProvider.", 1)
 		renamed.FieldErrors[i].Field = strings.Replace(field, "metadata.", "spec.forProvider.", 1)
 	}
-	p := &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: renamed.Refusal(e.def.Noun)}
-	if failure.Reason == gateway.ReasonMissingDependency {
-		// The dependency can appear at the gateway without the provider noticing.
-		p.RetryWithin = e.Options.PollInterval
-	}
-	return p
+	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: renamed.Refusal(e.def.Noun)}
 }

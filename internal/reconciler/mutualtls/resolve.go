@@ -97,9 +97,8 @@ func (r *resolver) checkSupport(ctx context.Context, field string) error {
 	if supported || err != nil {
 		return rules.Unavailable(err)
 	}
-	p := rules.Problemf(v1alpha1.ReasonRefused, "%s: mutual TLS needs gateway %s or later; upgrade the gateway, or use another kind of authentication", field, gateway.MutualTLSSince)
-	p.RetryWithin = r.Options.PollInterval
-	return p
+	scheduling.KeepPolling(ctx)
+	return rules.Problemf(v1alpha1.ReasonRefused, "%s: mutual TLS needs gateway %s or later; upgrade the gateway, or use another kind of authentication", field, gateway.MutualTLSSince)
 }
 
 func (r *resolver) replaceNames(ctx context.Context, references []reference, set *gatewaysecrets.Set) error {
@@ -163,7 +162,7 @@ func (r *resolver) gatewayNames(ctx context.Context, ref reference) ([]string, e
 			r.notes = append(r.notes, fmt.Sprintf("%s: this namespace has no Certificate %q, so the API uses the gateway's client CA of that name", ref.field, ref.name))
 			return []string{ref.name}, err
 		}
-		problem.RetryWithin = r.Options.PollInterval
+		scheduling.RetryAtEachPoll(ctx)
 	}
 	names := decideKept(ref, r.deployed)
 	switch {

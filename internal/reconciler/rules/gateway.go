@@ -17,8 +17,11 @@ limitations under the License.
 package rules
 
 import (
+	"context"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // GatewayChanged is the problem of a resource whose object is absent from a gateway that
@@ -31,9 +34,10 @@ func GatewayChanged(noun string) *Problem {
 
 // ReadFailed is Unavailable, except for a gateway that lacks the kind. Nothing announces an upgrade,
 // so that problem is checked at every poll.
-func (e Env) ReadFailed(err error) error {
+func (e Env) ReadFailed(ctx context.Context, err error) error {
 	if !gateway.LacksKind(err) {
 		return Unavailable(err)
 	}
-	return &Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: gateway.AsError(err).Why(), RetryWithin: e.Options.PollInterval}
+	scheduling.KeepPolling(ctx)
+	return &Problem{Reason: v1alpha1.ReasonKindUnsupported, Message: gateway.AsError(err).Why()}
 }

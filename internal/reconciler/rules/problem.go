@@ -45,14 +45,11 @@ type Problem struct {
 	// Creating leaves Ready at Creating, where other problems set it to Unavailable.
 	Creating bool
 
-	// RetryWithin limits the back-off, for a cause that can end without the provider noticing.
-	// Zero allows the longest back-off.
-	RetryWithin time.Duration
-
 	// Conditions to set beside Applied and Ready.
 	Conditions []xpv2.Condition
 
 	outlook progress.Outlook
+	denied  error
 }
 
 // Problemf returns a Problem with a formatted message.
@@ -61,6 +58,15 @@ func Problemf(reason xpv2.ConditionReason, format string, args ...any) *Problem 
 }
 
 func (p *Problem) Error() string { return p.Message }
+
+// Unwrap returns the error that Denied was given, by which the scheduler limits the back-off.
+func (p *Problem) Unwrap() error { return p.denied }
+
+// IsConflict reports whether an error is the problem of a unique value that is taken.
+func IsConflict(err error) bool {
+	var p *Problem
+	return errors.As(err, &p) && (p.Reason == v1alpha1.ReasonConflict || p.Reason == v1alpha1.ReasonAdoptionRefused)
+}
 
 // SetConditions shows the problem on a managed resource.
 func (p *Problem) SetConditions(mg resource.Managed) {
@@ -120,7 +126,7 @@ func Denied(err error) *Problem {
 	if !secretaccess.IsDenied(err) {
 		return nil
 	}
-	return &Problem{Reason: v1alpha1.ReasonRefused, Message: err.Error(), RetryWithin: secretaccess.RetryInterval}
+	return &Problem{Reason: v1alpha1.ReasonRefused, Message: err.Error(), denied: err}
 }
 
 type unavailableError struct{ error }
@@ -138,11 +144,8 @@ func Unavailable(err error) error {
 // Report sets the conditions that follow from an error, and returns the error to give to
 // Crossplane's reconciler. A Problem becomes a scheduling.Blocked error.
 func Report(mg resource.Managed, err error) error {
-	if p := Denied(err); p != nil || errors.As(err, &p) {
+	if p := Denied(err); errors.As(err, &p) || p != nil {
 		p.SetConditions(mg)
-		if p.RetryWithin > 0 {
-			return scheduling.BlockedAtMost(err, p.RetryWithin)
-		}
 		return scheduling.Blocked(err)
 	}
 	if u := (unavailableError{}); errors.As(err, &u) {

@@ -46,7 +46,7 @@ func TestNextStep(t *testing.T) {
 		"MessageVaries":  {&reconcileState{err: other, began: end}, 4 * step},
 		"EarlyInVain":    {&reconcileState{err: same, began: start, inputChanged: true}, step},
 		"AnotherProblem": {&reconcileState{err: other, began: start, inputChanged: true}, time.Second},
-		"Edited":         {&reconcileState{err: same, began: start, userWaits: true}, time.Second},
+		"Edited":         {&reconcileState{err: same, began: start, newDemand: true}, time.Second},
 	} {
 		if got := (lastProblem{message: "no", step: step, retryAt: end}).nextStep(tc.state); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)
@@ -98,14 +98,12 @@ func TestErrors(t *testing.T) {
 	}{
 		"Plain":          {reason: "Any error passes.", err: cause},
 		"Refuse":         {reason: "Some do not.", err: Blocked(cause), refusal: true},
-		"RefuseAtMost":   {reason: "Or not by our doing.", err: BlockedAtMost(cause, time.Minute), refusal: true},
 		"Wrapped":        {reason: "Wrapping does not matter.", err: xperrors.Wrap(Blocked(cause), "cannot"), refusal: true},
 		"After":          {reason: "Some are worth another look at a certain time.", err: RetryAfter(cause, time.Second), after: time.Second, due: true},
 		"AfterWrapped":   {reason: "Also if wrapped.", err: xperrors.Wrap(RetryAfter(cause, time.Second), "cannot"), after: time.Second, due: true},
 		"HeldOff":        {reason: "A gateway that is held off says when.", err: &gateway.Error{Reason: gateway.ReasonSkipped, RetryAfter: 7 * time.Second}, after: 7 * time.Second, due: true},
 		"HeldOffWrapped": {reason: "Also if wrapped.", err: xperrors.Wrap(&gateway.Error{RetryAfter: 7 * time.Second}, "cannot"), after: 7 * time.Second, due: true},
 		"RefuseNothing":  {reason: "No error is no refusal.", err: Blocked(nil)},
-		"AtMostNothing":  {reason: "Nor this.", err: BlockedAtMost(nil, time.Second)},
 		"AfterNothing":   {reason: "Nor this.", err: RetryAfter(nil, time.Second)},
 		"Canceled":       {reason: "A context that is done passes.", err: context.Canceled},
 	}
@@ -124,9 +122,5 @@ func TestErrors(t *testing.T) {
 				t.Errorf("%s The text is another one: %s", tc.reason, tc.err)
 			}
 		})
-	}
-	var r *blockedError
-	if !errors.As(BlockedAtMost(cause, time.Hour), &r) || r.atMost != maxBlocked {
-		t.Error("a refusal may be held for longer than ten minutes")
 	}
 }

@@ -31,7 +31,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // A Connector resolves a managed resource's gateway and builds the kind's external client.
@@ -61,9 +60,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	if end := c.endingDespite(ctx, mg, err); end != nil {
 		return nil, reportUnlessHeld(ctx, mg, c.closeExcluded(ctx, mg, *end, err))
 	}
-	if problem := connection.ProblemOf(err); problem == connection.ProblemReferenceDenied {
-		err = BlockedAtMost(err, secretaccess.RetryInterval)
-	} else if problem != "" {
+	if connection.ProblemOf(err) != "" {
 		err = Blocked(err)
 	}
 	if err != nil {

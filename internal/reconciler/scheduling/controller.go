@@ -31,13 +31,14 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
 // A Queue is a kind's work queue.
 type Queue = workqueue.TypedRateLimitingInterface[reconcile.Request]
 
 // A Controller is a kind's reconciler, with all that fills its work queue. The manager runs it on informers. The
-// model test runs the same Controller on a fake clock, and so sees a resource that nothing would have woken.
+// scenario tests run the same Controller on a fake clock.
 type Controller struct {
 	reconcile.Reconciler
 
@@ -58,13 +59,13 @@ type Handler struct {
 
 // NewController wires the controller. It uses only the manager's client and scheme.
 func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder event.Recorder, log logging.Logger, o Options) *Controller {
-	inner := k.NewManagedReconciler(mgr, cache, recorder, log, o)
+	connect := k.Connector(mgr.GetClient(), cache, recorder, shims.NewUsageTracker(mgr.GetClient()), o)
 	r := &reconciler[T]{
-		environmentBuilder: inner.environmentBuilder,
+		environmentBuilder: connect.environmentBuilder,
 
 		kind:      k,
 		client:    mgr.GetClient(),
-		runtime:   inner.runtime,
+		runtime:   k.newRuntime(mgr, connect, log),
 		clock:     o.Clock,
 		fairQueue: newFairQueue(o.MaxConcurrentReconciles),
 		limiter:   newRateLimiter(o.GlobalRateLimiter),

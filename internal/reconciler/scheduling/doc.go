@@ -25,6 +25,7 @@ limitations under the License.
 //   - shares the workers fairly between gateways and namespaces (fairqueue.go);
 //   - ends each reconcile with one time for the next (next.go, backoff.go);
 //   - holds back the repetition of a refused write, but never Observe (repeat.go);
+//   - keeps a pause after each failed write, whatever wakes the resource (pause.go);
 //   - keeps what is remembered of each resource (memory.go).
 //
 // With or without a problem, a resource is enqueued when it is edited (edits.go),
@@ -34,5 +35,10 @@ limitations under the License.
 //
 // An external client selects the retry by the error that it returns: Blocked if only a change can
 // fix the error, RetryAfter to retry at a given time, and any other error if it is transient.
-// Whatever the error, a Withdrawer may still end access (withdraw.go).
+// Whatever the error, a Withdrawer may still end access (withdraw.go). Each other wait has one spelling:
+//
+//   - for a time: ReconcileAt, or Kind.Due if the resource stores that time;
+//   - for a change that only another Observe can show: KeepPolling;
+//   - for a taken value, or another state of the gateway that a read can show: Await;
+//   - for a change that only another Create or Update can show: RetryAtEachPoll.
 package scheduling

@@ -18,6 +18,7 @@ package scheduling
 
 import (
 	"context"
+	"fmt"
 	"maps"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -29,8 +30,22 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
+
+// A demand identifies all that a user or an APIProduct asks of a resource: its spec, its deletion, the product's
+// veto, and the annotations that the provider obeys. A new withdrawal is a new demand, unless its cause is a time or an input.
+type demand string
+
+func demandOf(mg client.Object, veto products.Veto) demand {
+	a := mg.GetAnnotations()
+	return demand(fmt.Sprintf("%d %t %q", mg.GetGeneration(), meta.WasDeleted(mg), []string{
+		veto.Cause, veto.PlanCause,
+		a[meta.AnnotationKeyExternalName], a[meta.AnnotationKeyReconciliationPaused], a[meta.AnnotationKeyReconcileRequestedAt], a[meta.AnnotationKeyPollInterval],
+		a[v1alpha1.AnnotationLeaked], a[v1alpha1.AnnotationRotateToken], a[v1alpha1.AnnotationFormerGateways], a[v1alpha1.AnnotationGatewayRestartedAt],
+	}))
+}
 
 // desiredStateChanged accepts changes that a user can make: to the spec, the labels, or any
 // annotation but the provider's own records.
@@ -38,7 +53,8 @@ func desiredStateChanged() predicate.Predicate {
 	return predicate.Or[client.Object](predicate.Funcs{UpdateFunc: isEdit}, predicate.LabelChangedPredicate{})
 }
 
-// isEdit reports whether the spec or a user's annotation has changed.
+// isEdit reports whether the spec or an annotation other than the provider's records has changed. The editor may be
+// a webhook, which has stamped the provider's own patch.
 func isEdit(e event.UpdateEvent) bool {
 	was, is := maps.Clone(e.ObjectOld.GetAnnotations()), maps.Clone(e.ObjectNew.GetAnnotations())
 	for _, k := range persist.OwnAnnotations() {
@@ -58,10 +74,10 @@ type editHandler struct {
 	memories *memories
 }
 
-// Update has a refused write repeated, unless only labels have changed.
+// Update notes an edit, unless only labels have changed.
 func (h *editHandler) Update(ctx context.Context, e event.UpdateEvent, q Queue) {
-	if isEdit(e) {
-		h.memories.noteChange(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(e.ObjectNew)})
+	if m := h.memories.get(client.ObjectKeyFromObject(e.ObjectNew)); m != nil && isEdit(e) {
+		m.edited.Store(true)
 	}
 	h.EnqueueRequestForObject.Update(ctx, e, q)
 }

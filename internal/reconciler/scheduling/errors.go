@@ -24,11 +24,7 @@ import (
 )
 
 // A blockedError is an error that only a change can fix.
-type blockedError struct {
-	error
-
-	atMost time.Duration
-}
+type blockedError struct{ error }
 
 func (r *blockedError) Unwrap() error { return r.error }
 
@@ -39,16 +35,7 @@ func Blocked(err error) error {
 	if err == nil {
 		return nil
 	}
-	return &blockedError{error: err, atMost: maxBlocked}
-}
-
-// BlockedAtMost is Blocked with a back-off of at most d, for an error that can be fixed at the
-// gateway without the provider noticing.
-func BlockedAtMost(err error, d time.Duration) error {
-	if err == nil {
-		return nil
-	}
-	return &blockedError{error: err, atMost: min(d, maxBlocked)}
+	return &blockedError{err}
 }
 
 // IsBlocked reports whether an error was marked by Blocked.

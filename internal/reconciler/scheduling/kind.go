@@ -99,6 +99,10 @@ type Options struct {
 	// Jitter spreads the requeues. Optional.
 	Jitter Jitter
 
+	// OnError gets the external client's error after each reconcile that has one. The runtime only puts that
+	// error's text into a condition. Optional.
+	OnError func(error)
+
 	// IndexConfigs indexes the provider configs. Only the first call has an effect.
 	IndexConfigs func() error
 
@@ -194,10 +198,8 @@ type Kind[T resource.ModernManaged] struct {
 	// that is not done yet. The resource is reconciled then, whatever its back-off. Optional.
 	Due func(mg T) []time.Time
 
-	// Occupies returns the unique values that a managed resource has at its gateway. Awaits
-	// returns the keys of the values that it is waiting for. Both are optional.
+	// Occupies returns the unique values that a managed resource has at its gateway. Optional.
 	Occupies func(mg T) UniqueValues
-	Awaits   func(mg T) []string
 
 	// Leaks returns a managed resource's status.leaks. Connect adds the leaks that the annotation reports, and
 	// the external client ends them. Optional.

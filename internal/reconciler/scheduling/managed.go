@@ -19,7 +19,6 @@ package scheduling
 import (
 	"context"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
@@ -30,15 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
-// A ManagedReconciler is crossplane-runtime's reconciler, wired for one kind. It does no
-// scheduling. The controller and the scenario tests share it, so that the tests cannot pass on
-// a wiring that production lacks.
-type ManagedReconciler struct {
-	environmentBuilder
-
-	runtime reconcile.Reconciler
-}
-
 // AddIndexes adds the field indexes that all kinds have, and the kind's own.
 func (k *Kind[T]) AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 	if err := k.index(ctx, indexer, k.New()); err != nil || k.Index == nil {
@@ -47,9 +37,9 @@ func (k *Kind[T]) AddIndexes(ctx context.Context, indexer client.FieldIndexer) e
 	return k.Index(ctx, indexer)
 }
 
-// NewManagedReconciler wires the reconciler. It uses only the manager's client and scheme.
-func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, recorder event.Recorder, log logging.Logger, o Options) *ManagedReconciler {
-	connect := k.Connector(mgr.GetClient(), cache, recorder, shims.NewUsageTracker(mgr.GetClient()), o)
+// newRuntime returns crossplane-runtime's reconciler for this kind, which does no scheduling.
+func (k *Kind[T]) newRuntime(mgr ctrl.Manager, connect *Connector[T], log logging.Logger) reconcile.Reconciler {
+	o := connect.options
 	ro := []managed.ReconcilerOption{
 		managed.WithTypedExternalConnector(connect),
 		managed.WithPollInterval(o.PollInterval),
@@ -57,7 +47,7 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 		managed.WithPollIntervalHook(pollIntervalUpTo(o.ResyncInterval, o.Jitter)),
 		managed.WithTimeout(reconcileTimeout),
 		managed.WithLogger(log),
-		managed.WithRecorder(runtimeRecorder{recorder}),
+		managed.WithRecorder(runtimeRecorder{connect.recorder}),
 	}
 	if k.BeforeRemoval != nil {
 		ro = append(ro, shims.BeforeRemoval(mgr.GetClient(), k.BeforeRemoval))
@@ -71,16 +61,5 @@ func (k *Kind[T]) NewManagedReconciler(mgr ctrl.Manager, cache client.Reader, re
 	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
 		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))
 	}
-	return &ManagedReconciler{
-		environmentBuilder: connect.environmentBuilder,
-		runtime:            shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, connect.conclude, ro...),
-	}
-}
-
-// ReconcileNow reconciles a managed resource once, whatever its back-off. It returns the external
-// client's error, which the runtime only reports in a condition, and the runtime's own error.
-func (r *ManagedReconciler) ReconcileNow(ctx context.Context, req reconcile.Request) (external, runtime error) {
-	state := &reconcileState{}
-	_, err := r.runtime.Reconcile(withState(ctx, state), req)
-	return state.err, err
+	return shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, connect.conclude, ro...)
 }

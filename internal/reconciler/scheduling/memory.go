@@ -30,12 +30,15 @@ import (
 type Memory struct {
 	uid types.UID
 
-	// inputChanged is set by the watches, at any time, and cleared when a reconcile begins.
-	inputChanged atomic.Bool
+	// inputChanged and edited are set by the watches, at any time, and cleared when a reconcile begins.
+	inputChanged, edited atomic.Bool
 	// blockedVersion is the resource version with which the last reconcile ended in a problem. It is nil during a reconcile.
 	blockedVersion atomic.Pointer[string]
 
+	// demand is that of the last reconcile.
+	demand  demand
 	backoff backoff
+	pause   pause
 
 	// parts has a pointer for each type that Recall was asked for.
 	parts    []any
@@ -108,6 +111,9 @@ func (all *memories) get(name types.NamespacedName) *Memory {
 	defer all.mu.Unlock()
 	return all.byName[name]
 }
+
+// NoteChange says that an input of a resource has changed, so that its next reconcile waits for no back-off.
+func (k *Kind[T]) NoteChange(req reconcile.Request) { k.memories.noteChange(req) }
 
 // noteChange ends the wait of the resources' refused writes. Call it before enqueuing the requests.
 func (all *memories) noteChange(requests ...reconcile.Request) {

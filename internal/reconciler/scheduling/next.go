@@ -18,7 +18,7 @@ package scheduling
 
 import (
 	"context"
-	"errors"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // A reconcile ends with one time for its next run: the earliest that its result or any of its parts has asked for.
@@ -45,35 +46,51 @@ func ReconcileAt(ctx context.Context, due time.Time) {
 // something whose change might not enqueue the resource.
 func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
 
-// RetryAtEachPoll limits the back-off to a poll, should the reconcile end in a Blocked error. It is for a write that
-// ends access, or that gives access back to callers who are locked out.
+// RetryAtEachPoll has a refused write repeated within the poll interval. It is for a write that ends access, or gives
+// access back to callers who are locked out, and for a cause whose end only another Create or Update can show.
 func RetryAtEachPoll(ctx context.Context) { stateFrom(ctx).retryAtEachPoll = true }
 
-// Await has a refused write repeated as soon as an obstacle at the gateway changes. It has no effect unless the
+// Await has a refused write repeated as soon as one of the obstacles changes. It has no effect unless the
 // reconcile ends in a Blocked error.
-func Await(ctx context.Context, o connection.Obstacle) {
+func Await(ctx context.Context, all ...connection.Obstacle) {
 	state := stateFrom(ctx)
-	state.obstacles = append(state.obstacles, o)
+	state.obstacles = append(state.obstacles, all...)
 }
 
 // next decides when to requeue a managed resource that the runtime has reconciled.
-func (r *reconciler[T]) next(mg T, b *backoff, res reconcile.Result, state *reconcileState) reconcile.Result {
-	if state.isBlocked(mg) {
-		res = r.afterProblem(mg, b, state)
+func (r *reconciler[T]) next(mg T, m *Memory, res reconcile.Result, state *reconcileState) reconcile.Result {
+	now, poll, blocked := r.clock.Now(), r.pollOf(mg), state.isBlocked(mg)
+	if blocked {
+		// Work that was due, and that a problem has kept undone, waits for the back-off.
+		state.due = slices.DeleteFunc(state.due, func(t time.Time) bool { return !t.After(state.began) })
+	}
+	if blocked || state.writeFailed.Load() {
+		m.pause.stretch(state, now)
+	}
+	if blocked {
+		res = r.afterProblem(mg, &m.backoff, state)
 	} else {
-		res = r.afterResult(mg, b, res, state)
+		res = r.afterResult(mg, &m.backoff, res, state)
 	}
-	if poll := r.pollOf(mg); (state.keepPolling || state.isBlocked(mg) && needsPolling(mg)) && poll < res.RequeueAfter {
-		return requeueLowPriority(poll)
+	retryAt := earliest(now.Add(res.RequeueAfter), r.nextDue(mg, state))
+	if (state.keepPolling || blocked && needsPolling(mg)) && poll < res.RequeueAfter {
+		res = requeueLowPriority(poll)
 	}
+	if state.writeFailed.Load() && res.RequeueAfter > 0 {
+		res.RequeueAfter = max(res.RequeueAfter, minPause)
+	}
+	m.pause.note(state, retryAt, earliest(retryAt, now.Add(poll)))
 	return res
 }
 
 func (r *reconciler[T]) afterProblem(mg T, b *backoff, state *reconcileState) reconcile.Result {
 	now, p := r.clock.Now(), &b.problem
-	if blocked, ok := errors.AsType[*blockedError](state.err); ok {
+	if IsBlocked(state.err) {
 		step := p.nextStep(state)
-		wait := min(step, blocked.atMost)
+		wait := step
+		if secretaccess.IsDenied(state.err) || connection.ProblemOf(state.err) == connection.ProblemReferenceDenied {
+			wait = min(wait, secretaccess.RetryInterval)
+		}
 		if state.retryAtEachPoll {
 			wait = min(wait, r.options.PollInterval)
 		}
@@ -104,6 +121,9 @@ func (r *reconciler[T]) afterResult(mg T, b *backoff, res reconcile.Result, stat
 		return reconcile.Result{RequeueAfter: vary(b.afterRequeue(), 0.2)}
 	}
 	*b = backoff{}
+	if state.retryAtEachPoll && state.writeFailed.Load() {
+		return requeueLowPriority(min(res.RequeueAfter, r.options.PollInterval))
+	}
 	if state.settled && r.options.Gateways.IsSubscribed(r.kind.subscriber(client.ObjectKeyFromObject(mg))) {
 		// The resource is enqueued when its gateway object changes, so it need not poll.
 		return requeueLowPriority(vary(r.options.ResyncInterval, 0.2))
@@ -134,10 +154,7 @@ func (r *reconciler[T]) nextDue(mg T, state *reconcileState) (next time.Time) {
 		}
 	}
 	for _, t := range state.due {
-		// Work that was due, and that a problem has kept undone, would be retried in a loop.
-		if t.After(state.began) || !state.isBlocked(mg) {
-			next = earliest(next, t)
-		}
+		next = earliest(next, t)
 	}
 	return next
 }

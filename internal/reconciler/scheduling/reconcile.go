@@ -83,6 +83,8 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	state := &reconcileState{stored: mg, version: mg.GetResourceVersion(), veto: r.kind.judge(ctx, r.options, mg), began: r.clock.Now()}
 	_, state.leaked = r.kind.reportedLeaks(mg)
 	state.userWaits = userIsWaiting(mg, state)
+	state.memory = r.kind.memoryOf(mg, r.options)
+	state.newDemand = demandOf(mg, state.veto) != state.memory.demand
 	if overdue := slices.ContainsFunc(r.dueTimes(mg), func(t time.Time) bool { return !t.After(state.began) }); overdue || state.veto.Outdated {
 		r.limiter.grant(toRepair, req)
 	}
@@ -93,9 +95,15 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	return r.requeueWhenDue(req, res, latest(mg, state), state), nil
 }
 
-// reconcileUnlessDelayed calls the runtime's reconciler, unless the rate limit, the fair queue or an
+// reconcileUnlessDelayed calls the runtime's reconciler, unless a pause, the rate limit, the fair queue or an
 // outage delays the resource.
 func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
+	if m := state.memory; !state.newDemand && !m.inputChanged.Load() {
+		if d := m.pause.delay(state.began); d > 0 {
+			// The usual priority, because the next run may be that of a withdrawal's due time.
+			return reconcile.Result{RequeueAfter: d}, nil
+		}
+	}
 	to, d := r.limiter.begin(req, state.userWaits)
 	if d > 0 {
 		return requeueLowPriority(d), nil
@@ -125,17 +133,27 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
 	ctx = connection.WithWait(withState(ctx, state), func() func() { return state.gatewayWait.begin(r.clock.Now) })
 	ctx = connection.OnUnordered(ctx, func() { r.recorder.Event(mg, events.UnorderedWrite()) })
+	ctx = connection.OnFailedWrite(ctx, func() { state.writeFailed.Store(true) })
 
-	memory := r.kind.memoryOf(mg, r.options)
+	memory := state.memory
+	if state.newDemand {
+		memory.demand, memory.pause = demandOf(mg, state.veto), pause{}
+	}
+	state.edited = memory.edited.Swap(false) && memory.pause.allowsEarlyTry()
 	state.inputChanged = memory.inputChanged.Swap(false)
 	memory.blockedVersion.Store(nil)
 	state.held = memory.backoff.problem.heldFinding(state)
 
 	r.options.Gateways.BeginRead(r.kind.subscriber(req.NamespacedName))
 	res, err := r.runtime.Reconcile(ctx, req)
+	if state.err != nil && r.options.OnError != nil {
+		r.options.OnError(state.err)
+	}
 	if err != nil {
 		// This error is from the API server, not the gateway. The work queue backs off.
 		memory.backoff.problem.finding = ""
+		retryAt := r.clock.Now().Add(time.Second)
+		memory.pause.note(state, retryAt, retryAt)
 		return reconcile.Result{}, err
 	}
 	if state.isBlocked(mg) {
@@ -150,7 +168,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 	if !state.heldBack {
 		r.options.Gateways.Await(r.kind.subscriber(req.NamespacedName), state.obstacles...)
 	}
-	return r.next(latest(mg, state), &memory.backoff, res, state), nil
+	return r.next(latest(mg, state), memory, res, state), nil
 }
 
 // latest returns a managed resource with the status that the reconcile has given it.

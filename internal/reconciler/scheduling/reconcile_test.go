@@ -120,7 +120,7 @@ func (b *fixture) reconcile() time.Duration {
 // end ends a reconcile that has begun now, and waits for the next.
 func (b *fixture) end(o *gatewayv1alpha1.Subscription, res reconcile.Result, state *reconcileState) reconcile.Result {
 	state.began = b.clock.Now()
-	res = b.next(o, &b.kind.memoryOf(o, b.options).backoff, res, state)
+	res = b.next(o, b.kind.memoryOf(o, b.options), res, state)
 	b.wait(res.RequeueAfter)
 	return res
 }
@@ -163,14 +163,10 @@ func TestNext(t *testing.T) {
 		"Requeue":        {reason: "The runtime may ask for another pass at once, and again.", result: requeue, want: []time.Duration{10 * time.Millisecond, 40 * time.Millisecond, 160 * time.Millisecond}, share: 0.2},
 		"Failure":        {reason: "What fails for the moment is repeated.", noted: errors.New("down"), result: requeue, want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second}, share: 0.2},
 		"Refusal":        {reason: "What is refused for good is left alone.", noted: Blocked(errors.New("no")), result: requeue, want: []time.Duration{time.Second, 4 * time.Second, 16 * time.Second, 64 * time.Second, 256 * time.Second, maxBlocked, maxBlocked}, leisure: true},
-		"RefusalAtMost":  {reason: "A cause may end unannounced.", noted: BlockedAtMost(errors.New("no"), 3*time.Second), want: []time.Duration{time.Second, 3 * time.Second, 3 * time.Second}, leisure: true},
 		"DeletedRefusal": {reason: "Nothing that is being deleted is.", deleted: true, noted: Blocked(errors.New("no")), want: []time.Duration{time.Second, 2 * time.Second, 4 * time.Second, 8 * time.Second}, share: 0.2},
 		"After":          {reason: "Some failures say when.", noted: RetryAfter(errors.New("soon"), 5*time.Second), want: []time.Duration{5 * time.Second, 5 * time.Second}, share: 0.1},
 		"Now":            {reason: "And if that is now, it is soon, and not never.", noted: RetryAfter(errors.New("now"), 0), want: []time.Duration{time.Millisecond}, share: 10},
 		"HeldOff":        {reason: "A gateway that is held off says when.", noted: skipped, want: []time.Duration{10 * time.Second, 10 * time.Second}, share: 0.1},
-		"RefuseForNoTime": {
-			reason: "A refusal without a time is not for ever either.", noted: BlockedAtMost(errors.New("no"), 0), want: []time.Duration{time.Millisecond}, share: 10, leisure: true,
-		},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
@@ -195,7 +191,7 @@ func TestNext(t *testing.T) {
 	}
 	t.Run("Counted", func(t *testing.T) {
 		b, o := newFixture(t), fakeapi.Subscription()
-		for _, err := range []error{nil, errors.New("down"), Blocked(errors.New("no")), BlockedAtMost(errors.New("no"), time.Minute), RetryAfter(errors.New("soon"), time.Second)} {
+		for _, err := range []error{nil, errors.New("down"), Blocked(errors.New("no")), Blocked(errors.New("never")), RetryAfter(errors.New("soon"), time.Second)} {
 			b.end(o, reconcile.Result{}, &reconcileState{err: err})
 		}
 		if n := metricstest.Counter(t, b.options.Metrics, "apiplatform_holdoffs_total", "Subscription"); n != 2 {
@@ -213,9 +209,9 @@ func TestNext(t *testing.T) {
 	} {
 		t.Run(name+"DuringTheLongestBackOff", func(t *testing.T) {
 			tc.state.err, tc.state.began = Blocked(errors.New("no")), start
-			delays := &backoff{problem: lastProblem{step: maxBlocked}}
-			wake := newFixture(t).next(fakeapi.Subscription(), delays, requeue, tc.state).RequeueAfter
-			if retryIn := delays.problem.retryAt.Sub(start); !about(wake, tc.wake, 0.1) || !about(retryIn, tc.retryIn, 0.1) {
+			memory := &Memory{backoff: backoff{problem: lastProblem{step: maxBlocked}}}
+			wake := newFixture(t).next(fakeapi.Subscription(), memory, requeue, tc.state).RequeueAfter
+			if retryIn := memory.backoff.problem.retryAt.Sub(start); !about(wake, tc.wake, 0.1) || !about(retryIn, tc.retryIn, 0.1) {
 				t.Errorf("woken after %s and retried after %s, want about %s and %s", wake, retryIn, tc.wake, tc.retryIn)
 			}
 		})

@@ -38,11 +38,31 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
+type subscription = *v1alpha1.Subscription
+
+// startKind schedules one resource, whose Secret is "token", with the test's external client.
+func startKind(t scenario.TB, mg subscription, external func(scheduling.Environment) managed.TypedExternalClient[subscription]) (*scenario.Harness[subscription], *scenario.Manager) {
+	kind := func(client.Client) *scheduling.Kind[subscription] {
+		return &scheduling.Kind[subscription]{
+			GroupVersionKind: v1alpha1.SubscriptionGroupVersionKind,
+			New:              func() subscription { return &v1alpha1.Subscription{} },
+			NewList:          func() resource.ManagedList { return &v1alpha1.SubscriptionList{} },
+			MayOwn:           func(subscription) bool { return true },
+			Secrets:          func(subscription) []string { return []string{"token"} },
+			Client: func(_ context.Context, _ subscription, env scheduling.Environment) (managed.TypedExternalClient[subscription], error) {
+				return external(env), nil
+			},
+		}
+	}
+	mg.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionAll})
+	h := scenario.New(t, kind, scenario.Options{Unrecorded: true}, mg)
+	return h, h.Schedule(scenario.Scheduled(kind))
+}
+
 // Every wake-up runs Observe. The refused write is repeated only if something has changed that could cure it.
 //
 // contract: A3
 func TestRepeat(t *testing.T) {
-	type subscription = *v1alpha1.Subscription
 	type world struct {
 		*scenario.Manager
 
@@ -75,6 +95,7 @@ func TestRepeat(t *testing.T) {
 		"Time":         {func(w *world) { w.Advance(10 * time.Minute) }, true, true},
 		"Spec":         {func(w *world) { w.h.Edit(&v1alpha1.Subscription{ObjectMeta: name}) }, true, true},
 		"ExternalName": {patch("annotations", meta.AnnotationKeyExternalName), true, true},
+		"Annotation":   {patch("annotations", "example.org/any"), true, true},
 		"Request":      {patch("annotations", meta.AnnotationKeyReconcileRequestedAt), true, true},
 		"Secret":       {secret("token"), true, true},
 		"Config":       {func(w *world) { w.AcceptGateway() }, true, true},
@@ -95,22 +116,8 @@ func TestRepeat(t *testing.T) {
 				},
 				DisconnectFn: func(context.Context) error { return nil },
 			}
-			kind := func(client.Client) *scheduling.Kind[subscription] {
-				return &scheduling.Kind[subscription]{
-					GroupVersionKind: v1alpha1.SubscriptionGroupVersionKind,
-					New:              func() subscription { return &v1alpha1.Subscription{} },
-					NewList:          func() resource.ManagedList { return &v1alpha1.SubscriptionList{} },
-					MayOwn:           func(subscription) bool { return true },
-					Secrets:          func(subscription) []string { return []string{"token"} },
-					Client: func(context.Context, subscription, scheduling.Environment) (managed.TypedExternalClient[subscription], error) {
-						return external, nil
-					},
-				}
-			}
 			mg := &v1alpha1.Subscription{ObjectMeta: name}
-			mg.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionAll})
-			w.h = scenario.New(t, kind, scenario.Options{Unrecorded: true}, mg)
-			w.Manager = w.h.Schedule(scenario.Scheduled(kind))
+			w.h, w.Manager = startKind(t, mg, func(scheduling.Environment) managed.TypedExternalClient[subscription] { return external })
 			w.WantLongBackoff(mg)
 			observed, sent = false, false
 			tc.change(w)

@@ -18,6 +18,7 @@ package scheduling
 
 import (
 	"context"
+	"sync/atomic"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -55,6 +56,12 @@ type reconcileState struct {
 
 	// userWaits is the result of userIsWaiting. inputChanged is true if a watch has seen a change since the last reconcile began.
 	userWaits, inputChanged bool
+	// newDemand is true if the demand is not that of the last reconcile. edited is true after any other edit that may
+	// still shorten the pause.
+	newDemand, edited bool
+
+	// writeFailed is true if the gateway has refused a write, or has not answered one.
+	writeFailed atomic.Bool
 
 	// finding is that of this reconcile, and held the one that waits for its back-off. heldBack is true if the
 	// reconcile has ended after Observe, because they are the same.

@@ -26,20 +26,10 @@ import (
 )
 
 // UniqueValues are the values of a managed resource that no other object at its gateway can
-// have, such as a handle or a plan's name. The key is the value as a waiting resource knows
-// it. The text under the key changes whenever the value may have become free although the key
+// have, such as a handle or a plan's name. The key is that of the obstacle which a waiting resource
+// gives to Await. The text under the key changes whenever the value may have become free although the key
 // stays, as when a token is rotated.
 type UniqueValues map[string]string
-
-// indexAwaited finds the managed resources that wait for a unique value, by its key.
-const indexAwaited = "kind.awaited"
-
-func (k *Kind[T]) awaitedKeys(o client.Object) []string {
-	if mg, ok := o.(T); ok && k.Awaits != nil {
-		return k.Awaits(mg)
-	}
-	return nil
-}
 
 func (k *Kind[T]) uniqueValues(o client.Object) UniqueValues {
 	if mg, ok := o.(T); ok && k.Occupies != nil {
@@ -63,30 +53,20 @@ func freed(before, after UniqueValues) []string {
 // value which another one has freed. A renamed object would otherwise stay absent from the
 // gateway for up to ten minutes after its predecessor was pruned.
 func (r *reconciler[T]) enqueueWaiters() handler.EventHandler {
-	enqueue := func(ctx context.Context, q Queue, owner client.Object, keys []string) {
-		for _, key := range keys {
-			waiters := r.kind.NewList()
-			if err := r.client.List(ctx, waiters, client.MatchingFields{indexAwaited: key}, client.UnsafeDisableDeepCopy); err != nil {
-				r.log.Debug("Cannot list the managed resources that wait for a unique value", "error", err)
-				continue
-			}
-			for _, mg := range waiters.GetItems() {
-				if mg.GetUID() == owner.GetUID() {
-					continue
-				}
-				req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
-				r.kind.memories.noteChange(req)
-				r.limiter.markUrgent(req)
-				q.Add(req)
-			}
+	enqueue := func(q Queue, owner client.Object, keys []string) {
+		for _, name := range r.options.Gateways.Waiters(r.kind.subscriber(client.ObjectKeyFromObject(owner)), keys) {
+			req := reconcile.Request{NamespacedName: name}
+			r.kind.NoteChange(req)
+			r.limiter.markUrgent(req)
+			q.Add(req)
 		}
 	}
 	return handler.Funcs{
-		UpdateFunc: func(ctx context.Context, e event.UpdateEvent, q Queue) {
-			enqueue(ctx, q, e.ObjectNew, freed(r.kind.uniqueValues(e.ObjectOld), r.kind.uniqueValues(e.ObjectNew)))
+		UpdateFunc: func(_ context.Context, e event.UpdateEvent, q Queue) {
+			enqueue(q, e.ObjectNew, freed(r.kind.uniqueValues(e.ObjectOld), r.kind.uniqueValues(e.ObjectNew)))
 		},
-		DeleteFunc: func(ctx context.Context, e event.DeleteEvent, q Queue) {
-			enqueue(ctx, q, e.Object, freed(r.kind.uniqueValues(e.Object), nil))
+		DeleteFunc: func(_ context.Context, e event.DeleteEvent, q Queue) {
+			enqueue(q, e.Object, freed(r.kind.uniqueValues(e.Object), nil))
 		},
 	}
 }

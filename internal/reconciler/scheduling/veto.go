@@ -75,7 +75,9 @@ func (r *reconciler[T]) followProducts(ctx context.Context, q Queue) {
 		}
 		for _, item := range l.GetItems() {
 			if mg, ok := item.(T); ok && k.concerns(k.judge(ctx, o, mg), mg) {
-				q.Add(reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)})
+				req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
+				k.NoteChange(req)
+				q.Add(req)
 			}
 		}
 	})

@@ -149,9 +149,6 @@ func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of cli
 	if err := indexer.IndexField(ctx, of, IndexConfig, func(o client.Object) []string { return k.configKeys(o) }); err != nil {
 		return errors.Wrap(err, "cannot index by provider config")
 	}
-	if err := indexer.IndexField(ctx, of, indexAwaited, k.awaitedKeys); err != nil {
-		return errors.Wrap(err, "cannot index by awaited unique value")
-	}
 	if k.Composable != nil {
 		if err := indexer.IndexField(ctx, of, indexProduct, productKeys); err != nil {
 			return errors.Wrap(err, "cannot index by APIProduct")

@@ -61,8 +61,6 @@ type Chaos[T resource.ModernManaged] struct {
 	// running is the resource being reconciled, and violations are its forbidden writes.
 	running    T
 	violations []string
-	// changed is whether the last reconcile changed the gateway.
-	changed bool
 }
 
 // forgers are the names of the resources that copy another resource's annotations.
@@ -82,7 +80,7 @@ func Draw[E any](t *rapid.T, name string, of ...E) E { return rapid.SampledFrom(
 func (c *Chaos[T]) Actions() map[string]func(*rapid.T) {
 	return map[string]func(*rapid.T){
 		"delete":             func(t *rapid.T) { c.Delete(c.DrawWanted(t)) },
-		"reconcile":          func(t *rapid.T) { _ = c.step(drawResource(t, c.All())) },
+		"reconcile":          func(t *rapid.T) { c.step(drawResource(t, c.All())) },
 		"round":              func(*rapid.T) { c.round() },
 		"wait":               c.wait,
 		"restart":            func(*rapid.T) { c.Restart() },
@@ -173,25 +171,30 @@ func (c *Chaos[T]) resetFaults() {
 	}))
 }
 
-// step reconciles once, under the eyes of the model.
-func (c *Chaos[T]) step(mg T) error {
+func (c *Chaos[T]) step(mg T) {
+	c.T.Helper()
+	c.judge(mg, func() {
+		_, err := c.Reconcile(mg)
+		c.T.Logf("reconciled %s: %v", mg.GetUID(), err)
+	})
+}
+
+// judge shows the writes of one reconcile to the model.
+func (c *Chaos[T]) judge(mg T, reconcile func()) {
 	c.T.Helper()
 	c.running = mg
 	c.Gateway.ResetJournal()
 	// No two reconciles share a moment.
 	c.Advance(time.Millisecond)
-	_, err := c.Reconcile(mg)
+	reconcile()
 	if len(c.violations) > 0 {
 		c.T.Fatal(strings.Join(c.violations, "\n"))
 	}
 	done := slices.DeleteFunc(c.Gateway.Requests(emulator.Match{Writes: true}), func(r emulator.Record) bool { return !r.Committed })
-	c.changed = len(done) > 0
-	c.T.Logf("reconciled %s: %v", mg.GetUID(), err)
 	for _, r := range done {
 		c.T.Logf("wrote %s %s, answered %s", r.Method, r.ID, r.Outcome)
 	}
 	c.Reconciled(mg, done)
-	return err
 }
 
 func (c *Chaos[T]) wait(t *rapid.T) {
@@ -259,42 +262,35 @@ func (c *Chaos[T]) forge(t *rapid.T) {
 	c.Add(mg)
 }
 
-// Calm ends all faults, deletes the forgers and lets the provider converge.
+// Calm ends all faults, deletes the forgers and lets the provider converge. From now on, only the provider's
+// scheduler decides when to reconcile.
 func (c *Chaos[T]) Calm() {
 	c.T.Helper()
 	c.resetFaults()
 	c.RefuseWrites(nil)
-	c.converge()
-	for _, forger := range c.existing(forgers) {
-		c.Delete(forger)
+	m := c.HandOver()
+	m.Around = func(_ string, key client.ObjectKey, reconcile func()) {
+		if mg, exists := c.Find(key); exists {
+			c.judge(mg, reconcile)
+		} else {
+			reconcile()
+		}
 	}
-	c.converge()
+	m.Settle()
+	if all := c.existing(forgers); len(all) > 0 {
+		for _, forger := range all {
+			c.Delete(forger)
+		}
+		m.Settle()
+	}
 }
 
-// round reconciles each resource twice. It returns the errors, and whether the gateway changed.
-func (c *Chaos[T]) round() (errs string, changed bool) {
+// round reconciles each resource twice.
+func (c *Chaos[T]) round() {
 	c.T.Helper()
 	for _, mg := range c.All() {
-		for range 2 {
-			errs += fmt.Sprintf("%s %v\n", mg.GetName(), c.step(mg))
-			changed = changed || c.changed
-		}
-	}
-	return errs, changed
-}
-
-// converge runs rounds until one changes nothing and ends like the round before.
-func (c *Chaos[T]) converge() {
-	c.T.Helper()
-	last := ""
-	for range 12 {
-		// Longer than any wait of the provider.
-		c.Advance(11 * time.Minute)
-		errs, changed := c.round()
-		if !changed && errs == last {
-			return
-		}
-		last = errs
+		c.step(mg)
+		c.step(mg)
 	}
 }
 
@@ -312,7 +308,7 @@ func (c *Chaos[T]) WantIdle() {
 			continue
 		}
 		before := c.contentOf(mg)
-		_ = c.step(mg)
+		c.step(mg)
 		c.WantWrites(0)
 		if after := c.contentOf(c.Get(mg)); after != before {
 			c.T.Errorf("an idle resource changed from\n%s\nto\n%s", before, after)

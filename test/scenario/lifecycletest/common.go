@@ -55,6 +55,7 @@ func (f *Fixture[T]) RunCommon(t *testing.T) {
 	t.Run("DeleteAnswerLost", f.deleteAnswerLost)
 	t.Run("EndpointChanged", f.endpointChanged)
 	t.Run("DeletedViaAlias", f.deletedViaAlias)
+	t.Run("RefusedWritesPause", f.refusedWritesPause)
 	t.Run("WokenByFreeName", f.wokenByFreeName)
 	t.Run("RefusedRecreate", f.refusedRecreate)
 	t.Run("WaitsForConfig", f.waitsForConfig)

@@ -17,6 +17,7 @@ limitations under the License.
 package lifecycletest
 
 import (
+	"fmt"
 	"net/http"
 	"testing"
 	"time"
@@ -71,6 +72,28 @@ func (f *Fixture[T]) refusedRecreate(t *testing.T) {
 	accept()
 	m.RunOnePoll()
 	s.WantReady(s.Get(mg))
+}
+
+func (f *Fixture[T]) refusedWritesPause(t *testing.T) {
+	for _, method := range []string{http.MethodPost, http.MethodPut, http.MethodDelete} {
+		for _, status := range scenario.Refusals() {
+			t.Run(fmt.Sprint(method, status), func(t *testing.T) {
+				mg := f.Resource()
+				s, m := f.StartScheduled(t, mg)
+				s.StampWrites()
+				s.Gateway.Inject(emulator.Always(emulator.Match{Method: method, Kind: f.Collection}, emulator.Status(status, "refused")))
+				switch method {
+				case http.MethodPut:
+					m.RunOnePoll()
+					s.Edit(mg, f.Change)
+				case http.MethodDelete:
+					m.RunOnePoll()
+					s.Delete(mg)
+				}
+				m.WantPauses()
+			})
+		}
+	}
 }
 
 func (f *Fixture[T]) waitsForConfig(t *testing.T) {

@@ -27,11 +27,11 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -105,7 +105,7 @@ func (j *Judge) FindObstacles(ctx context.Context, in spec.Inputs) (Obstacles, e
 
 // ConflictWith reports a 409 that led to no adoption. It names candidates only under ownership
 // Exclusive, which trusts every user of the provider config.
-func (j *Judge) ConflictWith(in spec.Inputs, there Obstacles) *rules.Problem {
+func (j *Judge) ConflictWith(ctx context.Context, in spec.Inputs, there Obstacles) *rules.Problem {
 	candidates := unownedCandidates(in.Desired, there.Listed, there.taken.Has)
 	if !j.Gateway.Exclusive() || len(candidates) == 0 || in.Baseline != nil {
 		return j.Conflict(in.Attempt)
@@ -117,7 +117,7 @@ func (j *Judge) ConflictWith(in spec.Inputs, there Obstacles) *rules.Problem {
 	if j.CR.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
 		why = doubtOfPolicy()
 	}
-	return j.RefuseCandidates(in.Desired, candidates, why)
+	return j.RefuseCandidates(ctx, in.Desired, candidates, why)
 }
 
 // Conflict says that the ID or the token is taken. It does not say which of the two, because the gateway's
@@ -136,7 +136,7 @@ func (j *Judge) Conflict(a *record.Attempt) *rules.Problem {
 }
 
 // RefuseCandidates names the unowned subscriptions that may be this resource's, and says how to choose.
-func (j *Judge) RefuseCandidates(d spec.Desired, candidates []gateway.Subscription, why *Doubt) *rules.Problem {
+func (j *Judge) RefuseCandidates(ctx context.Context, d spec.Desired, candidates []gateway.Subscription, why *Doubt) *rules.Problem {
 	slices.SortFunc(candidates, func(a, b gateway.Subscription) int {
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.ID, b.ID))
 	})
@@ -151,7 +151,8 @@ func (j *Judge) RefuseCandidates(d spec.Desired, candidates []gateway.Subscripti
 	if j.CR.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
 		reason = v1alpha1.ReasonAdoptionRefused
 	}
-	return remote.RetryWithin(j.Options.PollInterval, rules.Problemf(reason,
+	scheduling.RetryAtEachPoll(ctx)
+	return rules.Problemf(reason,
 		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s. To choose one, set the annotation crossplane.io/external-name to its ID. %s",
-		d.APIID, DescribeApplication(d.ApplicationID), strings.Join(named, ", "), why.cause, why.remedy))
+		d.APIID, DescribeApplication(d.ApplicationID), strings.Join(named, ", "), why.cause, why.remedy)
 }

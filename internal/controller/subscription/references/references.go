@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
@@ -87,7 +88,7 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 		return "", nil, err
 	}
 	missing := func(format string, args ...any) (string, *rules.Problem, error) {
-		return "", remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...)), nil
+		return "", rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...), nil
 	}
 	if api == nil {
 		if why := r.explainKeysOnly(ctx, cr); why != "" {
@@ -156,7 +157,8 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create a matching SubscriptionPlan, or correct or remove the selector", cr.GetNamespace())
 	case plan.Status.AtProvider.ID == "":
 		d.Pending = true
-		d.Problem = remote.RetryWithin(r.Options.PollInterval, rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace()))
+		scheduling.RetryAtEachPoll(ctx)
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace())
 	case !r.DeployedHere(plan.Status.AtProvider.Endpoint):
 		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, r.Target.Endpoint)
 	default:

@@ -18,7 +18,6 @@ package remote
 
 import (
 	"net/http"
-	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
@@ -59,10 +58,4 @@ func IsInternalError(err error) bool {
 func IsProblem(err error) bool {
 	var p *rules.Problem
 	return errors.As(err, &p)
-}
-
-// RetryWithin changes p so that the refused resource is retried after d at the latest.
-func RetryWithin(d time.Duration, p *rules.Problem) *rules.Problem {
-	p.RetryWithin = d
-	return p
 }

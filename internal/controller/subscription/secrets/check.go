@@ -22,13 +22,13 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // The spec's token needs a verdict before it is sent or published in two cases: after a takeover, which has no proof
@@ -107,10 +107,11 @@ func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, seen Seen) (*token
 }
 
 // HoldBack returns the problem that keeps a token from Doubted from being sent until there is a verdict.
-func (k *Keeper) HoldBack() *rules.Problem {
+func (k *Keeper) HoldBack(ctx context.Context) *rules.Problem {
 	name, _ := spec.TokenSource(k.CR)
 	if k.MayAsk() {
-		return remote.RetryWithin(time.Second, rules.Problemf(v1alpha1.ReasonReplacing, "the provider asks the gateway whether the token in Secret %q is still current", name))
+		scheduling.ReconcileAt(ctx, k.Now().Add(time.Second))
+		return rules.Problemf(v1alpha1.ReasonReplacing, "the provider asks the gateway whether the token in Secret %q is still current", name)
 	}
 	return rules.Problemf(v1alpha1.ReasonRefused, "the token in Secret %q is not sent, because the gateway may have a later token, as after a restore; "+
 		"add Create to spec.managementPolicies to have the token checked, or change the annotation %s to get a new token", name, v1alpha1.AnnotationRotateToken)
