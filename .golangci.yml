@@ -218,6 +218,7 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/internal/grant
             - github.com/crossplane-contrib/provider-apiplatform/internal/leak
             - github.com/crossplane-contrib/provider-apiplatform/internal/progress
+            - github.com/crossplane-contrib/provider-apiplatform/internal/shell
             - github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
