@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // Composition names of an APIProduct's resources.
@@ -136,8 +137,8 @@ func (c productFacts) protectWhileInUse(v *decision) {
 	if len(c.granted()) == 0 && (c.LookedUp || c.Observed[nameInUse] == nil) {
 		return
 	}
-	c.protect(v, nameInUse, compositeAPIVersion, grant.KindProduct, c.Name, fmt.Sprintf(
-		"It has APIAccesses, which have to be deleted first; find them with: kubectl get gwsub,gwkey -A -l %s=%s", grant.LabelProduct, c.Name))
+	c.protect(v, nameInUse, compositeAPIVersion, grant.KindProduct, c.Name,
+		"It has APIAccesses, which have to be deleted first; find them with: "+shell.Command("kubectl get gwsub,gwkey -A -l %s=%s", grant.LabelProduct, c.Name))
 	// Mark the Usage ready at once, so that the product does not turn unready when it gets its first access.
 	v.Composed[nameInUse] = desiredResource{Object: v.Composed[nameInUse].Object, Ready: true}
 }

@@ -19,6 +19,7 @@ package access
 import (
 	"context"
 	"fmt"
+	"os/exec"
 	"strings"
 	"testing"
 
@@ -40,12 +41,14 @@ func with(in list, plan, more string) string {
 	return fmt.Sprintf("%s: [{namespace: shop, name: jukebox, plan: %s, %s}], ", in, plan, more)
 }
 
-// follow sends the patch of the kubectl command in an output, and reports whether there is one.
+// follow sends the patch of the kubectl command in an output, as a shell reads it, and reports whether there is one.
 func (w *world) follow(output string) bool {
 	w.Helper()
-	_, rest, found := strings.Cut(output, " -p '")
-	if operations, _, _ := strings.Cut(rest, "'"); found {
-		w.must(w.kube.Patch(w.Context(), emptyProduct(music), client.RawPatch(types.JSONPatchType, []byte(operations))))
+	_, rest, found := strings.Cut(output, " --type json -p ")
+	if arguments, _, _ := strings.Cut(rest, "\n"); found {
+		operations, err := exec.CommandContext(w.Context(), "sh", "-c", "set -- "+arguments+`; printf %s "$1"`).Output()
+		w.must(err)
+		w.must(w.kube.Patch(w.Context(), emptyProduct(music), client.RawPatch(types.JSONPatchType, operations)))
 	}
 	return found
 }

@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // maxSuggestions is how many names an error offers in place of a mistyped one.
@@ -112,19 +113,28 @@ func choosePlan(p product, access grant.Request, named string) (string, error) {
 	case slices.Contains(listed, named), slices.Contains(inEntries, named):
 		return named, nil
 	case named != "":
-		return "", fmt.Errorf("%s neither has nor asks for plan %q; pass --plan %s", nameOf(access), named, strings.Join(plans, " or --plan "))
+		return "", fmt.Errorf("%s neither has nor asks for plan %q; pass %s", nameOf(access), named, planFlags(plans...))
 	case len(plans) == 1:
 		return plans[0], nil
 	case len(listed) == 0:
-		return "", fmt.Errorf("%s has entries for several plans of %s; pass --plan %s", p, nameOf(access), strings.Join(plans, " or --plan "))
+		return "", fmt.Errorf("%s has entries for several plans of %s; pass %s", p, nameOf(access), planFlags(plans...))
 	}
 	// A guess could cut off a team whose owner meant only to decline its move to another plan, or grant that move
 	// when the owner meant to extend the current plan.
 	var choices []string
 	for _, l := range p.listings(access) {
-		choices = append(choices, fmt.Sprintf("--plan %s (%s)", l.Plan, l.State))
+		choices = append(choices, fmt.Sprintf("%s (%s)", planFlags(l.Plan), l.State))
 	}
 	return "", fmt.Errorf("%s has or asks for several plans; pass %s", nameOf(access), strings.Join(choices, " or "))
+}
+
+// planFlags returns the flag for each plan, as alternatives.
+func planFlags(plans ...string) string {
+	var flags []string
+	for _, plan := range plans {
+		flags = append(flags, shell.Command("--plan %s", plan))
+	}
+	return strings.Join(flags, " or ")
 }
 
 // listedPlans returns the plans that an access has or asks for, according to the roster.

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 const pollInterval = 500 * time.Millisecond
@@ -230,13 +231,13 @@ func (d *decision) await(ctx context.Context, generation int64, timeout time.Dur
 			d.warn("%s, so the approval of plan %q is taken back; run this command again with --plan", doubt, d.wanted.Plan)
 			return command.ErrFindings
 		}
-		d.warn("%s, which this %s does not cover; to cover it, run this command again with --plan %s", doubt, d.edit.in.noun(), other.Plan)
+		d.warn("%s, which this %s does not cover; to cover it, run this command again with %s", doubt, d.edit.in.noun(), planFlags(other.Plan))
 		d.offerUndo()
 	case d.planIsGuessed && current.roster == nil:
 		d.offerUndo()
 	}
 	if last.missing != "" {
-		advice := "To check again, repeat this command with --plan " + d.wanted.Plan
+		advice := "To check again, repeat this command with " + planFlags(d.wanted.Plan)
 		if last.isBlocked {
 			advice = "The change then follows by itself"
 		}
@@ -267,7 +268,7 @@ func (d *decision) takeBack(ctx context.Context) bool {
 // ends a token that worked before the approval, and approve grants a request that only waited before the denial.
 func (d *decision) offerUndo() {
 	if d.edit.isNew {
-		d.env.Log.Infof("If you did not mean plan %q, first undo this %s: %s --field-manager %s",
-			d.wanted.Plan, d.edit.in.noun(), fieldmanager.PatchCommand(&d.product, d.edit.inverse(d.product)), fieldmanager.Plugin)
+		d.env.Log.Infof("If you did not mean plan %q, first undo this %s: %s %s",
+			d.wanted.Plan, d.edit.in.noun(), fieldmanager.PatchCommand(&d.product, d.edit.inverse(d.product)), shell.Command("--field-manager %s", fieldmanager.Plugin))
 	}
 }

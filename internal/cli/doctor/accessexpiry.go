@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // expiringAccesses groups accesses by what ends them. They need their own remedies, because Crossplane reverts an
@@ -69,7 +70,8 @@ func (e *expiringAccesses) report(out findings) {
 		"Each team has to create an APIAccess to the API's successor, and move its calls there. The product's owner can set a later deprecation.sunset.", e.bySunset)
 	for _, plan := range slices.Sorted(maps.Keys(e.byApproval)) {
 		out.group(Warning, fmt.Sprintf("accesses whose approval for plan %q has expired or expires soon", plan),
-			fmt.Sprintf("If access is to go on, the product's owner extends the approval with kubectl apiplatform access approve NAMESPACE/NAME --plan %s --expires TIME. That command also removes a denial.", plan), *e.byApproval[plan])
+			fmt.Sprintf("If access is to go on, the product's owner extends the approval with %s. That command also removes a denial.",
+				shell.Command("kubectl apiplatform access approve NAMESPACE/NAME --plan %s --expires TIME", plan)), *e.byApproval[plan])
 	}
 	out.group(Warning, "accesses that have expired or expire soon", "If access is to go on, the team sets a later spec.expiresAt in its APIAccess.", e.byTeam)
 }

@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // checkApprovals compares the decisions of products' owners with the products' manifests.
@@ -59,8 +60,8 @@ func reportReverts(out findings, product *unstructured.Unstructured, reverts []f
 		when, remedy string
 	}{
 		{fieldmanager.InManifest, "the next apply", "The manifest says otherwise. Make the same change there before it is applied again."},
-		{fieldmanager.Migration, "unless the manifest has the same decisions, the first apply after the restore", fmt.Sprintf("%s Before the next apply, run: kubectl -n %s annotate apiproduct %s %s-",
-			serverSide, product.GetNamespace(), product.GetName(), corev1.LastAppliedConfigAnnotation)},
+		{fieldmanager.Migration, "unless the manifest has the same decisions, the first apply after the restore", serverSide + " Before the next apply, run: " +
+			shell.Command("kubectl -n %s annotate apiproduct %s %s-", product.GetNamespace(), product.GetName(), corev1.LastAppliedConfigAnnotation)},
 		{fieldmanager.ClientSide, "the next client-side apply", serverSide},
 		{fieldmanager.FluxSync, "Flux's next sync", "Commit these decisions now. Flux undoes each edit by kubectl that has no --field-manager, such as --field-manager owner."},
 	} {

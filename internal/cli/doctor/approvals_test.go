@@ -59,7 +59,7 @@ func TestApprovals(t *testing.T) {
 		},
 		"LastEntryFirst": {
 			entries{owns("argocd-controller", apply, plans, "c"), owns("kubectl-patch", update, "", "a")},
-			[]string{`"path":"/spec/approvals/1/name","value":"b\u0027"`, `{"op":"remove","path":"/spec/approvals/0"}]'`},
+			[]string{`"path":"/spec/approvals/1/name","value":"b'\''"`, `{"op":"remove","path":"/spec/approvals/0"}]'`},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -19,11 +19,11 @@ package fieldmanager
 import (
 	"encoding/json"
 	"fmt"
-	"strings"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // Removal returns the shell command that removes an entry from a product's list "approvals" or "denials", whoever
@@ -43,6 +43,5 @@ func Removal(product metav1.Object, list string, index int, entry grant.Request)
 
 // PatchCommand returns the shell command that sends a JSON patch to a product.
 func PatchCommand(product metav1.Object, patch []byte) string {
-	// The schema allows any character in an entry, and a single quote would end the shell's string.
-	return fmt.Sprintf("kubectl -n %s patch apiproduct %s --type json -p '%s'", product.GetNamespace(), product.GetName(), strings.ReplaceAll(string(patch), "'", `\u0027`))
+	return shell.Command("kubectl -n %s patch apiproduct %s --type json -p '%s'", product.GetNamespace(), product.GetName(), string(patch))
 }

@@ -34,6 +34,9 @@ func TestGreedyParameters(t *testing.T) {
 			if r.Code != 0 || strings.Contains(r.Stderr, "get 404") != (advice != "") || !strings.Contains(r.Stderr, advice) {
 				t.Errorf("%s: want %q, got %+v", path, advice, r)
 			}
+			if strings.Count(r.Stderr, "only one segment") > 1 {
+				t.Errorf("%s: want one warning, got %s", path, r.Stderr)
+			}
 		}
 	}
 }

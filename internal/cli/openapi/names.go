@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // names identify an API. At a gateway the name must be unique, and so must displayName with version.
@@ -102,8 +103,8 @@ func overwriting(d *document, n names) []*input.Error {
 	if slices.Contains(words(n.name), major) {
 		return nil
 	}
-	return []*input.Error{d.version.errorf("the name %q has no version, so applying this manifest overwrites any other version of the API; to serve both, pass --name %s-v%s, or to replace it, --name %s",
-		n.name, n.name, strings.Join(words(strings.TrimPrefix(example, "v")), "-"), n.name)}
+	return []*input.Error{d.version.errorf("the name %q has no version, so applying this manifest overwrites any other version of the API; to serve both, pass %s, or to replace it, %s",
+		n.name, shell.Command("--name %s-v%s", n.name, strings.Join(words(strings.TrimPrefix(example, "v")), "-")), shell.Command("--name %s", n.name))}
 }
 
 func majorOf(version string) string {

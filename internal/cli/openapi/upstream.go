@@ -24,6 +24,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // A serverGroup is the operations that share a list of servers.
@@ -130,7 +131,8 @@ func decideUpstream(d *document, given string) (string, []*input.Error, error) {
 		return given, warnings, nil
 	}
 	if main.url.Host == "" {
-		return "", nil, main.at.errorf("the document names no server with an http or https URL and a default for each variable; pass the backend's URL, such as --upstream http://backend:8080%s", main.url.EscapedPath())
+		return "", nil, main.at.errorf("the document names no server with an http or https URL and a default for each variable; pass the backend's URL, such as %s",
+			shell.Command("--upstream %s", "http://backend:8080"+main.url.EscapedPath()))
 	}
 	if main.shortened {
 		warn("the credentials or the query in the server's URL are dropped; if the backend needs them, send them with a policy, from a Secret")

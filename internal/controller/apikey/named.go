@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
@@ -109,7 +110,7 @@ func (e *external) checkAccess(ctx context.Context, l location) {
 func (e *external) howToEnd(l location, keys []gateway.APIKey) string {
 	command := "curl -u USER -X DELETE"
 	for _, name := range slices.Sorted(slices.Values(names(keys))) {
-		command += " '" + strings.ReplaceAll(e.Gateway.APIKeyURL(l.id.Parent, name), "'", "%27") + "'"
+		command += shell.Command(" '%s'", e.Gateway.APIKeyURL(l.id.Parent, name))
 	}
 	byHand := fmt.Sprintf("delete the key at the gateway (%s)", command)
 	// The API server refuses the policy Update for an ApiKey that names no Secret.
