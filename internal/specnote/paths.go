@@ -37,6 +37,9 @@ var misreadings = map[routing.Misreading]string{
 	routing.PrefixAsExact:   "has the type PathPrefix, which gateway 1.2.0 ignores, so calls below it" + elsewhere,
 }
 
+// IsOfGreedyParameter is true for the note that a parameter matches only one segment.
+func (n Note) IsOfGreedyParameter() bool { return n.Effect == misreadings[routing.AsOneSegment] }
+
 // misreadPath returns no note for a path that the router understands.
 func misreadPath(path string, r routing.Reading) []Note {
 	if r.Misreading == routing.Understood {

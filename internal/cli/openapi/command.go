@@ -129,9 +129,9 @@ func (c *Command) print(ctx context.Context, env *command.Env, d *document) erro
 	for _, w := range append(warnings, mismatches(api, d)...) {
 		env.Log.Warnf("%s", w)
 	}
-	warnOfSpec(env, api)
+	warnOfSpec(env, api, d)
 	var comments []string
-	if open := openness(api, d); open != "" {
+	if open := openness(api, d, openOperations(api, 0)); open != "" {
 		env.Log.Warnf("%s Pass --auth subscription or --auth api-key, or add an authentication policy.", open)
 		comments = append(comments, open)
 	}
@@ -160,10 +160,14 @@ func (c *Command) edit(ctx context.Context, env *command.Env, d *document) error
 	for _, w := range slices.Concat(e.dropped, otherVersion(d, e.api.Spec.ForProvider.Version), mismatches(e.api, d)) {
 		env.Log.Warnf("%s", w)
 	}
-	warnOfSpec(env, e.api)
+	warnOfSpec(env, e.api, d)
 	env.Log.Infof("Operations of %s %q: %d kept, %d added, %d dropped.", v1alpha1.RestApiKind, e.api.Name, e.kept, e.added, len(e.dropped))
-	if open := openness(e.api, d); open != "" {
-		env.Log.Warnf("%s Add an authentication policy, such as subscription-validation, to %s.", open, c.Into)
+	open := openOperations(e.api, e.kept)
+	if summary := openness(e.api, d, open); summary != "" {
+		env.Log.Warnf("%s Add an authentication policy, such as subscription-validation, to %s.", summary, c.Into)
+	}
+	for _, w := range unprotectedOperations(e.api, d, open) {
+		env.Log.Warnf("%s", w)
 	}
 	return nil
 }

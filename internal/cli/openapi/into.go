@@ -21,6 +21,7 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"reflect"
 	"regexp"
 	"slices"
@@ -47,8 +48,8 @@ type edit struct {
 	dropped     []*input.Error
 }
 
-// replaceOperations keeps the operations that the document still has, in their order, and appends
-// the new ones. It edits lines, because encoding the file again would change its layout.
+// replaceOperations keeps the operations that the document still has and their preflights, in their order, and
+// appends the new ones. It edits lines, because encoding the file again would change its layout.
 func replaceOperations(ctx context.Context, file, text, name string, desired []operation) (*edit, error) {
 	doc, err := findAPI(file, text, name)
 	if err != nil {
@@ -61,12 +62,15 @@ func replaceOperations(ctx context.Context, file, text, name string, desired []o
 	missing := map[operation]bool{}
 	// A wildcard in the manifest serves the document's operation with a greedy parameter.
 	servedBy := map[operation]operation{}
+	var paths []string
 	for _, op := range desired {
+		paths = append(paths, op.route().path)
 		missing[op.route()] = true
 		if wildcard, ok := op.wildcard(); ok {
 			servedBy[wildcard] = op
 		}
 	}
+	apiHasCORS := slices.Contains(policyNames(input.Field(doc.Root, operationsKeys[:2]...)), policyCORS)
 	e, keep := &edit{}, make([]bool, len(items))
 	var expected []any
 	for i, item := range items {
@@ -74,11 +78,16 @@ func replaceOperations(ctx context.Context, file, text, name string, desired []o
 		if served, ok := servedBy[op]; ok {
 			missing[op], missing[served.route()] = false, false
 		}
-		if _, keep[i] = missing[op.route()]; !keep[i] {
+		_, isDeclared := missing[op.route()]
+		// Documents rarely list OPTIONS, but the policy cors answers a browser's preflight only on such a route.
+		isPreflight := op.method == http.MethodOptions && (apiHasCORS || slices.Contains(policyNames(item), policyCORS))
+		if keep[i] = isDeclared || isPreflight && servesAny(op.route().path, paths); !keep[i] {
 			e.dropped = append(e.dropped, &input.Error{File: file, Line: item.Line, Cause: describeDropped(op, item)})
 			continue
 		}
-		missing[op.route()] = false
+		if isDeclared {
+			missing[op.route()] = false
+		}
 		expected = append(expected, input.Value(item, input.YAML11))
 	}
 	added := slices.DeleteFunc(slices.Clone(desired), func(op operation) bool { return !missing[op.route()] })
@@ -134,15 +143,24 @@ func textAt(n *yaml.Node, keys ...string) string {
 	return ""
 }
 
-func describeDropped(op operation, item *yaml.Node) string {
-	text := fmt.Sprintf("%s is dropped, because the document does not have it", op)
-	var names []string
-	if policies := input.Field(item, "policies"); policies != nil {
+// servesAny reports whether a route's path is one of the paths, or a wildcard for one.
+func servesAny(route string, paths []string) bool {
+	base, isWildcard := strings.CutSuffix(route, "/*")
+	return slices.ContainsFunc(paths, func(path string) bool { return path == base || isWildcard && strings.HasPrefix(path, base+"/") })
+}
+
+func policyNames(parent *yaml.Node) (names []string) {
+	if policies := input.Field(parent, "policies"); policies != nil {
 		for _, policy := range policies.Content {
 			names = append(names, textAt(policy, "name"))
 		}
 	}
-	if len(names) > 0 {
+	return names
+}
+
+func describeDropped(op operation, item *yaml.Node) string {
+	text := fmt.Sprintf("%s is dropped, because the document does not have it", op)
+	if names := policyNames(item); len(names) > 0 {
 		text += "; its policies are dropped too: " + strings.Join(names, ", ")
 	}
 	return text

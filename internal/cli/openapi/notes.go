@@ -24,14 +24,21 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
 )
 
-// warnOfSpec prints the notes that diff would print for the RestApi alone.
-func warnOfSpec(env *command.Env, api *v1alpha1.RestApi) {
+// warnOfSpec prints the warnings of greedy parameters, and the notes that diff would print for the RestApi alone.
+func warnOfSpec(env *command.Env, api *v1alpha1.RestApi, d *document) {
+	greedy := greedyPaths(api, d)
+	for _, w := range greedy {
+		env.Log.Warnf("%s", w)
+	}
 	body, err := convert.RestAPI(api.Name, api.Spec.ForProvider, nil, "")
 	if err != nil {
 		env.Log.Warnf("cannot check the spec of %s %q: %s", v1alpha1.RestApiKind, api.Name, err)
 		return
 	}
 	for _, note := range append(specnote.Of(body.Spec), celnote.Notes(body.Spec)...) {
+		if len(greedy) > 0 && note.IsOfGreedyParameter() {
+			continue // The warning says the same, and its correction survives the next --into.
+		}
 		env.Log.Warnf("%s", note)
 	}
 }

@@ -48,15 +48,18 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 	}
 	p := v1alpha1.RestApiParameters{DisplayName: n.displayName, Version: n.version, Context: cmp.Or(c.ContextPath, "/"+n.name)}
 	p.Upstream.Main.URL = &upstream
+	warnings := slices.Concat(ofNames, ofUpstream)
 	switch c.Auth {
 	case authSubscription:
 		p.Policies = []v1alpha1.Policy{{Name: policySubscription, Version: new("v1")}}
-		if header := d.keyHeader(subscriptionHeader); header != subscriptionHeader {
+		header, ofHeader := decideTokenHeader(d.keys)
+		warnings = append(warnings, ofHeader...)
+		if header != subscriptionHeader {
 			// A header's name has no character that Go and JSON quote differently.
 			p.Policies[0].Params = &runtime.RawExtension{Raw: fmt.Appendf(nil, `{"subscriptionKeyHeader":%q}`, header)}
 		}
 	case authAPIKey:
-		params, err := json.Marshal(map[string]string{"in": inHeader, "key": d.keyHeader("X-API-Key")})
+		params, err := json.Marshal(map[string]string{"in": inHeader, "key": keyHeader(d.keys, "X-API-Key")})
 		if err != nil {
 			return nil, nil, err
 		}
@@ -67,12 +70,12 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 	}
 	api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: n.name}, Spec: v1alpha1.RestApiSpec{ForProvider: p}}
 	api.SetGroupVersionKind(v1alpha1.RestApiGroupVersionKind)
-	return api, slices.Concat(ofNames, ofUpstream), nil
+	return api, warnings, nil
 }
 
 // mismatches warns of what callers that follow the document would find different at the gateway.
 func mismatches(api *v1alpha1.RestApi, d *document) []*input.Error {
-	return slices.Concat(d.servedElsewhere(), misplacedKeys(api, d), closedOperations(api, d), greedyPaths(api, d))
+	return slices.Concat(d.servedElsewhere(), misplacedKeys(api, d), closedOperations(api, d))
 }
 
 func operationOf(op v1alpha1.Operation) operation {

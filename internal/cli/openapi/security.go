@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -35,6 +36,7 @@ const (
 	policyAPIKey       = "api-key-auth" //nolint:gosec // The name of a policy.
 	subscriptionHeader = "Subscription-Key"
 	inHeader           = "header"
+	policyCORS         = "cors"
 )
 
 // A security is what a list of security requirements demands.
@@ -119,9 +121,23 @@ func (r *reader) addKey(name string, scheme value) {
 
 var headerName = regexp.MustCompile(`^[-_.a-zA-Z0-9]+$`)
 
-// keyHeader returns the header in which the document's callers send an API key.
-func (d *document) keyHeader(otherwise string) string {
-	for _, k := range d.keys {
+// isLogin is true for the header Authorization. Swagger 2 has no other way to describe a JWT than such a key.
+func (k key) isLogin() bool { return k.in == inHeader && strings.EqualFold(k.name, "Authorization") }
+
+// decideTokenHeader returns the header for a subscription's token. A login in that header would be taken for the
+// token, and get 403.
+func decideTokenHeader(keys []key) (header string, warnings []*input.Error) {
+	header = keyHeader(slices.DeleteFunc(slices.Clone(keys), key.isLogin), subscriptionHeader)
+	if i := slices.IndexFunc(keys, key.isLogin); i >= 0 {
+		warnings = append(warnings, keys[i].at.errorf("the header Authorization of the scheme %.60q is left to the backend, and callers send their subscription's token in the header %.60q; "+
+			"to choose another header, set the policy's parameter subscriptionKeyHeader", keys[i].scheme, header))
+	}
+	return header, warnings
+}
+
+// keyHeader returns the first header in which callers send one of the keys.
+func keyHeader(keys []key, otherwise string) string {
+	for _, k := range keys {
 		if k.in == inHeader && headerName.MatchString(k.name) {
 			return k.name
 		}
@@ -147,6 +163,9 @@ func misplacedKeys(api *v1alpha1.RestApi, d *document) (warnings []*input.Error)
 		}
 	}
 	for _, k := range d.keys {
+		if k.isLogin() && hasPolicy(policies, policySubscription) {
+			continue // Callers send their login beside the token.
+		}
 		if len(read) == 0 || slices.ContainsFunc(read, func(r key) bool { return r.in == k.in && strings.EqualFold(r.name, k.name) }) {
 			continue
 		}
@@ -154,6 +173,10 @@ func misplacedKeys(api *v1alpha1.RestApi, d *document) (warnings []*input.Error)
 		warnings = append(warnings, k.at.errorf("the document wants the key %.60q in the %.20s %.60q, but %s; callers that follow the document are refused until they send it there", k.scheme, k.in, k.name, instead))
 	}
 	return warnings
+}
+
+func hasPolicy(policies []v1alpha1.Policy, name string) bool {
+	return slices.ContainsFunc(policies, func(p v1alpha1.Policy) bool { return p.Name == name })
 }
 
 // authenticated is true if a policy authenticates all callers of an operation.
@@ -182,14 +205,45 @@ func closedOperations(api *v1alpha1.RestApi, d *document) []*input.Error {
 	return []*input.Error{closed[0].at.errorf("%d of the operations are public in the document, but need credentials at the gateway: %s; to keep them open, put the authentication policy on the other operations only", len(closed), listOperations(closed))}
 }
 
-// openness says how many operations no policy authenticates, or returns "".
-func openness(api *v1alpha1.RestApi, d *document) string {
+// openOperations returns the operations that no policy authenticates. The first kept operations of the API come
+// last, because its author has seen them before, and a message names only a few.
+func openOperations(api *v1alpha1.RestApi, kept int) []v1alpha1.Operation {
 	all := api.Spec.ForProvider.Operations
-	open := slices.DeleteFunc(slices.Clone(all), func(op v1alpha1.Operation) bool { return authenticated(api, op) })
+	return slices.DeleteFunc(slices.Concat(all[kept:], all[:kept]), func(op v1alpha1.Operation) bool { return authenticated(api, op) })
+}
+
+// unprotectedOperations warns of the open operations that the document protects.
+func unprotectedOperations(api *v1alpha1.RestApi, d *document, open []v1alpha1.Operation) []*input.Error {
+	protected := map[operation]value{}
+	for _, op := range d.declared {
+		if op.security.required {
+			protected[op.route()] = op.at
+			if wildcard, ok := op.wildcard(); ok {
+				protected[wildcard] = op.at
+			}
+		}
+	}
+	var found []declaration
+	for _, o := range open {
+		op := operationOf(o)
+		// A browser sends no credentials with a preflight, whatever the document says.
+		isPreflight := op.method == http.MethodOptions && hasPolicy(slices.Concat(api.Spec.ForProvider.Policies, o.Policies), policyCORS)
+		if at, ok := protected[op.route()]; ok && !isPreflight {
+			found = append(found, declaration{operation: op, at: at})
+		}
+	}
+	if len(found) == 0 {
+		return nil
+	}
+	return []*input.Error{found[0].at.errorf("%d of the operations need credentials in the document, but are open at the gateway: %s; give each an authentication policy without an executionCondition", len(found), listOperations(found))}
+}
+
+// openness says how many operations are open, or returns "".
+func openness(api *v1alpha1.RestApi, d *document, open []v1alpha1.Operation) string {
 	if len(open) == 0 {
 		return ""
 	}
-	text := fmt.Sprintf("OPEN TO EVERYBODY: no policy authenticates callers of %d of %d operations, such as %s.", len(open), len(all), operationOf(open[0]))
+	text := fmt.Sprintf("OPEN TO EVERYBODY: no policy authenticates callers of %d of %d operations, such as %s.", len(open), len(api.Spec.ForProvider.Operations), operationOf(open[0]))
 	if d.secured() {
 		text += " The gateway does not enforce the document's security schemes."
 	}
