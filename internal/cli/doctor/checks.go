@@ -118,39 +118,6 @@ func checkAccess(out findings, f *facts) {
 	}
 }
 
-func checkOwners(out findings, f *facts) {
-	out.needs(f, "the owners of some or all subscriptions", gateway.KindSubscription)
-	out.needs(f, "the owners of some or all keys", gateway.KindAPIKey)
-	if f.cluster == nil {
-		if len(f.Subscriptions)+len(f.Keys) > 0 {
-			out.skip("the owners of subscriptions and keys", f.clusterErr.Error(), nil)
-		}
-		return
-	}
-	var subscriptions, keys []Object
-	for _, s := range f.Subscriptions {
-		if f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt) == nil {
-			o := Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: s.API}.Path()}
-			if s.ApplicationID != "" {
-				o.Detail = "application " + s.ApplicationID
-			}
-			subscriptions = append(subscriptions, o)
-		}
-	}
-	for _, k := range f.Keys {
-		if f.cluster.Owner(gateway.KindAPIKey, inventory.KeyID(k.Parent, k.Name), k.CreatedAt) == nil {
-			o := Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}
-			if owner := convert.ReadAPIKeyRecord(&k.APIKey).Owner; owner != "" {
-				o.Detail = "written by " + owner
-			}
-			keys = append(keys, o)
-		}
-	}
-	const remedy = "Unless another cluster or tool manages them, take them over with kubectl apiplatform export --manage --take-over, or delete them at the gateway."
-	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", remedy, subscriptions)
-	out.group(Warning, "keys that no ApiKey in this cluster owns, so that none can revoke them", remedy, keys)
-}
-
 func checkPolicies(out findings, f *facts) {
 	if out.needs(f, "the policies of APIs", gateway.KindRestAPI) {
 		out.needs(f, "the policies of APIs that have subscriptions and offer no plans", gateway.KindSubscription)

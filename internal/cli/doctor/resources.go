@@ -255,14 +255,3 @@ func report(out findings, group []failure) {
 	}
 	out.group(severity, problem, remedy, objects)
 }
-
-// splitMessage relies on the form of the provider's messages: the cause, a semicolon, and the way out.
-func splitMessage(message string) (problem, remedy string) {
-	// A semicolon in a quoted name ends nothing.
-	masked := quoted.ReplaceAllStringFunc(message, func(name string) string { return strings.Repeat("x", len(name)) })
-	i := strings.Index(masked, "; ")
-	if i < 0 {
-		return message, ""
-	}
-	return message[:i], strings.TrimSuffix(message[i+2:], ".") + "."
-}

@@ -1,0 +1,93 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+func checkOwners(out findings, f *facts) {
+	out.needs(f, "the owners of some or all subscriptions", gateway.KindSubscription)
+	out.needs(f, "the owners of some or all keys", gateway.KindAPIKey)
+	if f.cluster == nil {
+		if len(f.Subscriptions)+len(f.Keys) > 0 {
+			out.skip("the owners of subscriptions and keys", f.clusterErr.Error(), nil)
+		}
+		return
+	}
+	reportUnownedSubscriptions(out, f)
+	reportUnownedKeys(out, f)
+}
+
+const manageOrDelete = "Unless another cluster or tool manages them, manage them here or delete them at the gateway."
+
+func reportUnownedSubscriptions(out findings, f *facts) {
+	var (
+		objects                 []Object
+		forUnknown, forObserved string
+	)
+	for _, s := range f.Subscriptions {
+		if f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt) != nil {
+			continue
+		}
+		var details []string
+		if s.ApplicationID != "" {
+			details = append(details, "application "+s.ApplicationID)
+		}
+		if observers := f.cluster.Observers(gateway.KindSubscription, s.ID, s.CreatedAt); len(observers) > 0 {
+			// export skips a subscription whose resource has another name than export would choose.
+			details = append(details, "observed by "+observers[0].String())
+			forObserved = " Where a Subscription only observes, give it a spec.writeConnectionSecretToRef, and set spec.managementPolicies to ['*']."
+		} else {
+			forUnknown = " For those without a Subscription, kubectl apiplatform export --manage --take-over prints manifests."
+		}
+		api := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: s.API}
+		objects = append(objects, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: api.Path(), Detail: strings.Join(details, ", ")})
+	}
+	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", manageOrDelete+forUnknown+forObserved, objects)
+}
+
+func reportUnownedKeys(out findings, f *facts) {
+	var (
+		objects                []Object
+		forUnknown, forWritten string
+	)
+	for _, k := range f.Keys {
+		id := inventory.KeyID(k.Parent, k.Name)
+		if f.cluster.Owner(gateway.KindAPIKey, id, k.CreatedAt) != nil {
+			continue
+		}
+		o := Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}
+		switch observers, writer := f.cluster.Observers(gateway.KindAPIKey, id, k.CreatedAt), convert.ReadAPIKeyRecord(&k.APIKey).Owner; {
+		case len(observers) > 0:
+			o.Detail = "observed by " + observers[0].String()
+		case writer != "":
+			o.Detail = "written by " + writer
+			forWritten = " A key written by a former owner needs an ApiKey with that owner's --cluster-id, namespace and name; kubectl apiplatform export --take-over prints its manifest."
+		default:
+			forUnknown = " For a key that never had an ApiKey, kubectl apiplatform export prints a manifest."
+		}
+		objects = append(objects, o)
+	}
+	// The gateway never reveals a key, so no export can make an ApiKey manage one.
+	const supplyValue = " To manage a key, supply its exact value in the ApiKey's spec.forProvider.apiKeySecretRef, unless that ApiKey has the value already, and set spec.managementPolicies to ['*']."
+	out.group(Warning, "keys that no ApiKey in this cluster owns, so that none can revoke them", manageOrDelete+forUnknown+forWritten+supplyValue, objects)
+}

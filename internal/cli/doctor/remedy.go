@@ -1,0 +1,59 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package doctor
+
+import (
+	"regexp"
+	"strings"
+)
+
+// imperatives are the verbs with which the provider and the function advise. A message with another verb is
+// printed whole, as the problem.
+const imperatives = `add|allow|apply|ask|change|check|choose|compare|convert|copy|correct|create|decode|decrypt|delete|deploy|edit|end|export|find|give|` +
+	`have|import|install|keep|leave|let|list|look|lower|make|move|name|point|put|raise|read|refer|remove|rename|renew|replace|report|restart|restore|revert|rotate|run|` +
+	`save|see|set|shorten|stop|supply|take|type|upgrade|use|wait|write`
+
+var (
+	// instruction matches a clause that tells the reader or another person what to do, also after a condition.
+	instruction = regexp.MustCompile(`(^|, )(first |or |so |you can )?(` + imperatives + `),? |\b(team|owner|administrator)\b.* has to `)
+	// statement matches a clause whose first word only looks like a verb, as in "name is required".
+	statement = regexp.MustCompile(`^\w+ (is|must|cannot|failed)\b`)
+	// fieldError matches an item in a gateway's list of validation errors.
+	fieldError = regexp.MustCompile(`^(\S+: |\d+\. |and \d+ more$)`)
+)
+
+// splitMessage cuts a condition's message at the semicolon before its advice, if it has any. Semicolons also
+// separate several causes, and a cause from its effect.
+func splitMessage(message string) (problem, remedy string) {
+	// A semicolon in a quoted name ends nothing.
+	masked := quoted.ReplaceAllStringFunc(message, func(name string) string { return strings.Repeat("x", len(name)) })
+	const separator = "; "
+	start, advice := 0, 0
+	for clause := range strings.SplitSeq(masked, separator) {
+		switch {
+		case fieldError.MatchString(clause):
+			advice = 0 // Any advice so far was a part of the previous error.
+		case advice == 0 && instruction.MatchString(clause) && !statement.MatchString(clause):
+			advice = start
+		}
+		start += len(clause) + len(separator)
+	}
+	if advice == 0 {
+		return message, ""
+	}
+	return message[:advice-len(separator)], strings.TrimSuffix(message[advice:], ".") + "."
+}
