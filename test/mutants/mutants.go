@@ -658,6 +658,21 @@ var mutants = []mutant{
 		test: "TestRepeat", testPkg: scheduling,
 	},
 	{
+		name: "wake-up-ends-pause", promise: "A3",
+		pkg: scheduling, fn: "pause.allowsEarlyTry", edit: returns("true"),
+		test: "TestPause", testPkg: scheduling,
+	},
+	{
+		name: "short-waits-never-grow", promise: "A3",
+		pkg: scheduling, fn: "decideShortWait", edit: returns("minPause"),
+		test: "TestPause", testPkg: scheduling,
+	},
+	{
+		name: "withdrawal-waits-for-pause", promise: "A3",
+		pkg: scheduling, fn: "demandOf", edit: returns(`""`),
+		test: "TestPause", testPkg: scheduling,
+	},
+	{
 		name: "undeploy-waits-for-spec", promise: "O6",
 		pkg: "internal/reconciler/artifact", fn: "Undeploy", edit: returns("nil"),
 		test: "TestUndeployTravelsAlone", testPkg: restAPI,

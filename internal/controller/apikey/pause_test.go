@@ -37,6 +37,7 @@ func TestRefusedWritesPause(t *testing.T) {
 		"LeakedCreate": {http.MethodPost, func(w world, _ key) { w.Add(newKey(called("other"), leaked("an earlier value"))) }},
 		"Placeholder":  {http.MethodPost, func(w world, k key) { w.Edit(k, suspended(true)) }},
 		"Rotate":       {http.MethodPost, func(w world, k key) { w.Edit(k, rotate("1")) }},
+		"Overlap":      {http.MethodPost, func(w world, k key) { w.Edit(k, overlap(time.Hour), rotate("1")) }},
 		"Leak":         {http.MethodPost, func(w world, k key) { w.Edit(k, leaked(w.published())) }},
 		"Suspend":      {http.MethodDelete, func(w world, k key) { w.Edit(k, suspended(true)) }},
 		"Delete":       {http.MethodDelete, func(w world, k key) { w.Delete(k) }},

@@ -21,7 +21,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
@@ -58,7 +57,7 @@ func TestWokenWhenThePlanOpens(t *testing.T) {
 					w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok", secretToken))
 					gold := w.addPlan("Gold").ID
 					w.addPlan("Silver")
-					w.add(subscription("s", application("app"), planName("Silver"), func(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = v1alpha1.ReplaceAllowDowntime }))
+					w.add(subscription("s", application("app"), planName("Silver"), allowDowntime))
 					if write == "Update" {
 						w.settle("s")
 					}

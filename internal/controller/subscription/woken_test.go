@@ -198,9 +198,14 @@ func TestRefusedReplacementBacksOff(t *testing.T) {
 func TestRefusedWritesPause(t *testing.T) {
 	for name, cause := range map[string]func(*world){
 		"Create":   func(w *world) { w.add(subscription("other", generated)) },
-		"Recreate": func(w *world) { w.DeleteSubscription(w.only().ID) },
+		"Recreate": func(w *world) { w.DeleteSubscription(w.idOf("app")) },
 		"Revoke":   func(w *world) { w.edit("s", status(v1alpha1.SubscriptionRevoked)) },
 		"Rotate":   func(w *world) { w.setToken("tok", otherToken) },
+		"Overlap": func(w *world) {
+			w.edit("generated", overlap(time.Hour), annotated(v1alpha1.AnnotationRotateToken, "1"))
+		},
+		"Generate": func(w *world) { w.edit("generated", annotated(v1alpha1.AnnotationRotateToken, "1")) },
+		"Plan":     func(w *world) { w.edit("generated", planName("Gold")) },
 		"Leak":     func(w *world) { w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(secretToken))) },
 		"Delete":   func(w *world) { w.remove("s") },
 	} {
@@ -209,6 +214,8 @@ func TestRefusedWritesPause(t *testing.T) {
 				t.Run(fmt.Sprint(name, generation, code), func(t *testing.T) {
 					w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok", secretToken), subscription("s", application("app")))
 					m := w.h.Schedule(scenario.Scheduled(Kind))
+					w.addPlan("Gold")
+					w.add(subscription("generated", application("another"), generated, writesTo("generated"), allowDowntime))
 					m.StampWrites()
 					m.RunOnePoll()
 					w.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.Status(code, "refused")))
