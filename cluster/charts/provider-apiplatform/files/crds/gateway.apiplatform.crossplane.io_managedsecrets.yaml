@@ -51,6 +51,10 @@ spec:
       name: MESSAGE
       priority: 1
       type: string
+    - jsonPath: .spec.managementPolicies
+      name: POLICIES
+      priority: 1
+      type: string
     name: v1alpha1
     schema:
       openAPIV3Schema:
