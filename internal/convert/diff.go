@@ -140,6 +140,8 @@ func equal(w, g any) bool {
 	switch g.(type) {
 	case map[string]any, []any:
 		return false
+	case string, float64, json.Number:
+		return w == g || w == UnreadParam
 	default:
 		return w == g
 	}

@@ -33,6 +33,10 @@ const (
 // OwnSecretPrefix begins the handles of the secrets that belong to one artifact.
 const OwnSecretPrefix = "xp-secret-"
 
+// UnreadParam stands for a parameter from a Secret that the provider does not read. It is never sent, and
+// equals any text or number at the gateway.
+const UnreadParam = `{{ secret "` + OwnSecretPrefix + `unread" }}`
+
 // RetiredDescription marks a secret that was overwritten in place of its deletion.
 const RetiredDescription = "Retired by provider-apiplatform. The value is random. Delete this secret only if no artifact uses it."
 

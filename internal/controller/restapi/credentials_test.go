@@ -317,6 +317,28 @@ func TestSecretsWithoutAdminRole(t *testing.T) {
 	s.wantRequests(0, "", emulator.Secrets)
 }
 
+// contract: K1
+func TestObserverDoesNotCompareASecret(t *testing.T) {
+	for header, want := range map[string]corev1.ConditionStatus{
+		`{"value":"literal"}`:            corev1.ConditionFalse,
+		`{"value":7}`:                    corev1.ConditionFalse,
+		`{"value":["literal"]}`:          corev1.ConditionTrue,
+		`{"value":"literal","name":"X"}`: corev1.ConditionTrue,
+		`{}`:                             corev1.ConditionTrue,
+	} {
+		t.Run(header, func(t *testing.T) {
+			s := startKeyed(t, scenario.Options{}, withParams(`{"valueFrom":"header","request":{"headers":[`+header+`]}}`))
+			s.SettleReady(s.mg)
+			s.Edit(s.mg, withKeys("absent"), fixture.Policies(xpv2.ManagementActionObserve))
+			s.WantCondition(s.WantSuccess(s.mg), v1alpha1.TypeDrifted, want)
+
+			s.Edit(s.mg, withKeys("a"), fixture.Policies(xpv2.ManagementActionAll))
+			s.SettleReady(s.mg)
+			s.wantServed(firstValue)
+		})
+	}
+}
+
 // A resource that stops using secrets, or goes without deleting anything, no longer has them listed.
 //
 // contract: K3

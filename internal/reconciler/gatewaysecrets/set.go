@@ -97,6 +97,10 @@ func New(env lifecycle.Env, mg resource.Managed) *Set {
 func (s *Set) Params(p any) {
 	for _, f := range find[runtime.RawExtension](reflect.ValueOf(p)) {
 		raw, err := replaceInParams(f.value.Raw, forProvider+f.path, func(from source) string {
+			if !s.writes() {
+				// The Secret need not exist yet, and the gateway may have its value as a literal, as after an export.
+				return convert.UnreadParam
+			}
 			s.sources = append(s.sources, from)
 			return convert.SecretExpression(s.handle(from.ref))
 		})
