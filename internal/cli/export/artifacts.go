@@ -18,6 +18,7 @@ package export
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"maps"
 	"slices"
@@ -55,18 +56,31 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 			if convert.IsPrivateHost(a.Spec.Summary().Vhost) {
 				d.needf("the provider has moved the object to a host that no caller can reach; put its real host into the manifest, or remove the host")
 			}
-			return cmp.Or(build(d, &a), checkExpressions(e, d, a.Spec))
+			return cmp.Or(build(d, &a), e.checkExpressions(d))
 		}
 		all = append(all, c)
 	}
 	return all
 }
 
-func checkExpressions[S any](e *exporter, d *draft, spec S) error {
+// checkExpressions reads the manifest, in which references to Secrets have replaced the provider's own expressions.
+func (e *exporter) checkExpressions(d *draft) error {
 	if !e.options.expressionsDenied {
 		return nil
 	}
-	path, err := convert.Expression(spec)
+	var mg struct {
+		Spec struct {
+			ForProvider map[string]json.RawMessage `json:"forProvider"`
+		} `json:"spec"`
+	}
+	raw, err := json.Marshal(d.resource)
+	if err = cmp.Or(err, json.Unmarshal(raw, &mg)); err != nil {
+		return err
+	}
+	// The gateway does not render metadata.
+	delete(mg.Spec.ForProvider, "labels")
+	delete(mg.Spec.ForProvider, "annotations")
+	path, err := convert.Expression(mg.Spec.ForProvider)
 	if path != "" {
 		d.needf("%s has a template expression, which the provider config denies; remove it, or set spec.templateExpressions of the provider config to Allow", path)
 	}
@@ -131,7 +145,7 @@ func (e *exporter) templates() (all []candidate) {
 				return err
 			}
 			body, err := convert.LLMProviderTemplate(t.Metadata.Name, p, "")
-			return cmp.Or(err, d.compared(convert.DiffLLMProviderTemplate(body, &t)), checkExpressions(e, d, t.Spec))
+			return cmp.Or(err, d.compared(convert.DiffLLMProviderTemplate(body, &t)), e.checkExpressions(d))
 		}
 		all = append(all, c)
 	}

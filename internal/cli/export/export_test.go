@@ -17,6 +17,7 @@ limitations under the License.
 package export
 
 import (
+	"encoding/json"
 	"flag"
 	"fmt"
 	"os"
@@ -134,9 +135,36 @@ func TestUnfaithfulManifestsAreComments(t *testing.T) {
 		t.Errorf("-want, +got:\n%s\n%s", diff, r.Stdout)
 	}
 	contains(t, r.Stdout, "\n    apiId: literals\n", "#   name: literals\n", "secretKeyRef:", "key: X-Key", "url: http://backend")
-	contains(t, r.Stderr, "params.password looks like a secret", "headers[0].value looks like a secret", "password in a URL",
-		"token[0] looks like a secret", "clientSecret.value looks like a secret", "store looks like a secret", "add.value looks like a secret",
-		"would refuse spec.forProvider.subscriptionPlans[0]", "Written as comments: 3")
+	contains(t, r.Stdout, "params.password looks like a secret", "headers[0].value looks like a secret",
+		"token[0] looks like a secret", "clientSecret.value looks like a secret", "store looks like a secret", "add.value looks like a secret")
+	contains(t, r.Stderr, "may repeat a credential", "password in a URL", "would refuse spec.forProvider.subscriptionPlans[0]", "Written as comments: 3")
+}
+
+// The credential has the same place in a Secret before and after the provider has moved it into a gateway secret.
+//
+// contract: E2, E3
+func TestCredentialInAPolicyIsObserved(t *testing.T) {
+	for _, value := range []string{"Bearer hidden-1", `{{ secret "xp-secret-1" }}`} {
+		gw := filled(t)
+		gw.AddSecret("xp-secret-1", "hidden-1")
+		clitest.Fill(t, gw.Do, api("billing", "", backend+"policies: [{name: set-headers, version: v1, params: {request: {headers: [{name: Authorization, value: '"+value+"'}]}}}]"))
+		r := run(t, gw, clitest.Options{}, 0, "--api", "billing", "--manage")
+		contains(t, r.Stdout, "\n  managementPolicies:\n    - Observe\n", "name: billing-restapi\n", `into key "value-1" of Secret "billing-restapi"`)
+		contains(t, r.Stderr, `RestApi "billing" is only observed`)
+	}
+}
+
+func TestDeniedExpressions(t *testing.T) {
+	for value, denied := range map[string]bool{`{{ env "KEY" }}`: true, `{{ secret "xp-secret-1" }}`: false} {
+		mg := &v1alpha1.RestApi{}
+		p, d := &mg.Spec.ForProvider, &draft{resource: mg}
+		must(0, json.Unmarshal(fmt.Appendf(nil, `{"annotations":{"a":"{{"},"policies":[{"params":{"token":%q}}]}`, value), p))
+		must(0, removeSecrets(d, p))
+		must(0, (&exporter{options: options{expressionsDenied: true}}).checkExpressions(d))
+		if len(d.needs) != 1 || strings.Contains(d.needs[0], "denies") != denied {
+			t.Errorf("%s: got the steps %q", value, d.needs)
+		}
+	}
 }
 
 // contract: E4
@@ -233,7 +261,7 @@ func TestAuthPolicy(t *testing.T) {
 	t.Cleanup(gw.Close)
 	clitest.Fill(t, gw.Do, `- {path: /mcp-proxies, body: {kind: Mcp, metadata: {name: tools}, spec: {displayName: Tools, version: v1, context: /tools, specVersions: ["2026-07-28"],
    upstream: {url: "http://backend", auth: {type: oauth2, policyParams: {clientId: gateway, clientSecret: hidden-secret}}}}}}`)
-	r := run(t, gw, clitest.Options{}, 1)
+	r := run(t, gw, clitest.Options{}, 0)
 	contains(t, r.Stderr, "upstream.auth.policyParams.clientSecret looks like a secret")
 	contains(t, r.Stdout, "type: oauth2", "clientId: gateway", "specVersions:")
 }
@@ -249,9 +277,9 @@ func TestValuesForABackend(t *testing.T) {
 		code    int
 		message string
 	}{
-		policy("request: {headers: [{name: X-Auth-Key, value: hidden-1}]}"):                   {1, "value looks like a secret"},
-		policy("queryRewrite: {rules: [{action: Add, name: key, value: hidden-1}]}"):          {1, "value looks like a secret"},
-		policy(`endpoint: "https://b?code=hidden-1"`):                                         {1, "endpoint looks like a secret"},
+		policy("request: {headers: [{name: X-Auth-Key, value: hidden-1}]}"):                   {0, "value looks like a secret"},
+		policy("queryRewrite: {rules: [{action: Add, name: key, value: hidden-1}]}"):          {0, "value looks like a secret"},
+		policy(`endpoint: "https://b?code=hidden-1"`):                                         {0, "endpoint looks like a secret"},
 		address("https://hidden-1@b"):                                                         {1, "in a URL"},
 		address("https://b?api_key=hidden-1"):                                                 {1, "in a URL"},
 		policy("request: {headers: [{name: X-Sesame, value: open}]}"):                         {0, check + "policies[0].params.request.headers[0].value"},

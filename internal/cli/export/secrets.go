@@ -46,7 +46,7 @@ func (d *draft) nameCredential(auth *v1alpha1.Auth, key string) {
 }
 
 // removeSecrets takes the secrets that the gateway has in clear text out of a spec.forProvider.
-// The manifest then differs from the gateway, so each removal is a flaw.
+// A Secret can supply a policy's parameter. Any other removal is a flaw, because the manifest then differs from the gateway.
 func removeSecrets[P any](d *draft, p *P) error {
 	raw, err := json.Marshal(p)
 	if err != nil {
@@ -93,6 +93,9 @@ var sentValue = regexp.MustCompile(`(?i)\.value$|(headers|query|queryParams)\.[^
 // expressions matches the parts of a value that the gateway fills in, with the scheme of an Authorization header.
 var expressions = regexp.MustCompile(`(?i)(^(bearer|basic) +)?\{\{.*?\}\}`)
 
+// formerSecret matches what the provider has made of a former resource's reference to a Secret.
+var formerSecret = regexp.MustCompile(`^\{\{ secret "` + convert.OwnSecretPrefix + `[^"]+" \}\}$`)
+
 // literalUserinfo matches a URL with text before its host, once expressions are removed.
 var literalUserinfo = regexp.MustCompile(`://[^/?#\s]*[^/?#\s:]:?@`)
 
@@ -114,6 +117,9 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 	switch v := value.(type) {
 	case string:
 		if at != nil && at.BelongsInSecret(v) {
+			return r.leaveOut(path, at.Name)
+		}
+		if at != nil && formerSecret.MatchString(v) {
 			return r.fromSecret(path, at.Name)
 		}
 		if strings.Contains(v, convert.ExpressionStart) && strings.Contains(v, convert.OwnSecretPrefix) {
@@ -129,7 +135,7 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 		return cleaned
 	case json.Number:
 		if at != nil && at.Secret {
-			return r.fromSecret(path, at.Name)
+			return r.leaveOut(path, at.Name)
 		}
 	case []any:
 		for i := range v {
@@ -153,8 +159,14 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 	return value
 }
 
+func (r *remover) leaveOut(path, name string) any {
+	r.draft.notes = append(r.draft.notes, path+" looks like a secret, and is left out")
+	return r.fromSecret(path, name)
+}
+
 func (r *remover) fromSecret(path, name string) any {
-	ref := v1alpha1.SecretKeyReference{Name: r.draft.secretName(), Key: manifest.Name(fmt.Sprintf("%s %d", name, r.removed+1))}
-	r.flawf("%s looks like a secret, and is left out; put its value into key %q of Secret %q", path, ref.Key, ref.Name)
+	r.removed++
+	ref := v1alpha1.SecretKeyReference{Name: r.draft.secretName(), Key: manifest.Name(fmt.Sprintf("%s %d", name, r.removed))}
+	r.draft.needf("put the whole value of %s into key %q of Secret %q", path, ref.Key, ref.Name)
 	return map[string]any{"valueFrom": map[string]any{"secretKeyRef": ref}}
 }
