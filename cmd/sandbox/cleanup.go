@@ -18,16 +18,18 @@ package main
 
 import (
 	"context"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 )
 
 // cleanUpTimeout is how long the provider may take to delete the sandbox's objects.
 const cleanUpTimeout = time.Minute
 
-// cleanUp deletes from a real gateway every object created through the sandbox, including the
-// user's. An emulated gateway needs no cleanup.
+// cleanUp deletes the sandbox's objects from a real gateway. An emulated gateway needs no cleanup.
 func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 	if t.box.Emulator != nil {
 		return nil
@@ -35,13 +37,23 @@ func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 	// Cleanup usually runs after Ctrl-C has canceled the context.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), cleanUpTimeout)
 	defer cancel()
-	err := n.run(ctx, []step{{name: "Clean up the gateway", report: func(ctx context.Context) ([]string, error) {
-		kept, err := t.box.CleanUp(ctx)
-		lines := []string{"gateway: the objects that the sandbox's resources created are deleted"}
-		for _, name := range kept {
-			lines = append(lines, "gateway: deleted nothing for "+name+", whose object others may have made or use")
+	err := n.run(ctx, []step{{name: "Clean up the gateway", do: func(ctx context.Context) error {
+		kept, err := t.box.CleanUp(ctx, t.isExample)
+		if len(kept) > 0 {
+			n.printf("   gateway: the sandbox has created these objects, and leaves them because other objects may use them:\n")
+		} else if err == nil {
+			n.printf("   gateway: the objects that the sandbox's resources created are deleted\n")
 		}
-		return lines, err
+		for _, name := range kept {
+			n.printf("     %s\n", name)
+		}
+		return err
 	}}})
-	return errors.Wrapf(err, "something may be left at the gateway %s; delete it there, unless an API uses it: a gateway cannot start without the secrets of its APIs", t.box.Gateway.URL)
+	return errors.Wrapf(err, "something may be left at the gateway %s", t.box.Gateway.URL)
+}
+
+// isExample reports whether the sandbox itself has applied a resource, or the product that composes it.
+func (t *scenario) isExample(mg client.Object) bool {
+	owner := metav1.GetControllerOf(mg)
+	return slices.Contains(t.appliedUIDs, mg.GetUID()) || owner != nil && slices.Contains(t.appliedUIDs, owner.UID)
 }

@@ -19,9 +19,15 @@ package main
 import (
 	"context"
 	"io"
+	"slices"
 	"strings"
 	"testing"
+	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -31,7 +37,7 @@ import (
 )
 
 // played is what a user adds to the quickstart: objects in another namespace, one that is paused
-// and may not be deleted, and an import of an API that the gateway had before.
+// and may not be deleted, and an observer of an API that the gateway had before.
 const played = `
 apiVersion: v1
 kind: Namespace
@@ -55,9 +61,10 @@ apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: RestApi
 metadata:
   namespace: other
-  name: imported
+  name: observed
   annotations: {crossplane.io/external-name: theirs}
 spec:
+  managementPolicies: [Observe]
   forProvider:
     displayName: Theirs
     version: v1.0
@@ -84,6 +91,51 @@ spec:
   forProvider: {parent: {kind: LlmProvider, id: model}}
 `
 
+// adopted takes over a proxy, which then sends a new key, and imports a key. Its API only observes, and cannot go.
+const adopted = `
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: ApiKey
+metadata: {namespace: default, name: sent}
+spec:
+  writeConnectionSecretToRef: {name: sent}
+  forProvider: {parent: {kind: LlmProvider, id: model}}
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: LlmProxy
+metadata: {namespace: default, name: chat, annotations: {crossplane.io/external-name: chat}}
+spec:
+  forProvider:
+    displayName: Chat
+    version: v1.0
+    context: /chat
+    provider: {id: model, auth: {header: X-API-Key, apiKeyRef: {name: sent}}}
+---
+apiVersion: v1
+kind: Secret
+metadata: {namespace: default, name: partner}
+stringData: {apiKey: ` + partnerKey + `}
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: ApiKey
+metadata: {namespace: default, name: partner, annotations: {crossplane.io/external-name: partner}}
+spec:
+  forProvider: {parent: {kind: RestApi, id: theirs}, apiKeySecretRef: {name: partner}}
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: RestApi
+metadata: {namespace: default, name: theirs, annotations: {crossplane.io/external-name: theirs}, finalizers: [example.org/stuck]}
+spec:
+  managementPolicies: [Observe]
+  forProvider:
+    displayName: Theirs
+    version: v1.0
+    context: /theirs
+    upstream: {main: {url: "http://theirs.example.org"}}
+    operations: [{method: GET, path: /}]
+`
+
+const partnerKey = "partner-0123456789-0123456789-0123456789"
+
 func wantStartDespiteClashes(t *testing.T, box *sandbox.Sandbox, gw *emulator.Server) {
 	t.Helper()
 	start := func(clash string) {
@@ -103,57 +155,133 @@ func wantStartDespiteClashes(t *testing.T, box *sandbox.Sandbox, gw *emulator.Se
 	gw.DeleteAPI("books")
 }
 
-// A gateway that outlives the sandbox ends with the objects that it had before.
-func TestCleanUp(t *testing.T) {
-	ctx := t.Context()
-	gw, err := emulator.Start(ctx, emulator.Options{Generation: emulator.Legacy})
-	if err != nil {
-		t.Fatal(err)
-	}
-	gw.AddAPI("theirs")
-	gw.AddLLMProvider("model", "openai")
-	box, err := sandbox.Start(ctx, sandbox.Options{Gateway: sandbox.Gateway{URL: gw.URL(), Username: "admin", Password: "admin"}, LogDir: t.TempDir()})
-	if err != nil {
-		t.Fatal(err)
-	}
+// A visit is a sandbox without a garbage collector, at a gateway that outlives it.
+type visit struct {
+	*scenario
+	t  *testing.T
+	gw *emulator.Server
+}
+
+func startVisit(t *testing.T) visit {
+	t.Helper()
+	v := visit{t: t}
+	var err error
+	v.gw, err = emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy})
+	v.must(err)
+	v.gw.AddAPI("theirs")
+	v.gw.AddLLMProvider("model", "openai")
+	box, err := sandbox.Start(t.Context(), sandbox.Options{Gateway: sandbox.Gateway{URL: v.gw.URL(), Username: "admin", Password: "admin"}, NoControllers: true, LogDir: t.TempDir()})
+	v.must(err)
 	t.Cleanup(box.Stop)
-	wantStartDespiteClashes(t, box, gw)
-	scenario, err := newScenario(box)
+	v.scenario, err = newScenario(box)
+	v.must(err)
+	v.eventPoll = 100 * time.Millisecond
+	return v
+}
+
+func (v visit) must(err error) {
+	v.t.Helper()
 	if err != nil {
-		t.Fatal(err)
+		v.t.Fatal(err)
 	}
-	objects, err := manifest.Parse([]byte(played))
-	if err != nil {
-		t.Fatal(err)
-	}
-	steps := scenario.steps()[:1]
+}
+
+func (v visit) await(condition func(context.Context) error) {
+	v.t.Helper()
+	v.must((&runner{failed: v.box.Failed}).wait(v.t.Context(), step{until: condition, within: 4 * stepTimeout}))
+}
+
+// play applies the quickstart, and then the user's manifests.
+func (v visit) play(manifests string) []*unstructured.Unstructured {
+	v.t.Helper()
+	v.must((&runner{out: io.Discard, failed: v.box.Failed}).run(v.t.Context(), v.steps()[:1]))
+	objects, err := manifest.Parse([]byte(manifests))
+	v.must(err)
 	for _, o := range objects {
-		s := step{name: o.GetName(), do: func(ctx context.Context) error { return scenario.kube.Create(ctx, o) }, within: 4 * stepTimeout}
-		if o.GetNamespace() != "" {
-			s.until = func(ctx context.Context) error { return scenario.ready(ctx, o) }
+		if v.must(v.kube.Create(v.t.Context(), o)); o.GetAPIVersion() != "v1" {
+			v.await(func(ctx context.Context) error { return v.ready(ctx, o) })
 		}
-		steps = append(steps, s)
 	}
-	if err := (&runner{out: io.Discard, failed: box.Failed}).run(ctx, steps); err != nil {
-		t.Fatal(err)
+	return objects
+}
+
+func (v visit) merge(o client.Object, patch string) {
+	v.t.Helper()
+	v.must(v.kube.Patch(v.t.Context(), o, client.RawPatch(types.MergePatchType, []byte(patch))))
+}
+
+func (v visit) awaitKey(value string, want bool) {
+	v.t.Helper()
+	v.await(func(context.Context) error {
+		if _, found := v.gw.APIKeyWithValue(value); found != want {
+			return errors.Errorf("the gateway has the key %s: %t", value, found)
+		}
+		return nil
+	})
+}
+
+// end cleans up, and wants only one resource to be listed as left.
+func (v visit) end(left string) {
+	v.t.Helper()
+	var out strings.Builder
+	err := v.cleanUp(v.t.Context(), &runner{out: &out})
+	if v.t.Log(&out); err != nil || !strings.Contains(out.String(), left) || strings.Count(out.String(), "/") != 1 {
+		v.t.Errorf("want no error, and a list with only %s; got %v", left, err)
 	}
-	if err := scenario.kube.Patch(ctx, objects[2], client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`))); err != nil {
-		t.Fatal(err)
+}
+
+func (v visit) wantOnlyTheirAPI() {
+	v.t.Helper()
+	if apis := v.gw.APIs(); len(apis) != 1 || apis[0].Handle != "theirs" || len(v.gw.Plans())+len(v.gw.Subscriptions()) != 0 {
+		v.t.Errorf("the gateway has APIs %v, plans %v and subscriptions %v", apis, v.gw.Plans(), v.gw.Subscriptions())
 	}
+}
+
+// Without a takeover, the gateway ends with the objects that it had before.
+func TestCleanUp(t *testing.T) {
+	t.Parallel()
+	v := startVisit(t)
+	wantStartDespiteClashes(t, v.box, v.gw)
+	v.merge(v.play(played)[2], `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
 
 	// The gateway would delete this subscription with the sandbox's API.
-	customer, _ := gw.AddSubscription(emulator.Subscription{APIHandle: "popular"}, "their-token")
-	var out strings.Builder
-	if err := scenario.cleanUp(ctx, &runner{out: &out}); err != nil {
-		t.Fatal(err)
+	customer, _ := v.gw.AddSubscription(emulator.Subscription{APIHandle: "popular"}, "their-token")
+	v.end("other/popular")
+	if !v.gw.DeleteSubscription(customer.ID) || !v.gw.DeleteAPI("popular") || len(v.gw.APIKeys()) > 0 {
+		t.Errorf("want the subscription of another client, and no key; got the keys %v", v.gw.APIKeys())
 	}
-	if !gw.DeleteSubscription(customer.ID) || !gw.DeleteAPI("popular") || len(gw.APIKeys()) > 0 {
-		t.Errorf("want the subscription of another client, and no key; got the keys %v after\n%s", gw.APIKeys(), &out)
+	v.wantOnlyTheirAPI()
+}
+
+// In the end, no resource shows a takeover: the proxy is backed out, and the key is created again with a new value.
+func TestCleanUpAfterTakeover(t *testing.T) {
+	t.Parallel()
+	v := startVisit(t)
+	v.gw.AddLLMProxy("chat", "model")
+	v.gw.AddAPIKey("/rest-apis/theirs", "partner", partnerKey)
+	objects := v.play(adopted)
+	proxy, secret, key := objects[1], objects[2], objects[3]
+
+	const rotated = partnerKey + "-rotated"
+	v.merge(key, `{"spec":{"suspended":true}}`)
+	v.awaitKey(partnerKey, false)
+	v.merge(secret, `{"stringData":{"apiKey":"`+rotated+`"}}`)
+	v.merge(key, `{"spec":{"suspended":false}}`)
+	v.awaitKey(rotated, true)
+
+	v.merge(proxy, `{"spec":{"managementPolicies":["Observe"]}}`)
+	v.must(v.kube.Delete(t.Context(), proxy, client.PropagationPolicy(metav1.DeletePropagationOrphan)))
+	v.await(func(ctx context.Context) error {
+		if err := v.kube.Get(ctx, client.ObjectKeyFromObject(proxy), proxy); !kerrors.IsNotFound(err) {
+			return errors.Join(err, errors.Errorf("the LlmProxy waits for the finalizers %v", proxy.GetFinalizers()))
+		}
+		return nil
+	})
+
+	v.end("default/sent")
+	_, hasRotated := v.gw.APIKeyWithValue(rotated)
+	if keys := v.gw.APIKeys(); !hasRotated || !slices.ContainsFunc(keys, func(k emulator.APIKey) bool { return k.Name == "sent" }) {
+		t.Errorf("want the proxy's key and the imported key, got %v", keys)
 	}
-	if apis := gw.APIs(); len(apis) != 1 || apis[0].Handle != "theirs" || len(gw.Plans())+len(gw.Subscriptions()) != 0 {
-		t.Errorf("the gateway has APIs %v, plans %v and subscriptions %v", apis, gw.Plans(), gw.Subscriptions())
-	}
-	if !strings.Contains(out.String(), "RestApi other/imported") {
-		t.Errorf("the import that is left is not named:\n%s", &out)
-	}
+	v.wantOnlyTheirAPI()
 }

@@ -29,6 +29,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/types"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -66,6 +67,8 @@ type scenario struct {
 	kube       client.Client
 	gateway    *gateway.Client
 	quickstart []*unstructured.Unstructured
+	// appliedUIDs tell the examples from a user's resources with the same names.
+	appliedUIDs []types.UID
 
 	// apis and plans are the names that the scenario uses at the gateway.
 	apis, plans []string
@@ -131,9 +134,20 @@ func (t *scenario) apply(ctx context.Context) error {
 		if err != nil {
 			return errors.Wrapf(err, "cannot adapt %s %s", o.GetKind(), o.GetName())
 		}
+		if err := t.applyAll(ctx, o); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (t *scenario) applyAll(ctx context.Context, objects ...*unstructured.Unstructured) error {
+	for _, o := range objects {
+		o := o.DeepCopy()
 		if err := t.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("sandbox"), client.ForceOwnership); err != nil {
 			return errors.Wrapf(err, "cannot apply %s %s", o.GetKind(), o.GetName())
 		}
+		t.appliedUIDs = append(t.appliedUIDs, o.GetUID())
 	}
 	return nil
 }

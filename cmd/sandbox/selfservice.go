@@ -24,7 +24,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/examples"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
@@ -100,15 +99,6 @@ func (s *selfService) steps() []step {
 			within: 4 * stepTimeout,
 		},
 	}
-}
-
-func (s *selfService) applyAll(ctx context.Context, objects ...*unstructured.Unstructured) error {
-	for _, o := range objects {
-		if err := s.kube.Apply(ctx, client.ApplyConfigurationFromUnstructured(o.DeepCopy()), client.FieldOwner("sandbox"), client.ForceOwnership); err != nil {
-			return errors.Wrapf(err, "cannot apply %s %s", o.GetKind(), o.GetName())
-		}
-	}
-	return nil
 }
 
 // teamCommands are also in docs/getting-started.md, where test/crossplane runs them.

@@ -17,8 +17,10 @@ limitations under the License.
 package sandbox
 
 import (
+	"cmp"
 	"context"
 	"fmt"
+	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -26,7 +28,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/api/equality"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -36,10 +40,10 @@ import (
 // labelInUse has Crossplane's webhook refuse the deletion of an object that a Usage protects.
 const labelInUse = "crossplane.io/in-use"
 
-// CleanUp deletes the managed resources of all namespaces, and with them all that they created at
-// a gateway. It returns those whose objects stay at the gateway, because others have made them or still use them.
-// Crossplane's core is stopped first, since it would compose them again.
-func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
+// CleanUp deletes the objects that the managed resources of all namespaces have created at a gateway. Once any
+// resource has taken over an object, it deletes only the objects of the sandbox's examples. It describes the created
+// objects that stay. Crossplane's core is stopped first, since it would compose the resources again.
+func (s *Sandbox) CleanUp(ctx context.Context, isExample func(client.Object) bool) (kept []string, err error) {
 	if s.Crossplane != nil {
 		s.Crossplane.StopCore()
 	}
@@ -51,52 +55,118 @@ func (s *Sandbox) CleanUp(ctx context.Context) (kept []string, err error) {
 	if err != nil {
 		return nil, err
 	}
+	c := &cleanup{kube: kube, gateway: gw, takeovers: &s.takeovers, isExample: isExample, released: map[types.UID]bool{}, kept: map[types.UID]string{}}
 	ticker := time.NewTicker(100 * time.Millisecond)
 	defer ticker.Stop()
 	for {
-		if err := s.Failed(); err != nil {
-			return kept, err
+		remaining, err := c.round(ctx)
+		kept = slices.Sorted(maps.Values(c.kept))
+		switch failed := s.Failed(); {
+		case err != nil:
+			return kept, cmp.Or(failed, err)
+		case len(remaining) == 0 && !c.outdated:
+			return kept, nil
+		case len(remaining) > 0 && (failed != nil || ctx.Err() != nil):
+			return kept, errors.Join(errors.Errorf("the sandbox has created these objects, and could not delete them: %s; "+
+				"delete them at the gateway unless they are in use: a gateway cannot start without the secrets of its APIs", strings.Join(remaining, ", ")), failed)
 		}
-		// An empty list ends the loop even if the time has just run out.
-		all, err := managedResources(context.WithoutCancel(ctx), kube)
-		if err != nil || len(all) == 0 {
-			return kept, err
+		<-ticker.C
+	}
+}
+
+type cleanup struct {
+	kube      client.Client
+	gateway   *gateway.Client
+	takeovers *takeovers
+	isExample func(client.Object) bool
+
+	// released are the resources that were deleted without their objects.
+	released map[types.UID]bool
+	kept     map[types.UID]string
+	// outdated is true if a resource may have begun a create during the last round.
+	outdated bool
+}
+
+// round removes the resources that can go now, and describes the objects that are still to be deleted.
+func (c *cleanup) round(ctx context.Context) (remaining []string, err error) {
+	// An empty list ends the cleanup even if the time has just run out.
+	all, err := managedResources(context.WithoutCancel(ctx), c.kube)
+	if err != nil {
+		return nil, err
+	}
+	for i := range all {
+		c.takeovers.record(&all[i]) // The watch may be behind.
+	}
+	c.outdated = false
+	var doomed []*unstructured.Unstructured
+	for i := range all {
+		mg := &all[i]
+		if c.released[mg.GetUID()] {
+			continue
 		}
-		var remaining []string
-		for i := range all {
-			mg := &all[i]
-			name := fmt.Sprintf("%s %s/%s", mg.GetKind(), mg.GetNamespace(), mg.GetName())
-			// The sandbox's own subscriptions and keys go first, so that all that remain are somebody else's.
-			if slices.ContainsFunc(all, func(child unstructured.Unstructured) bool { return uses(&child, mg) }) {
-				remaining = append(remaining, name)
-				continue
+		delete(c.kept, mg.GetUID())
+		switch c.takeovers.fateOf(mg, c.isExample(mg)) {
+		case deleted:
+			doomed = append(doomed, mg)
+		case listed:
+			c.kept[mg.GetUID()] = describe(mg)
+		case ignored:
+			// A resource without an object could still create one before the provider stops. The others end with
+			// the control plane, which deletes nothing at the gateway.
+			if observed(mg, "id") == "" && kerrors.IsConflict(remove(ctx, c.kube, mg, true)) {
+				c.outdated = true
 			}
-			keep, err := mustStay(ctx, gw, mg)
-			if err == nil {
-				err = client.IgnoreNotFound(remove(ctx, kube, mg, keep))
-			}
-			if err == nil && keep && !slices.Contains(kept, name) {
-				kept = append(kept, name)
-			}
-			// The next round retries after a conflict with the provider's own write.
-			if err != nil && ctx.Err() == nil {
-				name += " (" + err.Error() + ")"
-			}
-			remaining = append(remaining, name)
-		}
-		select {
-		case <-ctx.Done():
-			return kept, errors.Errorf("these could not be deleted: %s", strings.Join(remaining, ", "))
-		case <-ticker.C:
 		}
 	}
+	for _, mg := range doomed {
+		name := describe(mg)
+		// The sandbox's own subscriptions and keys go first, so that all that remain are to stay.
+		if !slices.ContainsFunc(doomed, func(child *unstructured.Unstructured) bool { return uses(child, mg) }) {
+			// The next round retries after a conflict with the provider's own write.
+			if err := c.deleteUnused(ctx, mg); err != nil && ctx.Err() == nil {
+				name += " (" + err.Error() + ")"
+			}
+		}
+		remaining = append(remaining, name)
+	}
+	return remaining, nil
+}
+
+func (c *cleanup) deleteUnused(ctx context.Context, mg *unstructured.Unstructured) error {
+	keep, err := isInUse(ctx, c.gateway, mg)
+	if err == nil {
+		err = client.IgnoreNotFound(remove(ctx, c.kube, mg, keep))
+	}
+	if err == nil && keep {
+		c.released[mg.GetUID()], c.kept[mg.GetUID()] = true, describe(mg)
+	}
+	return err
+}
+
+// describe names an object as the gateway does, because its resource ends with the sandbox.
+func describe(mg *unstructured.Unstructured) string {
+	resource := mg.GetNamespace() + "/" + mg.GetName()
+	id := cmp.Or(observed(mg, "currentId"), observed(mg, "id"))
+	switch parent := observed(mg, "parentId"); {
+	case id == "":
+		return fmt.Sprintf("the %s of %s, if its create has succeeded", mg.GetKind(), resource)
+	case parent != "":
+		return fmt.Sprintf("%s %q of %s %q (%s)", mg.GetKind(), id, observed(mg, "parentKind"), parent, resource)
+	default:
+		return fmt.Sprintf("%s %q (%s)", mg.GetKind(), id, resource)
+	}
+}
+
+func listOf(kind gateway.Kind) *unstructured.UnstructuredList {
+	l := &unstructured.UnstructuredList{}
+	l.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(string(kind) + "List"))
+	return l
 }
 
 func managedResources(ctx context.Context, kube client.Reader) ([]unstructured.Unstructured, error) {
 	var all []unstructured.Unstructured
 	for _, kind := range slices.Backward(gateway.ManagedKinds()) {
-		l := &unstructured.UnstructuredList{}
-		l.SetGroupVersionKind(v1alpha1.SchemeGroupVersion.WithKind(string(kind) + "List"))
+		l := listOf(kind)
 		if err := kube.List(ctx, l); err != nil {
 			return nil, errors.Wrapf(err, "cannot list the objects of kind %s", kind)
 		}

@@ -19,9 +19,10 @@ package sandbox
 import (
 	"context"
 	"slices"
-	"time"
+	"sync"
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
@@ -36,16 +37,76 @@ func observed(mg *unstructured.Unstructured, field string) string {
 	return text
 }
 
-// wasCreatedHere needs proof: a resource without status may be in the middle of an import.
-func wasCreatedHere(mg *unstructured.Unstructured) bool {
+// originOf returns where a resource says that its object comes from, or "" if it does not say so yet.
+func originOf(mg *unstructured.Unstructured) v1alpha1.Origin {
 	if gateway.Kind(mg.GetKind()) != gateway.KindAPIKey {
-		return v1alpha1.Origin(observed(mg, "origin")) == v1alpha1.OriginCreated
+		return v1alpha1.Origin(observed(mg, "origin"))
 	}
-	// An ApiKey reports no origin. An imported key is created again after a suspension, but its value is
-	// older than the resource.
+	// An ApiKey reports no origin, but records each create before it records that it owns the key.
 	attempt, _ := record.ReadAttempt(mg)
-	issuedAt, err := time.Parse(time.RFC3339, observed(mg, "issuedAt"))
-	return attempt != nil && err == nil && !issuedAt.Before(mg.GetCreationTimestamp().Time)
+	switch {
+	case !ownsObject(mg):
+		return ""
+	case attempt == nil || attempt.Outcome == record.Refused:
+		return v1alpha1.OriginImported
+	default:
+		return v1alpha1.OriginCreated
+	}
+}
+
+func ownsObject(mg *unstructured.Unstructured) bool {
+	deployed, _, _ := unstructured.NestedBool(mg.Object, "status", "deployed")
+	return deployed || mg.GetAnnotations()[v1alpha1.AnnotationBaseline] != ""
+}
+
+// takeovers remembers the resources that have ever owned an object that they did not create. The cluster forgets
+// that when a user backs out, or when a resource creates its object again.
+type takeovers struct {
+	mu sync.Mutex
+	by map[types.UID]bool
+}
+
+func (t *takeovers) record(mg *unstructured.Unstructured) {
+	if origin := originOf(mg); origin == "" || origin == v1alpha1.OriginCreated || !ownsObject(mg) {
+		return
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.by == nil {
+		t.by = map[types.UID]bool{}
+	}
+	t.by[mg.GetUID()] = true
+}
+
+// A fate is what the cleanup does with the object of a resource.
+type fate int
+
+const (
+	// ignored objects may be a customer's, so no message names them.
+	ignored fate = iota
+	listed
+	deleted
+)
+
+func (t *takeovers) fateOf(mg *unstructured.Unstructured, isExample bool) fate {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	origin := originOf(mg)
+	attempt, _ := record.ReadAttempt(mg)
+	switch {
+	case t.by[mg.GetUID()]:
+		return ignored
+	case origin == "" && attempt != nil && attempt.AbsentBefore && attempt.Outcome != record.Refused:
+		// A create was sent, and its result is not in status yet.
+		return listed
+	case origin != v1alpha1.OriginCreated:
+		return ignored
+	case len(t.by) > 0 && !isExample:
+		// An object that was taken over may depend on this one in ways that the gateway hides, as a proxy does on a key.
+		return listed
+	default:
+		return deleted
+	}
 }
 
 // uses reports whether child is a Subscription or ApiKey that may use the object of another resource.
@@ -56,12 +117,8 @@ func uses(child, mg *unstructured.Unstructured) bool {
 	return observed(child, "parentKind") == mg.GetKind() && observed(child, "parentId") == observed(mg, "id")
 }
 
-// mustStay is also true for an object of the sandbox that has subscriptions or keys, because the gateway would
-// delete those with their parent.
-func mustStay(ctx context.Context, gw *gateway.Client, mg *unstructured.Unstructured) (bool, error) {
-	if !wasCreatedHere(mg) {
-		return true, nil
-	}
+// isInUse reports whether an object has subscriptions or keys, which the gateway would delete with their parent.
+func isInUse(ctx context.Context, gw *gateway.Client, mg *unstructured.Unstructured) (bool, error) {
 	var (
 		subscriptions []gateway.Subscription
 		keys          []gateway.APIKey

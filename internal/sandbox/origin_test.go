@@ -17,31 +17,57 @@ limitations under the License.
 package sandbox
 
 import (
+	"strconv"
 	"testing"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/types"
+	"pgregory.net/rapid"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
-func TestWasCreatedHere(t *testing.T) {
-	const (
-		imported = "kind: ApiKey\nmetadata: {creationTimestamp: '2027-01-01T00:00:00Z'}\n"
-		created  = "kind: ApiKey\nmetadata: {creationTimestamp: '2027-01-01T00:00:00Z', annotations: {" + v1alpha1.AnnotationCreateAttempt + ": '{\"v\":1}'}}\n"
-	)
-	for text, want := range map[string]bool{
-		"kind: Certificate\nstatus: {atProvider: {origin: Imported}}": false,
-		"kind: Certificate\nstatus: {atProvider: {origin: Created}}":  true,
-		"kind: Subscription": false,
-		created + "status: {atProvider: {issuedAt: '2027-01-01T00:00:00Z'}}":  true,
-		created + "status: {atProvider: {issuedAt: '2026-01-01T00:00:00Z'}}":  false,
-		imported + "status: {atProvider: {issuedAt: '2027-02-01T00:00:00Z'}}": false,
-	} {
-		objects, err := manifest.Parse([]byte("apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\n" + text))
-		if err != nil {
-			t.Fatal(err)
-		}
-		if got := wasCreatedHere(objects[0]); got != want {
-			t.Errorf("%s: got %t", text, got)
-		}
+// shown returns a resource as the provider stores it.
+func shown(uid int, kind gateway.Kind, origin v1alpha1.Origin, owns bool) *unstructured.Unstructured {
+	at := map[string]any{}
+	mg := &unstructured.Unstructured{Object: map[string]any{"kind": string(kind), "status": map[string]any{"deployed": owns, "atProvider": at}}}
+	mg.SetUID(types.UID(strconv.Itoa(uid)))
+	if kind != gateway.KindAPIKey {
+		at["origin"] = string(origin)
 	}
+	if origin == v1alpha1.OriginCreated {
+		record.WriteAttempt(mg, record.Attempt{AbsentBefore: true})
+	}
+	return mg
+}
+
+func TestOnlyExamplesAreDeletedAfterATakeover(t *testing.T) {
+	rapid.Check(t, func(t *rapid.T) {
+		var history takeovers
+		tookOver, isOurs := false, map[*unstructured.Unstructured]bool{}
+		for uid, kind := range rapid.SliceOfN(rapid.SampledFrom(gateway.ManagedKinds()), 1, 5).Draw(t, "kinds") {
+			origin := rapid.SampledFrom([]v1alpha1.Origin{v1alpha1.OriginCreated, v1alpha1.OriginImported, v1alpha1.OriginAdopted, ""}).Draw(t, "origin")
+			creates := origin == v1alpha1.OriginCreated
+			takes := !creates && origin != "" && rapid.Bool().Draw(t, "manages")
+			mg := shown(uid, kind, origin, creates || takes)
+			if !creates && rapid.Bool().Draw(t, "triedToCreate") {
+				record.WriteAttempt(mg, record.Attempt{AbsentBefore: true, Outcome: record.Refused})
+			}
+			history.record(mg)
+			if takes && rapid.Bool().Draw(t, "createsAgain") {
+				mg = shown(uid, kind, v1alpha1.OriginCreated, true)
+				history.record(mg)
+			}
+			tookOver, isOurs[mg] = tookOver || takes, creates
+		}
+		isExample := rapid.Bool().Draw(t, "isExample")
+		for mg, ours := range isOurs {
+			got := history.fateOf(mg, isExample)
+			if mayGo := ours && (isExample || !tookOver); (got == deleted) != mayGo || (got == ignored) == ours {
+				t.Fatalf("got the fate %d for %v", got, mg)
+			}
+		}
+	})
 }

@@ -107,7 +107,8 @@ type Options struct {
 	// ProviderSubcommand is the first argument, if Provider does more than run the provider.
 	ProviderSubcommand string
 
-	// NoControllers leaves out Kubernetes' garbage collector and namespace controller.
+	// NoControllers leaves out Kubernetes' garbage collector and namespace controller. Managed resources
+	// can still be deleted with --cascade=orphan.
 	NoControllers bool
 	// DefaultFlags leaves out the short poll and the debug log of a standalone provider.
 	DefaultFlags bool
@@ -147,13 +148,20 @@ type Sandbox struct {
 	provider *process.Process
 	router   *http.Server
 	once     sync.Once
+
+	takeovers    takeovers
+	stopWatching context.CancelFunc
 }
 
 // Start a sandbox and wait until all of it is ready. The context bounds
 // starting; end it with Stop. On failure nothing is left running.
 func Start(ctx context.Context, o Options) (*Sandbox, error) {
 	s := &Sandbox{Gateway: o.Gateway}
-	if err := s.start(ctx, o); err != nil {
+	err := s.start(ctx, o)
+	if outlivesSandbox := s.Emulator == nil; err == nil && (outlivesSandbox || o.NoControllers) {
+		err = s.watchResources(ctx, o.NoControllers)
+	}
+	if err != nil {
 		s.Stop()
 		return nil, err
 	}
@@ -387,6 +395,9 @@ func kibibytes(s string) (int64, error) {
 // be called more than once.
 func (s *Sandbox) Stop() {
 	s.once.Do(func() {
+		if s.stopWatching != nil {
+			s.stopWatching()
+		}
 		s.provider.Stop(stopGrace)
 		if s.Crossplane != nil {
 			s.Crossplane.Stop()

@@ -204,7 +204,8 @@ func TestGettingStarted(t *testing.T) {
 	}
 	ctx, cancel := context.WithTimeout(t.Context(), patience)
 	defer cancel()
-	if _, err := box.CleanUp(ctx); err != nil {
+	// The restore counts as a takeover, after which only the examples are deleted.
+	if _, err := box.CleanUp(ctx, func(client.Object) bool { return true }); err != nil {
 		t.Fatal(err)
 	}
 	left := w.gw.Subscriptions()
