@@ -17,6 +17,7 @@ limitations under the License.
 package gateway
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"net/http"
@@ -68,7 +69,8 @@ func TestAdoption(t *testing.T) {
 	}
 	for name, generation := range generations {
 		t.Run(name, func(t *testing.T) {
-			o.Generation = generation
+			// Most users' sandboxes have no garbage collector. The nightly repeat has one, as a cluster does.
+			o.Generation, o.NoControllers = generation, name != "InPlace"
 			(&adoption{world: emptyWorld(t, o)}).run()
 		})
 	}
@@ -88,6 +90,10 @@ func (a *adoption) run() {
 		"chatbot":  keyHolder(http.MethodPost, "", "/chat/models", "hidden-chatbot-0123456789-0123456789"),
 		"reader":   keyHolder(http.MethodGet, "", "/news", "wrong"),
 		"tools":    keyHolder(http.MethodPost, "", "/tools/mcp", ""),
+		"accounts": {
+			call: emulator.Call{Path: "/billing/invoices", Header: http.Header{"Subscription-Key": {"hidden-accounts"}}},
+			want: http.StatusOK, authorization: "Bearer hidden-billing",
+		},
 	}
 	a.customers.config = a.settle()
 	hosts := a.storedHosts()
@@ -124,16 +130,26 @@ func (a *adoption) run() {
 	a.customers.edit(func() { a.customers.byName["mobile"] = subscriber("hidden-mobile", http.StatusForbidden) })
 
 	a.withoutWrites("back-out")
+	a.typeIn(`kubectl get $(kubectl get secret -o name | grep mobile) -o json | jq -e '.data.token and .metadata.ownerReferences == null'`)
 	a.play("adopt-it-again")
 	if len(a.blocks) > 0 {
 		a.t.Errorf("the section %s was not played", a.blocks[0].Anchor)
+	}
+
+	// Ending the sandbox must neither change nor list an object of the customer.
+	before := a.writes.Load()
+	ctx, cancel := context.WithTimeout(a.ctx, time.Minute)
+	defer cancel()
+	if kept, err := a.CleanUp(ctx, func(client.Object) bool { return false }); err != nil || len(kept) > 0 || a.writes.Load() != before {
+		a.t.Fatalf("the cleanup made %d writes, and listed %q: %v", a.writes.Load()-before, kept, err)
 	}
 
 	// In another namespace, the resources are not the former owners, as in another cluster.
 	a.typeIn(`kubectl patch -f again --type merge -p '{"spec":{"managementPolicies":["Observe"]}}'`, "kubectl delete -f again", "kubectl create namespace next",
 		"kubectl apiplatform export -n next -d next --manage --take-over", "kubectl apply -f next",
 		`kubectl -n next create secret generic vendor-llmprovider --from-literal=upstream="Bearer $VENDOR_KEY"`,
-		`kubectl -n next patch gwllm vendor --type merge -p '{"spec":{"managementPolicies":["*"]}}'`,
+		`kubectl -n next create secret generic billing-restapi --from-literal=value-1="Bearer $BILLING_KEY"`,
+		`kubectl -n next patch gwllm/vendor gwapi/billing --type merge -p '{"spec":{"managementPolicies":["*"]}}'`,
 		"kubectl -n next wait gwapi,gwplan,gwsub,gwmcp,gwllmtemplate,gwllm,gwllmproxy --all --for=condition=Ready --timeout=2m",
 		"! grep -r hidden- gateway again next")
 	a.settle()
@@ -155,7 +171,7 @@ func (a *adoption) openPage() {
 	a.reader = page.Reader{Dir: a.t.TempDir(), Patience: time.Minute, Longest: 3 * time.Minute, Env: []string{
 		"PATH=" + strings.Join([]string{filepath.Dir(kubectl), filepath.Dir(plugin), os.Getenv("PATH")}, string(os.PathListSeparator)),
 		"HOME=" + a.t.TempDir(), "KUBECONFIG=" + a.ControlPlane.Kubeconfig(),
-		"VENDOR_KEY=hidden-vendor", "PARTNER_KEY=" + partnerKey, "WEB_SHOP_TOKEN=hidden-web-shop",
+		"VENDOR_KEY=hidden-vendor", "BILLING_KEY=hidden-billing", "PARTNER_KEY=" + partnerKey, "WEB_SHOP_TOKEN=hidden-web-shop",
 		"LOGIN=" + a.Gateway.Username + ":" + a.Gateway.Password,
 	}}
 	a.typeIn("kubectl wait gwcpc/default --for=condition=Ready")

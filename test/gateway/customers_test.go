@@ -34,14 +34,16 @@ import (
 type customer struct {
 	call emulator.Call
 	want int
+	// authorization is the header that the backend must get, unless it is empty.
+	authorization string
 }
 
 func subscriber(token string, want int) customer {
-	return customer{emulator.Call{Host: "shop.example.org", Path: "/orders/v1.0/7", Header: http.Header{"Subscription-Key": {token}}}, want}
+	return customer{call: emulator.Call{Host: "shop.example.org", Path: "/orders/v1.0/7", Header: http.Header{"Subscription-Key": {token}}}, want: want}
 }
 
 func keyHolder(method, host, path, key string) customer {
-	return customer{emulator.Call{Method: method, Host: host, Path: path, Header: http.Header{"X-Api-Key": {key}}}, http.StatusOK}
+	return customer{call: emulator.Call{Method: method, Host: host, Path: path, Header: http.Header{"X-Api-Key": {key}}}, want: http.StatusOK}
 }
 
 // customers watch the routers while a test changes the cluster.
@@ -73,8 +75,12 @@ func (c *customers) judge(w *world) error {
 	for _, r := range routers {
 		for name, one := range c.byName {
 			c.calls++
-			if got := r.Call(one.call).Status; got != one.want && name != c.changing {
-				return fmt.Errorf("%s got %d, want %d", name, got, one.want)
+			answer := r.Call(one.call)
+			if answer.Status != one.want && name != c.changing {
+				return fmt.Errorf("%s got %d, want %d", name, answer.Status, one.want)
+			}
+			if got := answer.UpstreamHeader.Get("Authorization"); one.authorization != "" && got != one.authorization {
+				return fmt.Errorf("the backend of %s got the credential %q, want %q", name, got, one.authorization)
 			}
 		}
 		mayDiffer := cmpopts.IgnoreSliceElements(c.mayDiffer)

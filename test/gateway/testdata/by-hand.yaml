@@ -40,6 +40,20 @@
     kind: RestApi
     metadata: {name: news}
     spec: {displayName: News, version: v1, context: /news, upstream: {main: {url: "http://news.example.org"}}, operations: [{method: GET, path: /}]}
+- path: /rest-apis
+  body:
+    kind: RestApi
+    metadata: {name: billing}
+    spec:
+      displayName: Billing
+      version: v1
+      context: /billing
+      upstream: {main: {url: "https://billing.example.org"}}
+      policies:
+      - {name: subscription-validation, version: v1, params: {}}
+      - {name: set-headers, version: v1, params: {request: {headers: [{name: Authorization, value: Bearer hidden-billing}]}}}
+      operations: [{method: GET, path: /invoices}]
+- {path: /subscriptions, body: {apiId: billing, applicationId: accounts, subscriptionToken: hidden-accounts}}
 - {path: /subscriptions, body: {apiId: Orders_V1, applicationId: Web Shop, subscriptionToken: hidden-web-shop, subscriptionPlanId: $PLAN, billingCustomerId: "42"}}
 - {path: /subscriptions, body: {apiId: Orders_V1, applicationId: mobile, subscriptionToken: hidden-mobile, subscriptionPlanId: $PLAN}}
 - {path: /subscriptions, body: {apiId: Orders_V1, applicationId: reseller, subscriptionToken: hidden-reseller, subscriptionPlanId: $PLAN}}
