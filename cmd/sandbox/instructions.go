@@ -21,17 +21,18 @@ import (
 	"fmt"
 	"os/exec"
 	"path/filepath"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // instructions suggests commands to try on the quickstart.
 func (t *scenario) instructions(ctx context.Context) string {
 	call := ""
 	if t.box.Router != "" {
-		call = fmt.Sprintf("  curl -i -H '%s: %s' \"$ROUTER%s\"\n", tokenHeader, t.token, callPath)
+		call = shell.Command("  curl -i -H '%s: %s' \"$ROUTER%s\"\n", tokenHeader, t.token, callPath)
 	}
+	revoke := shell.Command(`kubectl patch gwsub %s --type merge -p '{"spec":{"forProvider":{"status":"REVOKED"}}}'`, subscriptionRef)
 	return fmt.Sprintf(`
 The quickstart is applied. In another terminal, run:
 
@@ -39,21 +40,21 @@ The quickstart is applied. In another terminal, run:
 Then try:
 
   kubectl get gwapi,gwplan,gwsub
-%s  kubectl patch gwsub %s --type merge -p '{"spec":{"forProvider":{"status":"REVOKED"}}}'
-  curl -s -u %s "$GATEWAY/subscriptions?apiId=%s"
+%s  %s
+  %s
 
 Ctrl-C stops the sandbox.
-`, t.shellSetup(ctx), call, subscriptionRef, t.curlUser(), apiName)
+`, t.shellSetup(ctx), call, revoke, t.listCommand(apiName))
 }
 
 // shellSetup returns the commands that point kubectl and curl at the sandbox.
 func (t *scenario) shellSetup(ctx context.Context) string {
-	lines := "  export KUBECONFIG=" + shellWord(t.box.ControlPlane.Kubeconfig()) + "\n" +
-		"  export GATEWAY=" + shellWord(t.gateway.Location().String()) + "\n"
+	lines := shell.Command("  export KUBECONFIG=%s\n", t.box.ControlPlane.Kubeconfig()) +
+		shell.Command("  export GATEWAY=%s\n", t.gateway.Location().String())
 	if t.box.Router != "" {
-		lines += "  export ROUTER=" + shellWord(t.box.Router) + "\n" +
-			"  export ROUTER_TLS=" + shellWord(t.box.RouterTLS) + "\n" +
-			"  export ROUTER_CA=" + shellWord(t.box.RouterCA) + "\n"
+		lines += shell.Command("  export ROUTER=%s\n", t.box.Router) +
+			shell.Command("  export ROUTER_TLS=%s\n", t.box.RouterTLS) +
+			shell.Command("  export ROUTER_CA=%s\n", t.box.RouterCA)
 	}
 	if _, err := exec.LookPath("kubectl"); err == nil {
 		return lines
@@ -62,21 +63,15 @@ func (t *scenario) shellSetup(ctx context.Context) string {
 	if err != nil {
 		return lines + "  # Install kubectl first: it is not on the PATH.\n"
 	}
-	return lines + "  export PATH=" + shellWord(filepath.Dir(kubectl)) + ":$PATH   # for kubectl\n"
+	return lines + shell.Command("  export PATH=%s:$PATH   # for kubectl\n", filepath.Dir(kubectl))
 }
 
-// curlUser includes the password only for the emulator, where it is no secret.
-func (t *scenario) curlUser() string {
+// listCommand returns the command that lists an API's subscriptions. It includes the password only for the emulator,
+// where it is no secret.
+func (t *scenario) listCommand(api string) string {
+	user := t.box.Gateway.Username
 	if t.box.Emulator != nil {
-		return t.box.Gateway.Username + ":" + t.box.Gateway.Password
+		user += ":" + t.box.Gateway.Password
 	}
-	return shellWord(t.box.Gateway.Username)
-}
-
-// shellWord quotes text that a shell would split or expand.
-func shellWord(s string) string {
-	if !strings.ContainsAny(s, " \t\n'\"\\$`&|;<>()[]{}*?!#~") {
-		return s
-	}
-	return "'" + strings.ReplaceAll(s, "'", `'\''`) + "'"
+	return shell.Command(`curl -s -u %s "$GATEWAY/subscriptions?apiId=%s"`, user, api)
 }

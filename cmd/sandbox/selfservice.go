@@ -127,9 +127,9 @@ func (s *selfService) instructions(ctx context.Context) string {
 Crossplane is running, with the provider, function and configuration installed. In another terminal, run:
 
 %s
-%s  curl -s -u %s "$GATEWAY/subscriptions?apiId=%s"
+%s  %s
 
 docs/self-service.md explains these objects. To give a team a model, and see 200 and then 429 once its
 budget is spent, follow "Try it" in docs/models.md. Ctrl-C stops the sandbox.
-`, s.shellSetup(ctx), teamCommands, s.curlUser(), s.apis[0])
+`, s.shellSetup(ctx), teamCommands, s.listCommand(s.apis[0]))
 }

@@ -29,13 +29,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // takeOver completes the draft of an object whose owner is not in this cluster.
 func (e *exporter) takeOver(d *draft) {
 	asOwner := "the resource has the name, the namespace and the --cluster-id of the former owner"
 	if o, ok := record.ParseOwner(d.formerOwner); ok {
-		asOwner = fmt.Sprintf("the resource is %s/%s and the provider has --cluster-id=%s", o.Namespace, o.Name, o.Cluster)
+		asOwner = fmt.Sprintf("the resource is %s/%s and the provider has %s", o.Namespace, o.Name, shell.Command("--cluster-id=%s", o.Cluster))
 	}
 	if d.kind == gateway.KindAPIKey {
 		d.notes = append(d.notes, "an ApiKey takes no key from another owner, so it finds this key only if "+asOwner+
