@@ -32,6 +32,7 @@ import (
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // An owner that switches to an alias can still revoke and delete its subscription, while a rival
@@ -801,5 +802,27 @@ func TestObserverOutranksBaseline(t *testing.T) {
 	w.wantNotOwned("thief", id)
 	if w.stored("s").Status.AtProvider.ID != id {
 		t.Error("it is not observed any more")
+	}
+}
+
+// Another resource's unanswered create reserves the same ID, but cannot have made a subscription that was there before.
+//
+// contract: S11, S12
+func TestLostCreateOutlastsARivalsReservation(t *testing.T) {
+	w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.InPlace}, Unrecorded: true},
+		tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", application("app"), externalRef("shared")))
+	w.h.FailCreate(w.stored("s"), emulator.Cut().After())
+	w.edit("s", application("edited"), externalRef("edited"))
+	w.wait(20 * time.Minute)
+	w.add(subscription("rival", application("rival"), externalRef("shared"), tokenIn("other")))
+	w.h.FailCreate(w.stored("rival"), emulator.Cut())
+
+	for range 3 {
+		_, _ = w.reconcile("s")
+		_, _ = w.reconcile("rival")
+		w.wait(time.Minute)
+	}
+	if b := baselineOf(t, w.stored("s")); b == nil || b.ID != w.only().ID {
+		t.Errorf("no resource owns the subscription, whose token works: %v", w.stored("s").Status.Conditions)
 	}
 }

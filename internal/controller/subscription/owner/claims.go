@@ -62,6 +62,9 @@ func (j *Judge) Loses(ctx context.Context, in spec.Inputs, claim Claim, s *gatew
 	seenByRival := slices.ContainsFunc(c.rivals, func(o ownerindex.Candidate) bool { return o.HasObserved(c.object.CreatedAt) })
 	idExists := claim == Requested && !in.Attempt.AbsentBefore
 	observed := c.self.InStatus
+	// A rival that requests the same ID reserves it too. Losing to that reservation would orphan the subscription, so
+	// FindResult waits for the reservation to end.
+	madeAsRequested := claim == result && c.self.PendingInStatus && s.ID == in.Attempt.RequestedID
 
 	// A claim loses to a rival's records, to a reservation in this process, or to a create of another resource.
 	losesTo := [...]struct{ records, reservation, create bool }{
@@ -70,7 +73,7 @@ func (j *Judge) Loses(ctx context.Context, in spec.Inputs, claim Claim, s *gatew
 		Requested: {records: anyRival && (idExists || outranked), create: true},
 		Recorded:  {records: outranked},
 		Read:      {records: outrankedAtAlias, reservation: unproven, create: unproven},
-		result:    {records: outranked || seenByRival, reservation: true},
+		result:    {records: outranked || seenByRival, reservation: !madeAsRequested},
 	}[claim]
 
 	switch {
