@@ -659,7 +659,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "wake-up-ends-pause", promise: "A3",
-		pkg: scheduling, fn: "pause.allowsEarlyTry", edit: returns("true"),
+		pkg: scheduling, fn: "pause.admitEarlyTry", edit: returns("true"),
 		test: "TestPause", testPkg: scheduling,
 	},
 	{

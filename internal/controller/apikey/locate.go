@@ -130,7 +130,7 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	}
 	family, err := e.Gateway.ObserveAPIKeys(ctx, read, l.id.Parent, l.id.Name)
 	if l.family, l.parentMissing = family, gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
-		return l, e.ReadFailed(ctx, err)
+		return l, rules.ReadFailed(ctx, err)
 	}
 	l.keys = slices.DeleteFunc(slices.Clone(family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
 	key, own := named(family, l.id.Name), len(l.keys) > 0

@@ -51,7 +51,7 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 		case first != nil && d.Unresolved == nil && convert.OnOtherHosts(first, p):
 			d.Unresolved = rules.Problemf(v1alpha1.ReasonRefused, "%s: calls cannot reach the LLM provider %q, because its vhost differs from that of the default provider %q; "+
 				"give both the same vhost or none, or use an LlmProxy for each", providerField(n), handle, handles[0])
-			scheduling.RetryAtEachPoll(ctx)
+			scheduling.KeepPolling(ctx)
 			// An observe-only resource does not report Unresolved, so add the message as a note too.
 			d.Notes = append(d.Notes, d.Unresolved.Message)
 		}

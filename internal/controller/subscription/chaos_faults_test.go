@@ -33,8 +33,10 @@ import (
 // These actions of TestChaos aim a fault at one reconcile, which separate actions would rarely do.
 
 // kill ends the provider in the middle of a reconcile.
-func (c *chaos) kill(t *rapid.T) {
-	name, left := c.someone(t), rapid.IntRange(0, 3).Draw(t, "after writes")
+func (c *chaos) kill(t *rapid.T) { c.killDuring(t, c.someone(t)) }
+
+func (c *chaos) killDuring(t *rapid.T, name string) {
+	left := rapid.IntRange(0, 3).Draw(t, "after writes")
 	c.h.RefuseWrites(func() bool { left--; return left < 0 })
 	c.reconcileChecked(name)
 	c.h.RefuseWrites(nil)
@@ -112,7 +114,7 @@ func (c *chaos) loseSecret(t *rapid.T) {
 	c.deleteSecret(cr.GetNamespace() + "/" + connectionOf(cr))
 }
 
-// editImmutable has the provider see an edit that it must refuse, and undoes the edit.
+// editImmutable has the provider see an edit that it must refuse, also in a recreate and after a crash, and then undoes the edit.
 func (c *chaos) editImmutable(t *rapid.T) {
 	name := c.someone(t)
 	if cr := c.stored(name); !cr.Status.Deployed || baselineOf(c.t, cr) == nil {
@@ -120,6 +122,12 @@ func (c *chaos) editImmutable(t *rapid.T) {
 	}
 	was := c.stored(name).Spec.ForProvider
 	c.world.edit(name, spectest.OneOf(t, "field", application("another"), externalRef("another")))
+	if rapid.Bool().Draw(t, "deleted at the gateway") {
+		c.allowOnePoll()
+		c.wanted[name].at.DeleteSubscription(baselineOf(c.t, c.stored(name)).ID)
+		c.delayed = nil
+	}
+	c.killDuring(t, name)
 	c.reconcileRepeatedly(name, 2)
 	c.world.edit(name, func(cr *v1alpha1.Subscription) {
 		cr.Spec.ForProvider.ApplicationID, cr.Spec.ForProvider.ExternalRefID = was.ApplicationID, was.ExternalRefID

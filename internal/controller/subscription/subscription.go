@@ -151,7 +151,9 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		e.references.AwaitPlan(ctx, o.replace.Desired, problemOf(err))
 	} else {
 		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
-		e.references.AwaitPlan(ctx, o.change.Desired, problemOf(err))
+		if o.change.Refusal == nil { // Otherwise the provider has refused the plan, and has not sent it.
+			e.references.AwaitPlan(ctx, o.change.Desired, problemOf(err))
+		}
 		if err == nil && e.leaks.State().Replaces {
 			// Reconcile again soon, to activate the subscription that was suspended for the leak.
 			scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))

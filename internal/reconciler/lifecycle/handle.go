@@ -198,7 +198,7 @@ func (s handleScheme[M, O, D]) read(ctx context.Context, mg M, o observation[M, 
 	case gateway.IsAbsent(err):
 		return o, lagging
 	case err != nil:
-		return o, s.ReadFailed(ctx, err)
+		return o, rules.ReadFailed(ctx, err)
 	}
 	s.Lag.End()
 	o.object, o.identity = object, s.adapter.Identify(object)

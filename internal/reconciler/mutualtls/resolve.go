@@ -162,7 +162,7 @@ func (r *resolver) gatewayNames(ctx context.Context, ref reference) ([]string, e
 			r.notes = append(r.notes, fmt.Sprintf("%s: this namespace has no Certificate %q, so the API uses the gateway's client CA of that name", ref.field, ref.name))
 			return []string{ref.name}, err
 		}
-		scheduling.RetryAtEachPoll(ctx)
+		scheduling.KeepPolling(ctx)
 	}
 	names := decideKept(ref, r.deployed)
 	switch {

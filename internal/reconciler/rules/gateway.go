@@ -34,7 +34,7 @@ func GatewayChanged(noun string) *Problem {
 
 // ReadFailed is Unavailable, except for a gateway that lacks the kind. Nothing announces an upgrade,
 // so that problem is checked at every poll.
-func (e Env) ReadFailed(ctx context.Context, err error) error {
+func ReadFailed(ctx context.Context, err error) error {
 	if !gateway.LacksKind(err) {
 		return Unavailable(err)
 	}

@@ -144,7 +144,11 @@ func Unavailable(err error) error {
 // Report sets the conditions that follow from an error, and returns the error to give to
 // Crossplane's reconciler. A Problem becomes a scheduling.Blocked error.
 func Report(mg resource.Managed, err error) error {
-	if p := Denied(err); errors.As(err, &p) || p != nil {
+	var p *Problem
+	if !errors.As(err, &p) {
+		p = Denied(err)
+	}
+	if p != nil {
 		p.SetConditions(mg)
 		return scheduling.Blocked(err)
 	}

@@ -46,7 +46,6 @@ func TestNextStep(t *testing.T) {
 		"MessageVaries":  {&reconcileState{err: other, began: end}, 4 * step},
 		"EarlyInVain":    {&reconcileState{err: same, began: start, inputChanged: true}, step},
 		"AnotherProblem": {&reconcileState{err: other, began: start, inputChanged: true}, time.Second},
-		"Edited":         {&reconcileState{err: same, began: start, newDemand: true}, time.Second},
 	} {
 		if got := (lastProblem{message: "no", step: step, retryAt: end}).nextStep(tc.state); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)

@@ -57,10 +57,13 @@ func (w *Enqueuer) Enqueue(kind gateway.Kind, cause gatewaycache.Cause, names []
 	if !ok || len(names) == 0 {
 		return
 	}
-	if cause == gatewaycache.Changed || cause == gatewaycache.ExistenceChanged {
+	changed := cause == gatewaycache.Changed || cause == gatewaycache.ExistenceChanged
+	if changed {
 		// Skip the rate limit, so that drift is corrected within a poll interval however many
 		// resyncs are due.
 		q.limiter.grant(toRepair, requests...)
+	}
+	if changed || cause == gatewaycache.Readable {
 		q.memories.noteChange(requests...)
 	}
 	spacing := time.Duration(0)

@@ -112,7 +112,8 @@ func (all *memories) get(name types.NamespacedName) *Memory {
 	return all.byName[name]
 }
 
-// NoteChange says that an input of a resource has changed, so that its next reconcile waits for no back-off.
+// NoteChange says that an input of a resource has changed, so that its next reconcile waits for no back-off. It
+// is for a caller that runs a Controller without its handlers.
 func (k *Kind[T]) NoteChange(req reconcile.Request) { k.memories.noteChange(req) }
 
 // noteChange ends the wait of the resources' refused writes. Call it before enqueuing the requests.

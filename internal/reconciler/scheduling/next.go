@@ -34,8 +34,8 @@ import (
 
 // A reconcile ends with one time for its next run: the earliest that its result or any of its parts has asked for.
 
-// ReconcileAt has the managed resource reconciled again at the given time at the latest. That reconcile also
-// repeats a refused write.
+// ReconcileAt has the managed resource reconciled again at the given time. That reconcile also repeats a refused
+// write, so pause.go may put off a time that is at most a second away.
 func ReconcileAt(ctx context.Context, due time.Time) {
 	if state := stateFrom(ctx); !due.IsZero() {
 		state.due = append(state.due, due)
@@ -59,13 +59,13 @@ func Await(ctx context.Context, all ...connection.Obstacle) {
 
 // next decides when to requeue a managed resource that the runtime has reconciled.
 func (r *reconciler[T]) next(mg T, m *Memory, res reconcile.Result, state *reconcileState) reconcile.Result {
-	now, poll, blocked := r.clock.Now(), r.pollOf(mg), state.isBlocked(mg)
+	now, poll, blocked := r.clock.Now(), r.pollOf(mg, state), state.isBlocked(mg)
 	if blocked {
 		// Work that was due, and that a problem has kept undone, waits for the back-off.
 		state.due = slices.DeleteFunc(state.due, func(t time.Time) bool { return !t.After(state.began) })
 	}
 	if blocked || state.writeFailed.Load() {
-		m.pause.stretch(state, now)
+		m.pause.lengthenShortWaits(state, now)
 	}
 	if blocked {
 		res = r.afterProblem(mg, &m.backoff, state)
@@ -79,7 +79,7 @@ func (r *reconciler[T]) next(mg T, m *Memory, res reconcile.Result, state *recon
 	if state.writeFailed.Load() && res.RequeueAfter > 0 {
 		res.RequeueAfter = max(res.RequeueAfter, minPause)
 	}
-	m.pause.note(state, retryAt, earliest(retryAt, now.Add(poll)))
+	m.pause.update(state, retryAt, earliest(retryAt, now.Add(poll)))
 	return res
 }
 
@@ -117,12 +117,15 @@ func (r *reconciler[T]) afterResult(mg T, b *backoff, res reconcile.Result, stat
 		return reconcile.Result{RequeueAfter: vary(b.afterFailure(), 0.2)}
 	}
 	if res.Requeue { //nolint:staticcheck // The runtime still requests a requeue this way.
-		*b = backoff{requeue: b.requeue}
+		if !state.createUndone() {
+			*b = backoff{requeue: b.requeue}
+		}
 		return reconcile.Result{RequeueAfter: vary(b.afterRequeue(), 0.2)}
 	}
 	*b = backoff{}
 	if state.retryAtEachPoll && state.writeFailed.Load() {
-		return requeueLowPriority(min(res.RequeueAfter, r.options.PollInterval))
+		// As a due time, the retry does not queue behind resyncs.
+		state.due = append(state.due, r.clock.Now().Add(max(r.options.PollInterval, minPause)))
 	}
 	if state.settled && r.options.Gateways.IsSubscribed(r.kind.subscriber(client.ObjectKeyFromObject(mg))) {
 		// The resource is enqueued when its gateway object changes, so it need not poll.
@@ -131,10 +134,14 @@ func (r *reconciler[T]) afterResult(mg T, b *backoff, res reconcile.Result, stat
 	return requeueLowPriority(res.RequeueAfter)
 }
 
-func (r *reconciler[T]) pollOf(mg T) time.Duration {
+func (r *reconciler[T]) pollOf(mg T, state *reconcileState) time.Duration {
 	d := r.options.PollInterval
 	if own, ok := meta.GetPollInterval(mg); ok {
 		d = max(own, r.options.MinPollInterval)
+	}
+	if state.keepPolling && state.isBlocked(mg) {
+		// A resource's own, longer interval must not delay the end of a problem.
+		d = min(d, r.options.PollInterval)
 	}
 	return r.options.Jitter.vary(d, 0.1)
 }

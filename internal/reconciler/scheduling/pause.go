@@ -34,7 +34,7 @@ const (
 	// minPause is the shortest requeue after a failed write.
 	minPause = 100 * time.Millisecond
 
-	// shortWait is the longest wait that a controller cannot ask for again and again.
+	// A wait up to shortWait grows if a controller asks for it repeatedly.
 	shortWait = time.Second
 )
 
@@ -53,26 +53,27 @@ type pause struct {
 	due        []time.Time
 }
 
-// delay returns how long to put off a wake-up that brings no new demand or input.
-func (p *pause) delay(now time.Time) time.Duration {
-	if !now.Before(p.nextRun) || p.allowsEarlyTry() {
+// putOff returns how long a wake-up has to wait that brings no new demand or input.
+func (p *pause) putOff(now time.Time) time.Duration {
+	if !now.Before(p.nextRun) || p.admitEarlyTry() {
 		return 0
 	}
 	return p.nextRun.Sub(now)
 }
 
-func (p *pause) allowsEarlyTry() bool {
+// admitEarlyTry returns false, and remembers that, if the early tries are used up.
+func (p *pause) admitEarlyTry() bool {
 	p.turnedAway = p.earlyTries >= maxEarly
 	return !p.turnedAway
 }
 
-// note begins, keeps or ends the pause after a reconcile that has asked for these times.
-func (p *pause) note(state *reconcileState, end, nextRun time.Time) {
+// update begins, keeps or ends the pause after a reconcile that has asked for these times.
+func (p *pause) update(state *reconcileState, end, nextRun time.Time) {
 	switch {
 	// A create that fails before its request has still patched the resource, which a webhook can turn into a wake-up.
 	case state.writeFailed.Load(), state.Creating && state.err != nil:
 		p.begin(state, end, nextRun)
-	case state.err == nil && !state.heldBack:
+	case state.err == nil && !state.heldBack && !state.createUndone():
 		*p = pause{}
 	case !p.end.IsZero():
 		p.end, p.nextRun = earliest(p.end, end), earliest(p.nextRun, nextRun)
@@ -91,8 +92,8 @@ func (p *pause) begin(state *reconcileState, end, nextRun time.Time) {
 	p.end, p.nextRun, p.turnedAway = end, nextRun, false
 }
 
-// stretch lengthens the short waits that a failed reconcile has asked for, with ReconcileAt or RetryAfter.
-func (p *pause) stretch(state *reconcileState, now time.Time) {
+// lengthenShortWaits changes the short waits that a failed reconcile has asked for, with ReconcileAt or RetryAfter.
+func (p *pause) lengthenShortWaits(state *reconcileState, now time.Time) {
 	wait, asked := decideShortWait(p.shortWaits), false
 	earlier := p.due
 	p.due = slices.Clone(state.due)

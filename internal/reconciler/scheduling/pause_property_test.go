@@ -32,6 +32,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -111,9 +112,6 @@ func TestPause(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		if rapid.Bool().Draw(t, "webhook") {
-			m.StampWrites()
-		}
 		// Another controller answers each try, and also writes every few seconds.
 		field := rapid.SampledFrom([]string{"", "labels", "annotations"}).Draw(t, "foreign writes")
 		meddle := func() {
@@ -126,6 +124,17 @@ func TestPause(t *testing.T) {
 			if reconcile(); m.FailedWrites() > before {
 				meddle()
 			}
+		}
+		if rapid.Bool().Draw(t, "conflicts") {
+			patches := 0
+			m.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, kube client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+				if patches++; patches%3 == 0 && m.Now().Before(c.deadline.Add(-time.Minute)) {
+					meddle()
+				}
+				return kube.Patch(ctx, o, p, opts...)
+			}})
+		} else if rapid.Bool().Draw(t, "webhook") {
+			m.StampWrites()
 		}
 		triesWithin := func(d time.Duration) int {
 			before := m.FailedWrites()

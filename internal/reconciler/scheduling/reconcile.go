@@ -99,7 +99,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 // outage delays the resource.
 func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
 	if m := state.memory; !state.newDemand && !m.inputChanged.Load() {
-		if d := m.pause.delay(state.began); d > 0 {
+		if d := m.pause.putOff(state.began); d > 0 {
 			// The usual priority, because the next run may be that of a withdrawal's due time.
 			return reconcile.Result{RequeueAfter: d}, nil
 		}
@@ -137,9 +137,9 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 
 	memory := state.memory
 	if state.newDemand {
-		memory.demand, memory.pause = demandOf(mg, state.veto), pause{}
+		memory.demand, memory.pause, memory.backoff.problem = demandOf(mg, state.veto), pause{}, lastProblem{}
 	}
-	state.edited = memory.edited.Swap(false) && memory.pause.allowsEarlyTry()
+	state.edited = memory.edited.Swap(false) && memory.pause.admitEarlyTry()
 	state.inputChanged = memory.inputChanged.Swap(false)
 	memory.blockedVersion.Store(nil)
 	state.held = memory.backoff.problem.heldFinding(state)
@@ -153,7 +153,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 		// This error is from the API server, not the gateway. The work queue backs off.
 		memory.backoff.problem.finding = ""
 		retryAt := r.clock.Now().Add(time.Second)
-		memory.pause.note(state, retryAt, retryAt)
+		memory.pause.update(state, retryAt, retryAt)
 		return reconcile.Result{}, err
 	}
 	if state.isBlocked(mg) {

@@ -28,7 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
-// A resource with a problem runs Observe whenever it is woken, like any other. This file holds back only a
+// A resource with a problem is woken and observed like any other. This file holds back only a
 // repetition: the same write, or the report of the same problem, before the back-off has ended and while no
 // input has changed. When in doubt, the write is sent, and pause.go limits how often.
 
@@ -46,7 +46,7 @@ func findingOf(p plan.Plan) finding {
 
 // heldFinding returns the finding that a reconcile must not act on again yet, or "".
 func (p lastProblem) heldFinding(state *reconcileState) finding {
-	if state.inputChanged || state.newDemand || state.userWaits || state.edited || !state.began.Before(p.retryAt) {
+	if state.inputChanged || state.userWaits || state.edited || !state.began.Before(p.retryAt) {
 		return ""
 	}
 	return p.finding

@@ -34,7 +34,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
@@ -123,6 +125,41 @@ func TestRepeat(t *testing.T) {
 			tc.change(w)
 			if w.RunOnePoll(); observed != tc.observes || sent != tc.repeats {
 				t.Errorf("observed: %t, want %t; sent: %t, want %t", observed, tc.observes, sent, tc.repeats)
+			}
+		})
+	}
+}
+
+// An edit starts the back-off again, and nothing announces the Role that ends a denied read of a Secret.
+//
+// contract: A3
+func TestShorterBackoffs(t *testing.T) {
+	for name, tc := range map[string]struct {
+		problem *rules.Problem
+		edited  bool
+		want    int
+	}{
+		"Longest": {problem: rules.Problemf(v1alpha1.ReasonRefused, "no")},
+		"Edited":  {problem: rules.Problemf(v1alpha1.ReasonRefused, "no").Final(), edited: true, want: 4},
+		"Denied":  {problem: rules.Denied(&secretaccess.DeniedError{}), want: int(time.Minute / secretaccess.RetryInterval)},
+	} {
+		t.Run(name, func(t *testing.T) {
+			mg, tries := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "s"}}, 0
+			h, m := startKind(t, mg, func(scheduling.Environment) managed.TypedExternalClient[subscription] {
+				return managed.TypedExternalClientFns[subscription]{
+					ObserveFn: func(_ context.Context, mg subscription) (managed.ExternalObservation, error) {
+						tries++
+						return managed.ExternalObservation{}, rules.Report(mg, tc.problem)
+					},
+					DisconnectFn: func(context.Context) error { return nil },
+				}
+			})
+			if m.Run(400 * time.Second); tc.edited {
+				h.Edit(mg)
+			}
+			tries = 0
+			if m.Run(time.Minute); tries != tc.want {
+				t.Errorf("%d tries in a minute, want %d", tries, tc.want)
 			}
 		})
 	}

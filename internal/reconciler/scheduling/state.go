@@ -102,6 +102,10 @@ func (s *reconcileState) isBlocked(mg resource.Managed) bool {
 	return s.heldBack || IsBlocked(s.err) && !meta.WasDeleted(mg)
 }
 
+// createUndone reports whether Observe has asked for a create that did not succeed. If err is nil, the runtime could
+// not mark the create as pending, as after a conflict with another controller's write.
+func (s *reconcileState) createUndone() bool { return s.Creating && !s.Created }
+
 // Deleted is for a Delete that leaves nothing at the gateway, for certain. The managed resource
 // then goes at once, without a status update and without another read.
 func Deleted(ctx context.Context) { stateFrom(ctx).Deleted = true }

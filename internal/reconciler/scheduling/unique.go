@@ -56,7 +56,7 @@ func (r *reconciler[T]) enqueueWaiters() handler.EventHandler {
 	enqueue := func(q Queue, owner client.Object, keys []string) {
 		for _, name := range r.options.Gateways.Waiters(r.kind.subscriber(client.ObjectKeyFromObject(owner)), keys) {
 			req := reconcile.Request{NamespacedName: name}
-			r.kind.NoteChange(req)
+			r.kind.memories.noteChange(req)
 			r.limiter.markUrgent(req)
 			q.Add(req)
 		}

@@ -76,7 +76,7 @@ func (r *reconciler[T]) followProducts(ctx context.Context, q Queue) {
 		for _, item := range l.GetItems() {
 			if mg, ok := item.(T); ok && k.concerns(k.judge(ctx, o, mg), mg) {
 				req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
-				k.NoteChange(req)
+				k.memories.noteChange(req)
 				q.Add(req)
 			}
 		}
