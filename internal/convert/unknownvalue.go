@@ -18,10 +18,15 @@ package convert
 
 import (
 	"regexp"
+	"strings"
 )
 
+// FluxVariable is the pattern of ${NAME}, also with variables in its default, as in ${HOST:=${FALLBACK}}. A regular
+// expression cannot count braces, so it follows eight levels.
+var FluxVariable = strings.Repeat(`\$\{[A-Za-z_](?:`, 8) + `[^}]` + strings.Repeat(`|[^}])*\}`, 8)
+
 // unknownValue matches an expression of the gateway, and what Flux, SOPS and Argo CD's Vault plugin replace.
-var unknownValue = regexp.MustCompile(`\{\{.*?\}\}|\$\{[^}]*\}|ENC\[[^\]]*\]|<(path:[^<>]*|[\w.-]+)>`)
+var unknownValue = regexp.MustCompile(`\{\{.*?\}\}|` + FluxVariable + `|\$\{[^}]*\}|ENC\[[^\]]*\]|<(path:[^<>]*|[\w.-]+)>`)
 
 // HasUnknownValue reports whether the gateway or a deployment tool has yet to replace a part of a text.
 func HasUnknownValue(text string) bool { return unknownValue.MatchString(text) }
