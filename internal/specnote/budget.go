@@ -51,5 +51,6 @@ func evadableBudget(spec gateway.AnySpec) []Note {
 		Field:      "the policy " + all[budget].Name,
 		Effect:     "has a limit that callers can evade by asking for a compressed answer",
 		Correction: "add the policy set-headers with the request header Accept-Encoding: identity",
+		Lacks:      "headers",
 	}}
 }

@@ -75,6 +75,7 @@ func (p *preview) compose(ctx context.Context) {
 		}
 	}
 	s.settle(ctx)
+	p.withdrawUnprovenComposites()
 	for _, c := range p.composites {
 		for _, name := range slices.Sorted(maps.Keys(c.parts)) {
 			p.addPart(c, c.parts[name])
@@ -101,7 +102,7 @@ func (s *simulation) start() {
 		}
 	}
 	for _, c := range s.composites {
-		if c.Kind == kindProduct && c.object != nil && (c.Action != Unknown || c.stored == nil) {
+		if c.Kind == kindProduct && c.object != nil && !c.unknowns.opaque && (c.Action != Unknown || c.stored == nil) {
 			s.set(c.name, &encodable{fields: c.observed()})
 		}
 	}
@@ -311,12 +312,14 @@ func (s *simulation) asApplied(name fullName, mg, stored managedResource) *encod
 	maps.Copy(at, runtime.DeepCopyJSON(ensure(o, "spec", "forProvider")))
 	id := cmp.Or(meta.GetExternalName(mg), name.key.Name)
 	if name.kind == v1alpha1.SubscriptionPlanKind {
-		id = "new-" + string(mg.GetUID())
+		id = assumedPlanID(mg)
 	}
 	at["id"], status["deployed"], status["conditions"] = id, true, trueConditions("Ready", "Synced", string(v1alpha1.TypeApplied))
 	s.assumed[assumedID{name.kind, id}] = mg
 	return &encodable{fields: o}
 }
+
+func assumedPlanID(mg managedResource) string { return "new-" + string(mg.GetUID()) }
 
 func planOf(mg managedResource) []any {
 	s, _ := mg.(*v1alpha1.Subscription)

@@ -242,7 +242,7 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 	}
 	// The function only hands forProvider on. Any other field can decide which resources it composes.
 	if slices.ContainsFunc(open, isOutsideForProvider) || c.Action == Unknown {
-		c.Action, c.Notes = Unknown, append(unknown.notes, errOpaque.Error())
+		c.giveUp(errOpaque.Error())
 	}
 	return admitted
 }
@@ -328,7 +328,10 @@ func (p *preview) readNamespace(ctx context.Context, namespace string) (after, b
 		after = before.DeepCopy()
 	}
 	if doc := p.change.objects[name]; doc != nil {
-		if after.Object, _, err = deployed(after, doc.Object()); err != nil {
+		object, r := doc.Object(), resolver{pattern: placeholdersOf(doc)}
+		r.resolve("", fieldsAt(object, "metadata", "labels"), fieldsAt(after.Object, "metadata", "labels"))
+		p.unknownLabels[namespace] = r.open
+		if after.Object, _, err = deployed(after, object); err != nil {
 			return nil, nil, err
 		}
 	}

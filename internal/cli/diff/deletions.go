@@ -439,9 +439,14 @@ func (d *deletions) finish() {
 		}
 	}
 	for _, it := range d.pruned {
-		if len(d.users[it]) > 0 {
+		switch {
+		case len(d.users[it]) > 0 && d.mayLeave(it, holders):
+			// The resource is pruned whatever the value, so --fail-on delete must still fail.
+			it.Action = Delete
+			it.note("its deletion waits if a resource with an unknown value still uses it")
+		case len(d.users[it]) > 0:
 			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too")
-		} else if it.Action == Delete && creators[it.object(it.Kind, it.handle)] != nil {
+		case it.Action == Delete && creators[it.object(it.Kind, it.handle)] != nil:
 			it.note(creators[it.object(it.Kind, it.handle)].String() + " creates it again, and calls fail meanwhile")
 		}
 	}

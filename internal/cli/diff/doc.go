@@ -28,7 +28,8 @@ limitations under the License.
 //   - overlay.go is the cluster in memory, and snapshot.go the gateway with each response read once.
 //   - groups.go tells our objects from others.
 //   - placeholders.go finds the values that a deployment tool replaces, madeup.go stands in for them, and
-//     pending.go keeps them unknown.
+//     pending.go keeps them unknown. doubts.go withdraws the refusals that may rest on them: reach.go says
+//     which fields can cause one, and references.go in which other resources.
 //   - configs.go connects the controllers to their gateways, and sites.go has what is known of each.
 //   - preview.go calls the controllers of kinds.go until no further write succeeds, and outcome.go reads their plans.
 //   - vetoes.go gives the controllers the products, and leaks.go shows how a leak ends.

@@ -79,6 +79,9 @@ func atGateway(id string) string { return "the object " + id + " at the gateway"
 // readNames lists once the names that the gateway's objects of an item's kind have taken.
 func (p *preview) readNames(ctx context.Context, it *item) error {
 	names := claim{it.site, uniqueValue{kind: it.Kind}}
+	hold := func(name uniqueValue, id string) {
+		p.taken[claim{it.site, name}], p.holderIDs[claim{it.site, name}] = atGateway(id), id
+	}
 	switch kind := gateway.Kind(it.Kind); {
 	case p.listed[names]:
 	case kind.IsRouted():
@@ -87,14 +90,14 @@ func (p *preview) readNames(ctx context.Context, it *item) error {
 			return err
 		}
 		for _, a := range listed {
-			p.taken[claim{it.site, nameOfArtifact(a)}] = atGateway(a.Metadata.Name)
+			hold(nameOfArtifact(a), a.Metadata.Name)
 		}
 	case kind == gateway.KindSubscriptionPlan:
 		if err := it.site.readPlans(ctx, it.connection.Client); err != nil {
 			return err
 		}
 		for _, other := range it.site.plans {
-			p.taken[claim{it.site, uniqueValue{it.Kind, plan.Unique{Field: "planName", Value: other.PlanName}}}] = atGateway(other.ID)
+			hold(uniqueValue{it.Kind, plan.Unique{Field: "planName", Value: other.PlanName}}, other.ID)
 		}
 	}
 	p.listed[names] = true

@@ -244,7 +244,7 @@ func notePolicies(ctx context.Context, it *item, spec []byte) {
 				}
 			}
 		}
-		if !s.policies[wanted] {
+		if !s.policies[wanted] && !it.unknowns.isIn(wanted.name) && !it.unknowns.isIn(wanted.version) {
 			it.note(fmt.Sprintf("no object at the gateway uses the policy %s; check its name and version, since the gateway refuses a policy that it lacks",
 				strings.TrimSpace(strconv.Quote(wanted.name)+" "+wanted.version)))
 		}

@@ -17,9 +17,11 @@ limitations under the License.
 package diff
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"hash/crc32"
+	"maps"
 	"regexp"
 	"slices"
 	"strconv"
@@ -29,20 +31,29 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
-// madeUpValues maps each made-up value in a spec to the manifest's text with placeholders.
-type madeUpValues map[string]string
+// madeUpValues lead back from what the controllers were given to the manifest's texts with placeholders.
+type madeUpValues struct {
+	// texts are by made-up value, and leftOut by the path of a field that no made-up value fits.
+	texts, leftOut map[string]string
+}
+
+// partOfRoute are the fields in which the router would take the braces of a variable for a path parameter.
+var partOfRoute = regexp.MustCompile(`\.forProvider\.(context|version)$|\.(path|path\.value|pathPrefix)$`)
 
 // makeUpValues makes up values for the fields whose placeholders the API server or the provider would refuse. Otherwise
 // one variable would hide the rest of the spec, such as a removed token check. Open has the paths of all placeholders.
 func makeUpValues(ctx context.Context, kind *schema.Kind, object fields, pattern *regexp.Regexp, open []string) madeUpValues {
-	made, paved := madeUpValues{}, fieldpath.Pave(object)
+	if len(open) == 0 {
+		return madeUpValues{}
+	}
+	made, paved := madeUpValues{map[string]string{}, map[string]string{}}, fieldpath.Pave(object)
 	texts, untried := map[string]string{}, map[string][]any{}
 	tryNext := func(path string) {
 		if value := untried[path][0]; value != nil {
 			_ = paved.SetValue(path, value) // The path has just been read.
-			made[maskURL(fmt.Sprint(value))] = maskURL(texts[path])
 		} else {
 			_ = paved.DeleteField(path)
 		}
@@ -53,11 +64,14 @@ func makeUpValues(ctx context.Context, kind *schema.Kind, object fields, pattern
 		if err != nil || !strings.HasPrefix(path, "spec.") || strings.HasPrefix(path, "spec.providerConfigRef.") {
 			continue
 		}
-		if texts[path], untried[path] = text, candidatesFor(text, pattern); !strings.HasSuffix(path, "]") {
+		if texts[path], untried[path] = text, candidatesFor(text, schemeAt(paved, path), pattern); !strings.HasSuffix(path, "]") {
 			untried[path] = append(untried[path], nil) // The last resort is to leave the field out.
 		}
-		if strings.HasSuffix(path, ".url") {
+		switch {
+		case strings.HasSuffix(path, ".url"):
 			tryNext(path) // The API server admits a placeholder in a host, but the provider does not.
+		case partOfRoute.MatchString(path) && !isParam(path) && (text[0] == '/' || strings.HasSuffix(path, ".version")):
+			tryNext(path)
 		}
 	}
 	for again := len(untried) > 0; again; {
@@ -74,29 +88,116 @@ func makeUpValues(ctx context.Context, kind *schema.Kind, object fields, pattern
 			}
 		}
 	}
+	for path, text := range texts {
+		if value, err := paved.GetValue(path); err != nil {
+			made.leftOut[path] = maskURL(text)
+		} else if value != text {
+			made.texts[maskURL(fmt.Sprint(value))] = maskURL(text)
+			// A message may quote only a part of the value, such as a URL's host.
+			for _, placeholder := range pattern.FindAllString(text, -1) {
+				made.texts[madeUpWord+strconv.Itoa(numberOf(placeholder))] = maskURL(placeholder)
+			}
+		}
+	}
 	return made
+}
+
+const madeUpWord = "unknown-"
+
+// numberOf returns a valid port.
+func numberOf(placeholder string) int {
+	return 10000 + int(crc32.ChecksumIEEE([]byte(placeholder))%50000)
+}
+
+// schemeAt returns the scheme for a made-up URL. The URLs of one backend must all have the same.
+func schemeAt(object *fieldpath.Paved, path string) string {
+	if definition, _, ok := strings.Cut(path, ".upstreams["); ok {
+		if urls, _ := object.GetValue(definition); strings.Contains(compact(urls), `"http://`) {
+			return "http://"
+		}
+	}
+	return "https://"
 }
 
 // candidatesFor returns values of the shapes that fields have: a name, a URL, a path, a version and a number. Equal
 // placeholders get equal values, so that two APIs still share a route only if their texts do.
-func candidatesFor(text string, pattern *regexp.Regexp) []any {
-	// Each number is a valid port.
-	numberOf := func(placeholder string) int { return 10000 + int(crc32.ChecksumIEEE([]byte(placeholder))%50000) }
+func candidatesFor(text, scheme string, pattern *regexp.Regexp) []any {
 	with := func(prefix string) string {
 		return pattern.ReplaceAllStringFunc(text, func(placeholder string) string { return prefix + strconv.Itoa(numberOf(placeholder)) })
 	}
-	name := strings.ReplaceAll(with("unknown-"), ":unknown-", ":")
-	if scheme, rest, ok := strings.Cut(name, "://"); ok && strings.Contains(scheme, "unknown-") {
-		name = "https://" + rest
+	name := strings.ReplaceAll(with(madeUpWord), ":"+madeUpWord, ":")
+	if given, rest, ok := strings.Cut(name, "://"); ok && strings.Contains(given, madeUpWord) {
+		name = scheme + given + "." + rest // With the true host, the scheme could contradict that of another API.
 	}
-	return []any{name, "https://" + name, "/" + name, with(""), with("v"), with("v") + ".0", numberOf(text)}
+	return []any{name, scheme + name, "/" + name, with(""), with("v"), with("v") + ".0", with("") + ".0", numberOf(text)}
 }
 
-// restore puts the manifest's texts back into changes.
-func (s madeUpValues) restore(changes []Change) {
+// isIn reports whether a value of a spec has a placeholder, or stands in for one.
+func (u unknowns) isIn(value string) bool {
+	return u.madeUp.texts[value] != "" || len(u.paths) > 0 && convert.HasUnknownValue(value)
+}
+
+// showLeftOut keeps a field that was left out from looking as if the manifest removed it.
+func (m madeUpValues) showLeftOut(changes []Change) {
 	for i, c := range changes {
-		if text, ok := s[fmt.Sprint(c.To)]; ok {
+		if text, ok := m.leftOut[c.Path]; ok {
 			changes[i].To = text
 		}
 	}
+}
+
+// withoutMadeUpValues puts the manifests' texts back. Any result can quote the value of another resource.
+func (p *preview) withoutMadeUpValues(results []Result) []Result {
+	texts := map[string]string{}
+	for _, it := range p.items {
+		maps.Copy(texts, it.unknowns.madeUp.texts)
+	}
+	if len(texts) == 0 {
+		return results
+	}
+	var pairs []string
+	// In reverse order, a value comes before those that it starts with.
+	for _, value := range slices.Backward(slices.Sorted(maps.Keys(texts))) {
+		// Within a text, mere digits may be a part of a real ID.
+		if _, err := strconv.Atoi(value); err != nil {
+			pairs = append(pairs, value, texts[value])
+		}
+	}
+	r := restorer{texts, strings.NewReplacer(pairs...)}
+	for _, result := range results {
+		for i, note := range result.Notes {
+			result.Notes[i] = r.within.Replace(note)
+		}
+		for i, c := range result.Changes {
+			result.Changes[i].To = r.restore(c.To)
+			r.restore(c.Added)
+		}
+	}
+	return results
+}
+
+type restorer struct {
+	whole  map[string]string
+	within *strings.Replacer
+}
+
+// restore changes maps and lists in place.
+func (r restorer) restore(value any) any {
+	switch v := value.(type) {
+	case fields:
+		for key, item := range v {
+			v[key] = r.restore(item)
+		}
+	case []any:
+		for i, item := range v {
+			v[i] = r.restore(item)
+		}
+	case string:
+		return cmp.Or(r.whole[v], r.within.Replace(v))
+	default:
+		if text, ok := r.whole[compact(v)]; ok {
+			return text
+		}
+	}
+	return value
 }

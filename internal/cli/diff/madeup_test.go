@@ -37,6 +37,7 @@ func TestVariableHidesOnlyItsField(t *testing.T) {
 
 	for name, edit := range map[string][2]string{
 		"Host":    {backend, `"http://${HOST}:8080"`},
+		"Nested":  {backend, `"http://${HOST:=${FALLBACK:=${LAST}}}:8080"`},
 		"Port":    {backend, `"http://maps:${PORT:=80}"`},
 		"URL":     {backend, `"${BACKEND}/v2"`},
 		"Scheme":  {backend, `"${SCHEME}://maps"`},

@@ -74,7 +74,7 @@ func (m manifest) isNamespace() bool { return groupOf(m.doc) == "v1" && m.kind =
 // firstResource returns the first managed resource or product that shows its provider config.
 func firstResource(all []manifest) *manifest {
 	for i, m := range all {
-		if (m.isResource() || m.kind == kindProduct) && !hasPlaceholder(placeholdersOf(m.doc), m.key.Namespace+m.doc.Text("spec", "providerConfigRef", "name")) {
+		if (m.isResource() || m.kind == kindProduct) && !hasPlaceholder(placeholdersOf(m.doc), m.key.Namespace+m.doc.Text("spec", "providerConfigRef", "kind")+m.doc.Text("spec", "providerConfigRef", "name")) {
 			return &all[i]
 		}
 	}
@@ -244,7 +244,7 @@ func (p *preview) applyResource(ctx context.Context, m manifest) {
 		return
 	}
 	if unknown.opaque || slices.Contains(open, "spec.providerConfigRef.name") {
-		unknown.opaque, p.opaque[m.key.Namespace] = true, true
+		unknown.opaque = true
 		p.add(m.objectName, p.controllers[p.indexOf(m.kind)].New(), nil).unknowns = unknown
 		return
 	}

@@ -19,6 +19,7 @@ package diff
 import (
 	"context"
 	"encoding/json"
+	"fmt"
 
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -86,8 +87,24 @@ func ensure(object fields, path ...string) fields {
 	return object
 }
 
+// eachText visits the texts in a JSON value, with their paths.
+func eachText(path string, value any, visit func(path, text string)) {
+	switch v := value.(type) {
+	case fields:
+		for key, item := range v {
+			eachText(path+"."+key, item, visit)
+		}
+	case []any:
+		for i, item := range v {
+			eachText(fmt.Sprintf("%s[%d]", path, i), item, visit)
+		}
+	case string:
+		visit(path, v)
+	}
+}
+
 // fieldsOf returns a managed resource as JSON.
-func fieldsOf(mg managedResource) (object fields) {
+func fieldsOf(mg client.Object) (object fields) {
 	_ = json.Unmarshal([]byte(compact(mg)), &object) // A resource is an object.
 	return object
 }

@@ -19,10 +19,8 @@ package diff
 import (
 	"maps"
 	"net/url"
-	"regexp"
 	"slices"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
@@ -33,7 +31,7 @@ const openToEverybody = "OPEN TO EVERYBODY: "
 // noteBypasses reports the protected paths that are in fact open. Before is nil for a create.
 func (it *item) noteBypasses(before, after gateway.AnySpec) {
 	bypassed := routing.Within(after).Bypassed()
-	if len(bypassed) == 0 {
+	if len(bypassed) == 0 || it.unknowns.has(nameOfPolicy.MatchString) {
 		return
 	}
 	keyOf := func(spec gateway.AnySpec, d routing.Detour) (key gateway.Route) {
@@ -48,7 +46,7 @@ func (it *item) noteBypasses(before, after gateway.AnySpec) {
 	}
 	var open, forwarded []string
 	for _, d := range bypassed {
-		isPlaceholder := it.hasUnknown("path") && convert.HasUnknownValue(d.Path)
+		isPlaceholder := it.unknowns.isIn(d.Path)
 		switch name := routing.NameOf(d.ServedOperation); {
 		case !d.AlwaysCounts() && (known[keyOf(after, d)] || isPlaceholder):
 		case d.LetsAnybodyIn():
@@ -72,11 +70,9 @@ func (it *item) noteOperations(text string, operations []string) {
 	}
 }
 
-var fieldOfRoute = regexp.MustCompile(`^spec\.forProvider\.(context|version|vhost)|\.(path|pathPrefix|method)$|\.match\.`)
-
 // hasUnknownRoutes reports whether a placeholder may make an artifact look as if it moved.
 func (it *item) hasUnknownRoutes() bool {
-	return slices.ContainsFunc(it.unknowns.paths, fieldOfRoute.MatchString)
+	return it.unknowns.has(func(path string) bool { return !isParam(path) && fieldOfRoute.MatchString(path) })
 }
 
 // noteHandovers reports the checked calls that pass from one artifact to another. Each note names only its own
@@ -88,7 +84,7 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	}
 	after, hasUnknownSuccessor := maps.Clone(g.Specs), false
 	for _, it := range p.items {
-		if id, ok := it.servedAs(); ok && it.site == s && it.hasUnknownRoutes() {
+		if id, ok := it.servedAs(); ok && it.site == s && (it.hasUnknownRoutes() || it.unknowns.has(nameOfPolicy.MatchString)) {
 			after[id] = s.specsBefore[id]
 			hasUnknownSuccessor = hasUnknownSuccessor || after[id] == nil
 		}

@@ -129,10 +129,12 @@ func (p *preview) addPart(c *composite, part *part) {
 		r.Action = Conflict
 		r.note("the name belongs to " + part.taken + "; rename one of the two")
 		p.others = append(p.others, r)
+	case part.desired != nil && len(part.problems) > 0 && c.unknowns.has(affectsGateway):
+		r.Action = Unknown
+		r.note(dependsOnUnknown(c.String()))
+		p.others = append(p.others, r)
 	case part.desired != nil && len(part.problems) > 0:
-		if r.Action = Refused; c.unknowns.open {
-			r.Action = Unknown
-		}
+		r.Action = Refused
 		r.note("it would not be admitted: " + strings.Join(part.problems, "; "))
 		p.others = append(p.others, r)
 	case part.mg == nil && part.stored != nil:
@@ -141,8 +143,8 @@ func (p *preview) addPart(c *composite, part *part) {
 	case part.mg != nil && (!c.indirect || part.isEdited()):
 		p.overlay.put(part.mg)
 		it := p.add(part.name.objectName, part.mg, part.stored)
-		if it.ComposedBy = r.ComposedBy; c.unknowns.open && part.isEdited() {
-			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, open: true, madeUp: c.unknowns.madeUp, paths: c.unknowns.paths}
+		if it.ComposedBy = r.ComposedBy; c.unknowns.has(affectsGateway) && part.isEdited() {
+			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, paths: c.unknowns.paths, madeUp: madeUpValues{texts: c.unknowns.madeUp.texts}}
 		}
 	}
 }

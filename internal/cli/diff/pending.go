@@ -52,11 +52,15 @@ type unknowns struct {
 	notes []string
 	// standIn is true if the controller was given a made-up credential.
 	standIn bool
-	// open is true if the spec still has placeholders, and opaque if it cannot be admitted with them.
-	open, opaque bool
-	madeUp       madeUpValues
-	// paths are those of the placeholders.
+	// opaque is true if the placeholders keep the whole resource from being compared.
+	opaque bool
+	// asInBase is true if the change leaves the manifest as it is.
+	asInBase bool
+	// paths are those of the placeholders that have no value in the cluster.
 	paths []string
+	// names are the resource's names with their placeholders.
+	names  []string
+	madeUp madeUpValues
 }
 
 // applySource records a Secret or ConfigMap that a controller makes of another object. The target of a
@@ -67,28 +71,28 @@ func (p *preview) applySource(ctx context.Context, m manifest) {
 	stored.SetKind(m.doc.Text("kind"))
 	name := client.ObjectKey{Namespace: m.key.Namespace, Name: m.doc.Text("metadata", "name")}
 	// cert-manager renews a Secret whatever the files say, so its present value is the best guess.
-	same := m.asInBase || groupOf(m.doc) == certManagerGroup || p.cluster.Reader != nil && p.cluster.Reader.Get(ctx, name, stored) == nil && isPartOf(object["spec"], stored.Object["spec"])
+	same := m.asInBase || groupOf(m.doc) == certManagerGroup || p.cluster.Reader != nil && p.cluster.Reader.Get(ctx, name, stored) == nil && isPartOf(object["spec"], stored.Object["spec"], reflect.DeepEqual)
 	p.addPending(m.objectName, pendingKeys{keys: keysMadeBy(m.doc), why: "comes from " + stored.GetKind() + " " + name.Name, same: same})
 }
 
-// isPartOf reports whether a stored value is a manifest's with defaults added.
-func isPartOf(given, stored any) bool {
+// isPartOf reports whether a stored value is a manifest's with defaults added. Equal compares scalars.
+func isPartOf(given, stored any, equal func(given, stored any) bool) bool {
 	switch v := given.(type) {
 	case nil:
 		return true
 	case fields:
 		was, _ := stored.(fields)
 		for key, item := range v {
-			if !isPartOf(item, was[key]) {
+			if !isPartOf(item, was[key], equal) {
 				return false
 			}
 		}
 		return true
 	case []any:
 		was, _ := stored.([]any)
-		return slices.EqualFunc(v, was, isPartOf)
+		return slices.EqualFunc(v, was, func(a, b any) bool { return isPartOf(a, b, equal) })
 	}
-	return reflect.DeepEqual(given, stored)
+	return equal(given, stored)
 }
 
 func (p *preview) addPending(name objectName, keys pendingKeys) {
@@ -210,20 +214,11 @@ func resolveFields(ctx context.Context, kind *schema.Kind, m manifest, object fi
 		}
 		if affectsGateway(path) {
 			u.notes = append(u.notes, path+" "+notReplaced+", so its value is unknown")
-			u.open = u.open || slices.Contains(r.open, path)
 		}
 	}
+	u.names, u.asInBase = namesOf(object), m.asInBase
 	u.paths, u.madeUp = r.open, makeUpValues(ctx, kind, object, r.pattern, r.open)
 	return u, r.open
-}
-
-// affectsGateway is false for labels and other tools' annotations.
-func affectsGateway(path string) bool {
-	return strings.HasPrefix(path, "spec.") || strings.HasPrefix(path, "metadata.name") || strings.Contains(path, "crossplane.io/")
-}
-
-func isOutsideForProvider(path string) bool {
-	return affectsGateway(path) && !strings.Contains(path, ".forProvider.")
 }
 
 // isAboutAny reports whether a problem is at one of the paths, or in a rule above one.
@@ -234,27 +229,22 @@ func isAboutAny(problem schema.Problem, paths []string) bool {
 
 var errOpaque = errors.New("to compare it, replace the values first and pipe the result to -f -")
 
-// admitUnknowns withdraws the part of a prediction that rests on a value that the files do not show.
-func (p *preview) admitUnknowns(it *item) {
+// admitUnknowns notes the values that the files do not show, and takes back what a made-up credential has caused.
+// A refusal waits for withdrawUnproven, because a later write may end it.
+func (it *item) admitUnknowns() {
 	u := it.unknowns
-	refused := it.Action == Refused || it.Action == Conflict
-	if (refused || it.partlyRefused) && p.refersToOpaque(it) {
-		it.note("it may refer to a resource that cannot be compared")
-		if it.Reason, it.partlyRefused = "", false; refused {
-			it.Action = Unknown
-		}
-	}
 	if len(u.notes) == 0 {
 		return
 	}
-	if u.madeUp.restore(it.Changes); u.standIn {
+	if u.madeUp.showLeftOut(it.Changes); u.standIn {
 		it.Changes = slices.DeleteFunc(it.Changes, func(c Change) bool { return c.secret })
 	}
 	_, isCertificate := it.mg.(*v1alpha1.Certificate)
 	aboutStandIn := u.standIn && (isCertificate || it.Reason == string(v1alpha1.ReasonLegacyGateway) || it.Action == Update || it.Action == Replace) && len(it.Changes) == 0
-	// A placeholder equals no name or route at the gateway. It can cause a conflict only by keeping an import from matching.
-	isTaken := it.Action == Conflict && it.hasNameOrRoute() && it.Reason != string(v1alpha1.ReasonAdoptionRefused) && !slices.ContainsFunc(u.paths, isOutsideForProvider)
-	if it.Action == Unchanged || aboutStandIn || u.opaque || u.open && refused && !isTaken {
+	if it.Action == Unchanged && u.has(affectsGateway) && !isPaused(it.mg) {
+		it.Notes = nil // They say how the gateway differs from a spec with placeholders.
+	}
+	if it.Action == Unchanged || aboutStandIn || u.opaque {
 		if aboutStandIn {
 			it.Notes, it.unique, it.frees, it.result = nil, nil, nil, nil
 		}
@@ -264,13 +254,4 @@ func (p *preview) admitUnknowns(it *item) {
 		it.note("if the change removes a CA or gives it a new key, calls that depend on that CA fail")
 	}
 	it.Notes = slices.Concat(u.notes, it.Notes)
-}
-
-func (p *preview) refersToOpaque(it *item) bool {
-	if it.Reason == string(v1alpha1.ReasonCertificatePending) {
-		return slices.ContainsFunc(p.items, func(other *item) bool {
-			return other.Kind == v1alpha1.CertificateKind && other.Namespace == it.Namespace && other.Action == Unknown
-		})
-	}
-	return p.opaque[it.Namespace] && (strings.HasSuffix(it.Reason, "Missing") || it.Reason == string(v1alpha1.ReasonPlanPending))
 }

@@ -20,23 +20,26 @@ import (
 	"encoding/base64"
 	"fmt"
 	"maps"
+	"reflect"
 	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
 )
 
 // What deployment tools replace before an object reaches the cluster.
 const (
-	sopsValue    = `ENC\[AES256_GCM,[^\]]*\]`
-	fluxVariable = `\$?\$\{[A-Za-z_][^}]*\}`
-	vaultPath    = `<path:[^<>#]+#[^<>]+>`
+	sopsValue = `ENC\[AES256_GCM,[^\]]*\]`
+	vaultPath = `<path:[^<>#]+#[^<>]+>`
 	// vaultKey is replaced only in an object whose annotation names a path.
 	vaultKey = `<[^<>\n]+>`
 )
 
 var (
+	fluxVariable = `\$?` + convert.FluxVariable
+
 	withoutFlux  = regexp.MustCompile(sopsValue + "|" + vaultPath)
 	withFlux     = regexp.MustCompile(sopsValue + "|" + vaultPath + "|" + fluxVariable)
 	withVaultKey = regexp.MustCompile(sopsValue + "|" + vaultKey + "|" + fluxVariable)
@@ -75,17 +78,13 @@ func (r *resolver) resolve(path string, value, stored any) any {
 		}
 	case []any:
 		was, _ := stored.([]any)
-		for i, item := range v {
-			var before any
-			if i < len(was) {
-				before = was[i]
-			}
-			v[i] = r.resolve(fmt.Sprintf("%s[%d]", path, i), item, before)
+		for i, before := range r.counterparts(v, was) {
+			v[i] = r.resolve(fmt.Sprintf("%s[%d]", path, i), v[i], before)
 		}
 	case string:
 		switch {
 		case !hasPlaceholder(r.pattern, v), stored == v: // The same text in the cluster was no placeholder.
-		case r.fits(v, stored):
+		case fits(r.pattern, v, stored):
 			r.kept = append(r.kept, path)
 			return stored
 		default:
@@ -95,9 +94,47 @@ func (r *resolver) resolve(path string, value, stored any) any {
 	return value
 }
 
+// counterparts returns the stored item for each item of a list, or nil. If it went by position alone, an inserted
+// item would give a placeholder the value of its neighbour.
+func (r *resolver) counterparts(list, stored []any) []any {
+	found, free := make([]any, len(list)), slices.Clone(stored)
+	if len(stored) == 0 || !hasPlaceholder(r.pattern, compact(list)) {
+		return found
+	}
+	mayEqual := func(given, was any) bool {
+		if text, ok := given.(string); ok && hasPlaceholder(r.pattern, text) {
+			return fits(r.pattern, text, was)
+		}
+		return given == was
+	}
+	take := func(i, j int, equal func(given, was any) bool) {
+		if found[i] == nil && j < len(free) && free[j] != nil && isPartOf(list[i], free[j], equal) {
+			found[i], free[j] = free[j], nil
+		}
+	}
+	// The items without placeholders choose first, and each item prefers its own position.
+	for _, equal := range []func(given, was any) bool{reflect.DeepEqual, mayEqual} {
+		for i := range list {
+			take(i, i, equal)
+		}
+		for i := range list {
+			for j := range free {
+				take(i, j, equal)
+			}
+		}
+	}
+	// An edited item matches none, so it gets the one at its position.
+	for i := range min(len(list), len(free)) {
+		if found[i] == nil {
+			found[i] = free[i]
+		}
+	}
+	return found
+}
+
 // fits reports whether a stored value can have come from a text with placeholders.
-func (r *resolver) fits(text string, stored any) bool {
-	literals := r.pattern.Split(text, -1)
+func fits(placeholders *regexp.Regexp, text string, stored any) bool {
+	literals := placeholders.Split(text, -1)
 	for i, literal := range literals {
 		literals[i] = regexp.QuoteMeta(literal)
 	}

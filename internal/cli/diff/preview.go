@@ -71,8 +71,8 @@ type preview struct {
 	// pending has the values that the files do not show, and standIns those that were made up.
 	pending  map[objectName][]pendingKeys
 	standIns map[valueRef]bool
-	// opaque has the namespaces with a resource that placeholders keep from being compared.
-	opaque map[string]bool
+	// unknownLabels has the labels of each namespace whose values the files do not show.
+	unknownLabels map[string][]string
 
 	controllers    []controller.Preview
 	options        scheduling.Options
@@ -106,6 +106,10 @@ type item struct {
 	indirect bool
 	cause    string
 	unknowns unknowns
+	// withdrawn is true if a refusal was taken back, because it may rest on an unknown value.
+	withdrawn bool
+	// rivals are the objects at the gateway that have a name or a route which the item wants.
+	rivals []reference
 	// sameManifest is true if the manifest is known to be the one that was deployed.
 	sameManifest bool
 
@@ -124,10 +128,10 @@ type item struct {
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
 	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName]()}
-	p.claims = claims{taken: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]convert.APIKeyRecord{}}
+	p.claims = claims{taken: map[claim]string{}, holderIDs: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]convert.APIKeyRecord{}}
 	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
-	p.pending, p.standIns, p.opaque = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string]bool{}
+	p.pending, p.standIns, p.unknownLabels = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string][]string{}
 	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]toolscache.Indexer{}}
 	p.controllers = controllers(p.overlay)
 	p.options = scheduling.Options{Clock: clock.RealClock{}, Metrics: metrics.New(env.Version)}
@@ -176,6 +180,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		again = deletions.proceed(ctx) || again
 	}
 	p.reportSharedRoutes(ctx)
+	p.withdrawUnproven()
 	p.noteClosedPlans(ctx)
 	deletions.finish()
 	p.warnOfGuesses()
@@ -198,7 +203,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 			results = append(results, it.Result)
 		}
 	}
-	return p.withComposites(append(results, p.others...)), ctx.Err()
+	return p.withoutMadeUpValues(p.withComposites(append(results, p.others...))), ctx.Err()
 }
 
 // compareStages compares the items that have no write yet. It reports whether an item has got its write
@@ -225,10 +230,10 @@ func (p *preview) compare(ctx context.Context, items []*item, step func()) {
 		if err := p.observe(ctx, it); err != nil {
 			p.explain(it, err)
 		}
-		p.admitUnknowns(it)
+		it.admitUnknowns()
 		if it.Action == Conflict && before.Action == Conflict && it.plan.Result == nil {
 			// The controller has found the winner's object. Only the earlier message names the winner's resource.
-			it.Notes = before.Notes
+			it.Notes, it.rivals = before.Notes, before.rivals
 		}
 		step()
 	}
@@ -262,7 +267,7 @@ var errBeingDeleted = errors.New("the resource is being deleted; compare again w
 // observe records in an item what its controller would do, in place of any earlier prediction.
 func (p *preview) observe(ctx context.Context, it *item) error {
 	it.Result = Result{Kind: it.Kind, Namespace: it.Namespace, Name: it.Name, ComposedBy: it.ComposedBy}
-	it.plan, it.handle, it.unique, it.frees, it.result = plan.Plan{}, "", nil, nil, nil
+	it.plan, it.handle, it.unique, it.frees, it.result, it.rivals = plan.Plan{}, "", nil, nil, nil, nil
 	if it.unknowns.opaque {
 		return errOpaque
 	}

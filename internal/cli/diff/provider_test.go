@@ -78,7 +78,12 @@ type world struct {
 
 func newWorld(t *testing.T, generation emulator.Generation) *world {
 	t.Helper()
-	p := scenario.NewProvider(t, scenario.Options{Gateway: emulator.Options{Generation: generation}},
+	return newWorldWith(t, emulator.Options{Generation: generation})
+}
+
+func newWorldWith(t *testing.T, o emulator.Options) *world {
+	t.Helper()
+	p := scenario.NewProvider(t, scenario.Options{Gateway: o},
 		scenario.ControllerOf(certificate.Kind), scenario.ControllerOf(managedsecret.Kind), scenario.ControllerOf(subscriptionplan.Kind),
 		scenario.ControllerOf(restapi.Kind), scenario.ControllerOf(watchingSubscriptionKind), scenario.ControllerOf(mcp.Kind),
 		scenario.ControllerOf(llmprovidertemplate.Kind), scenario.ControllerOf(llmprovider.Kind), scenario.ControllerOf(apikey.Kind),
@@ -88,7 +93,7 @@ func newWorld(t *testing.T, generation emulator.Generation) *world {
 		// A Subscription waits for the router in real time.
 		c.Spec.Gateway = &configs.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: 100 * time.Millisecond}}
 	})
-	return &world{Provider: p, t: t, generation: generation, resources: map[string][]string{}, added: map[string]int{}}
+	return &world{Provider: p, t: t, generation: o.Generation, resources: map[string][]string{}, added: map[string]int{}}
 }
 
 // subscriptionKind does not wait for a poll before it looks for a missing API again. It goes by the real

@@ -158,12 +158,19 @@ func (j routeJudge) refuse(counts func(*site, routing.Conflict) bool) (refused b
 			id := routing.IDOf(it.routes().After)
 			found := after.conflicts(id, routing.Added(it.routes().After, it.routes().Before))
 			if found = slices.DeleteFunc(found, func(c routing.Conflict) bool { return !counts(s, c) }); len(found) > 0 {
+				it.addRivals(found)
 				j.explain(it, routeProblem(it.routes().After, found))
 				after.artifacts[id], refused = s.routes[id], true
 			}
 		}
 	}
 	return refused
+}
+
+func (it *item) addRivals(found []routing.Conflict) {
+	for _, c := range found {
+		it.rivals = append(it.rivals, reference{kind: string(c.With.Kind), name: c.With.Metadata.Name})
+	}
 }
 
 func routeProblem(desired gateway.Routed, found []routing.Conflict) *rules.Problem {
@@ -186,6 +193,7 @@ func (p *preview) reportSharedRoutes(ctx context.Context) {
 		for _, it := range items {
 			if found := after.blocking(it); len(found) > 0 && !after.isSwap(it, items) {
 				if problem := routeProblem(it.plan.Result.Artifact.After, found); string(problem.Reason) != it.Reason {
+					it.addRivals(found)
 					p.explain(it, problem)
 				}
 			}
@@ -196,6 +204,7 @@ func (p *preview) reportSharedRoutes(ctx context.Context) {
 				if it.Action == Update {
 					it.note(problem.Message) // An existing overlap blocks no edit.
 				} else {
+					it.addRivals(found)
 					p.explain(it, problem)
 				}
 			}

@@ -43,6 +43,8 @@ type claim struct {
 type claims struct {
 	// taken says who has each value, for a message.
 	taken map[claim]string
+	// holderIDs has the ID of the object that has each name before any write.
+	holderIDs map[claim]string
 	// listed has a claim without a value for each set of values that was read into taken.
 	listed map[claim]bool
 	// mayHave says whose Secret has a credential that is not known to be at the gateway.
@@ -115,6 +117,9 @@ func (p *preview) refuseTaken(stage []*item) (after map[claim]string, refused bo
 	}
 	for _, it := range waiting {
 		u, holder := obstacle(it)
+		if id := p.holderIDs[claim{it.site, u}]; holder == atGateway(id) {
+			it.rivals = []reference{{kind: it.Kind, name: id}}
+		}
 		p.explain(it, takenProblem(it, u, holder))
 	}
 	return after, len(waiting) > 0

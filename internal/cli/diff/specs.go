@@ -54,9 +54,9 @@ func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 			OtherVersion: noAgents == nil || at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
 		}
 		p.noteHandovers(v.site, items, g)
-		notes := g.Notes()
+		notes := p.provenNotes(v.site, g)
 		for _, it := range items {
-			if id, _ := it.servedAs(); g.Specs[id] != nil && !it.Pruned {
+			if id, _ := it.servedAs(); g.Specs[id] != nil && !it.Pruned && (!it.withdrawn || it.writes()) {
 				it.noteBypasses(v.site.specsBefore[id], g.Specs[id])
 				it.noteSpec(g.Specs[id], slices.DeleteFunc(slices.Clone(notes[id]), func(n specnote.Note) bool { return p.restsOnUnknown(it, n) }))
 			}
@@ -64,15 +64,34 @@ func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 	}
 }
 
+// provenNotes returns a gateway's notes without those that an unknown policy, path or choice may cause, in its
+// own artifact or in another.
+func (p *preview) provenNotes(s *site, g specnote.Gateway) specnote.ByArtifact {
+	all, known := g.Notes(), g
+	known.Specs = maps.Clone(g.Specs)
+	for _, it := range p.items {
+		if id, ok := it.servedAs(); ok && it.site == s && it.unknowns.has(reachesNotes) {
+			delete(known.Specs, id)
+		}
+	}
+	if len(known.Specs) == len(g.Specs) {
+		return all
+	}
+	proven := known.Notes()
+	for id := range all {
+		// A note on a URL reads nothing else.
+		all[id] = slices.DeleteFunc(all[id], func(n specnote.Note) bool {
+			return !strings.Contains(n.Field, ".url") && !slices.Contains(proven[id], n)
+		})
+	}
+	return all
+}
+
 // restsOnUnknown reports whether a note may be about a field that makeUpValues has left out.
 func (p *preview) restsOnUnknown(it *item, n specnote.Note) bool {
 	return n.Lacks != "" && slices.ContainsFunc(p.items, func(cause *item) bool {
-		return (cause == it || n.Circumstantial) && cause.hasUnknown(n.Lacks)
+		return (cause == it || n.Circumstantial) && cause.unknowns.hasField(n.Lacks)
 	})
-}
-
-func (it *item) hasUnknown(field string) bool {
-	return slices.ContainsFunc(it.unknowns.paths, func(path string) bool { return strings.Contains(path, "."+field) })
 }
 
 // servedAs returns the artifact that an item writes or leaves as it is. A refused spec has none.
@@ -127,7 +146,7 @@ func (it *item) noteSpec(spec gateway.AnySpec, notes []specnote.Note) {
 
 func (it *item) noteTemplate() {
 	t, ok := it.mg.(*v1alpha1.LlmProviderTemplate)
-	if !ok || it.Pruned || isPaused(t) {
+	if !ok || it.Pruned || isPaused(t) || it.unknowns.hasField("resourceMappings") {
 		return
 	}
 	// The controller has reported any error.

@@ -34,6 +34,7 @@ import (
 const (
 	typeAccepted          = "Accepted"
 	reasonApprovalPending = "ApprovalPending"
+	reasonProductMissing  = "ProductMissing"
 )
 
 // withComposites puts the results of the products and accesses before those of the other resources.

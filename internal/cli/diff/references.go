@@ -1,0 +1,115 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// A reference is an object that a resource needs. It has no namespace if it names an object at the gateway,
+// and no name if it is a selector.
+type reference struct{ kind, namespace, name string }
+
+// referringFields has the fields that name or select each kind. The kind "" is that of a key's parent.
+var referringFields = map[string]*regexp.Regexp{
+	"":                               regexp.MustCompile(`\.parent\.id`),
+	v1alpha1.RestApiKind:             regexp.MustCompile(`\.apiId`),
+	v1alpha1.SubscriptionPlanKind:    regexp.MustCompile(`\.subscriptionPlan`),
+	v1alpha1.LlmProviderTemplateKind: regexp.MustCompile(`\.forProvider\.template`),
+	v1alpha1.LlmProviderKind:         regexp.MustCompile(`\.(provider\.id|additionalProviders\[\d+\]\.id|providerRef)`),
+	v1alpha1.ApiKeyKind:              regexp.MustCompile(`\.apiKeyRef\.`),
+	v1alpha1.ManagedSecretKind:       regexp.MustCompile(`[mM]anagedSecretRef\.`),
+	v1alpha1.CertificateKind:         regexp.MustCompile(`\.tls\.|\.ca$`),
+}
+
+// referencesIn returns the managed resources that the spec of a resource or a product needs.
+func referencesIn(spec fields, namespace string) (all []reference) {
+	eachText("spec", spec, func(path, text string) {
+		for kind, field := range referringFields {
+			if !field.MatchString(path) {
+				continue
+			}
+			ref := reference{cmp.Or(kind, textAt(spec, "forProvider", "parent", "kind")), namespace, text}
+			if strings.Contains(path, "Selector.") {
+				ref.name = ""
+			} else if !strings.HasSuffix(path, ".name") {
+				ref.namespace = ""
+			}
+			all = append(all, ref)
+		}
+	})
+	handles, _, _ := convert.SecretsOf(gateway.Document{Spec: []byte(compact(spec))})
+	for _, handle := range handles {
+		all = append(all, reference{kind: v1alpha1.ManagedSecretKind, name: handle})
+	}
+	return all
+}
+
+// A target is an object that references can lead to. Its namespace and names may have placeholders.
+type target struct {
+	// kind is empty for the parts of a product, which are of several kinds.
+	kind, namespace string
+	// names is empty if only a selector's choice of the object is unknown.
+	names []string
+	// label names the object in a note.
+	label string
+}
+
+func (t target) mayBe(ref reference) bool {
+	return (t.kind == ref.kind || t.kind == "" && referringFields[ref.kind] != nil) &&
+		(ref.namespace == "" || mayBecome(t.namespace, ref.namespace)) &&
+		(ref.name == "" || slices.ContainsFunc(t.names, func(name string) bool { return mayBecome(name, ref.name) }))
+}
+
+func mayBecome(text, value string) bool {
+	return text == value || hasPlaceholder(withVaultKey, text) && fits(withVaultKey, text, value)
+}
+
+// namesOf returns the names and IDs by which others can refer to a resource.
+func namesOf(object fields) []string {
+	return []string{
+		textAt(object, "metadata", "name"), textAt(object, "metadata", "annotations", meta.AnnotationKeyExternalName),
+		textAt(object, "spec", "forProvider", "planName"), textAt(object, "status", "atProvider", "id"),
+	}
+}
+
+func (p *preview) targetOf(it *item) target {
+	names := slices.Concat(it.unknowns.names, namesOf(fieldsOf(it.mg)), namesOf(fieldsOf(p.storedResource(it.name()))), []string{assumedPlanID(it.mg)})
+	if it.result != nil {
+		names = append(names, namesOf(fieldsOf(it.result.Resource))...)
+	}
+	return target{it.Kind, it.Namespace, names, it.String()}
+}
+
+// firstTarget returns the label of the first target that a reference may lead to, or "".
+func firstTarget(targets []target, refs []reference) string {
+	for _, t := range targets {
+		if slices.ContainsFunc(refs, t.mayBe) {
+			return t.label
+		}
+	}
+	return ""
+}
