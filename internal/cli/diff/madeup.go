@@ -46,7 +46,8 @@ var partOfRoute = regexp.MustCompile(`\.forProvider\.(context|version)$|\.(path|
 // makeUpValues makes up values for the fields whose placeholders the API server or the provider would refuse. Otherwise
 // one variable would hide the rest of the spec, such as a removed token check. Open has the paths of all placeholders.
 func makeUpValues(ctx context.Context, kind *schema.Kind, object fields, pattern *regexp.Regexp, open []string) madeUpValues {
-	if len(open) == 0 {
+	// A misspelt kind has no schema, which the caller reports.
+	if len(open) == 0 || kind == nil {
 		return madeUpValues{}
 	}
 	made, paved := madeUpValues{map[string]string{}, map[string]string{}}, fieldpath.Pave(object)

@@ -73,3 +73,13 @@ func TestVariableHidesOnlyItsField(t *testing.T) {
 	// No tool replaces this text.
 	w.wantOutput(strings.Replace(api, backend, `"http://$HOST:8080"`, 1), "has a placeholder in its host")
 }
+
+func TestVariableInMisspeltKind(t *testing.T) {
+	w := newWorld(t, emulator.InPlace)
+	for _, kind := range []string{"RestAPI", `"${KIND}"`} {
+		got := w.outputOf(resourceYAML(kind, "a", "", apiSpec("a", `, vhosts: {main: "${HOST}"}`)))
+		if got.Code != 2 || !strings.Contains(got.Stderr, "is not a kind of") {
+			t.Errorf("got %+v", got.Result)
+		}
+	}
+}

@@ -223,7 +223,7 @@ func resolveFields(ctx context.Context, kind *schema.Kind, m manifest, object fi
 
 // isAboutAny reports whether a problem is at one of the paths, or in a rule above one.
 func isAboutAny(problem schema.Problem, paths []string) bool {
-	ownFault := problem.Cause == "is required" || strings.HasPrefix(problem.Cause, "is not a field")
+	ownFault := problem.Field == "kind" || problem.Cause == "is required" || strings.HasPrefix(problem.Cause, "is not a field")
 	return !ownFault && slices.ContainsFunc(paths, func(path string) bool { return strings.HasPrefix(path, problem.Field) })
 }
 
