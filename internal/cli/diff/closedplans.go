@@ -35,7 +35,7 @@ func offerOf(plan gateway.SubscriptionPlan, api string, offered map[string][]str
 // every token keeps working.
 func (p *preview) noteClosedPlans(ctx context.Context) {
 	for _, it := range p.items {
-		if it.Action != Update || it.result == nil || it.withdrawn || it.unknowns.hasField("subscriptionPlan") || it.unknowns.hasField("planName") {
+		if it.Action != Update || it.result == nil || it.retracted || it.unknowns.hasField("subscriptionPlan") || it.unknowns.hasField("planName") {
 			continue
 		}
 		switch it.Kind {

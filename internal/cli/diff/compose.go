@@ -75,7 +75,7 @@ func (p *preview) compose(ctx context.Context) {
 		}
 	}
 	s.settle(ctx)
-	p.withdrawUnprovenComposites()
+	p.retractUnprovenComposites()
 	for _, c := range p.composites {
 		for _, name := range slices.Sorted(maps.Keys(c.parts)) {
 			p.addPart(c, c.parts[name])

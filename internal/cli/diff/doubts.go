@@ -21,6 +21,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
 )
 
@@ -35,7 +36,7 @@ func dependsOnUnknown(label string) string {
 func (it *item) isHidden() bool {
 	// Any other stored resource keeps its object, whatever the credential that it reads.
 	needsValue := it.stored == nil || it.Kind == v1alpha1.CertificateKind
-	return it.unknowns.opaque || it.withdrawn || it.Action == Unknown && !it.failed && needsValue
+	return it.unknowns.opaque || it.retracted || it.Action == Unknown && !it.failed && needsValue
 }
 
 // doubtfulTargets returns the objects of which a reference may find something else than it does now.
@@ -65,25 +66,39 @@ func (p *preview) doubtfulTargets() (all []target) {
 	return all
 }
 
-// withdrawUnproven withdraws the refusals and conflicts that the true values may not have. Each can be the cause of another.
-func (p *preview) withdrawUnproven() {
+// retractUnproven takes back the refusals and conflicts that the true values may not have. Each can be the cause of another.
+func (p *preview) retractUnproven() {
 	targets := p.doubtfulTargets()
 	for again := true; again; {
 		again = false
 		for _, it := range p.items {
-			if it.withdrawn || it.Action != Refused && it.Action != Conflict && !it.partlyRefused {
+			if it.retracted || it.Action != Refused && it.Action != Conflict && !it.partlyRefused {
+				continue
+			}
+			if p.namesNoResource(it, targets) {
 				continue
 			}
 			if it.mayFailByOwnValue() {
-				it.withdraw(errOpaque.Error())
+				it.retract(errOpaque.Error())
 			} else if cause := p.doubtfulCause(it, targets); cause != "" {
-				it.withdraw(dependsOnUnknown(cause))
+				it.retract(dependsOnUnknown(cause))
 			}
-			if it.withdrawn {
+			if it.retracted {
 				targets, again = append(targets, p.targetOf(it)), true
 			}
 		}
 	}
+}
+
+// namesNoResource reports whether an item is refused for a reference to an API or a plan that no value can make exist.
+func (p *preview) namesNoResource(it *item, targets []target) bool {
+	kind := map[string]string{string(v1alpha1.ReasonAPIMissing): v1alpha1.RestApiKind, string(v1alpha1.ReasonPlanMissing): v1alpha1.SubscriptionPlanKind}[it.Reason]
+	return kind != "" && slices.ContainsFunc(referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace), func(ref reference) bool {
+		byKnownName := ref.kind == kind && ref.namespace != "" && ref.name != "" && !it.unknowns.has(referringFields[kind].MatchString)
+		isNamed := func(other *item) bool { return ref == reference{other.Kind, other.Namespace, other.Name} }
+		return byKnownName && !slices.ContainsFunc(p.items, isNamed) && p.stored.Get(gateway.Kind(kind), ref.namespace, ref.name) == nil &&
+			firstTarget(targets, []reference{ref}) == ""
+	})
 }
 
 func (it *item) mayFailByOwnValue() bool {
@@ -150,19 +165,19 @@ func (p *preview) doubtfulRival(it *item) (label string) {
 	return label
 }
 
-// withdraw takes back an item's refusal with its advice. A write that goes ahead anyway stays, and so does a removed token check.
-func (it *item) withdraw(why string) {
+// retract takes back an item's refusal with its advice. A write that goes ahead anyway stays, and so does a removed token check.
+func (it *item) retract(why string) {
 	if !it.writes() {
 		it.Action = Unknown
 	}
 	opens := slices.DeleteFunc(it.Notes, func(note string) bool { return !strings.HasPrefix(note, openToEverybody) })
 	it.Notes = slices.Concat(it.unknowns.notes, opens, []string{why})
-	it.Reason, it.partlyRefused, it.withdrawn = "", false, true
+	it.Reason, it.partlyRefused, it.retracted = "", false, true
 }
 
-// withdrawUnprovenComposites does the same for the function's refusals, before the parts are compared. The
+// retractUnprovenComposites does the same for the function's refusals, before the parts are compared. The
 // products come before their accesses.
-func (p *preview) withdrawUnprovenComposites() {
+func (p *preview) retractUnprovenComposites() {
 	targets := p.doubtfulTargets()
 	for _, c := range p.composites {
 		if c.Pruned || c.unknowns.opaque || !c.meetsNewObstacle() {

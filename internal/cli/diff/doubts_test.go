@@ -22,6 +22,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -62,6 +63,8 @@ func TestVariablesInCommits(t *testing.T) {
 		"TwinOfOneName":    {before: blue, after: blue + api("azure", "/shop", green, "displayName: azure", "displayName: blue"), fails: true},
 		"OwnTypo":          {after: api("shop", "/shop", ", subscriptionPlanRefs: [{name: none}]", "http://b", "${URL}"), fails: true},
 		"TypoOfDependent":  {after: withURL + subscriptionYAML("apiId: shop, subscriptionPlanName: None"), fails: true},
+		"TypoBesideOffer":  {after: gold + api("blue", "/shop", ", subscriptionPlans: ['${PLAN}']") + onPlan("typo"), fails: true},
+		"TypoBesideOwn":    {after: subscriptionYAML("apiIdRef: {name: typo}, billingCustomerId: 'c-${A}'"), fails: true},
 		"TypoOfNeighbour":  {after: api("other", "/other", "", "GET", "${METHOD}") + subscriptionYAML("apiIdRef: {name: none}"), fails: true},
 		"ThirdBesideTwins": {before: blue, after: blue + api("azure", "/shop", green) + api("third", "/shop", ""), fails: true},
 	} {
@@ -77,5 +80,25 @@ func TestVariablesInCommits(t *testing.T) {
 				t.Errorf("exit code %d, and in truth %d: %q\n%+v", got.Code, truth.Code, faults, truth.Report)
 			}
 		})
+	}
+}
+
+// A commit that may open checked calls is not called harmless because of a variable.
+//
+// contract: G1
+func TestVariableMayOpenCalls(t *testing.T) {
+	api := func(name, context, more string) string {
+		return resourceYAML("RestApi", name, "", "forProvider: {displayName: "+name+", version: v1.0, context: "+context+
+			", upstream: {main: {url: 'http://b'}}, operations: [{method: GET, path: '/*'}], "+more+"}")
+	}
+	w, checked := newWorld(t, emulator.InPlace), api("wide", "/w", "policies: [{name: subscription-validation, version: v1}]")
+	w.sync("", checked)
+	for _, field := range []string{"deploymentState: '${S:=deployed}'", "policies: [{name: '${POLICY}', version: v1}]"} {
+		for context, want := range map[string]int{"/w/admin": 1, "/elsewhere": 0} {
+			got := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: checked + api("admin", context, field)}, "-f", "-", "--fail-on", "unknown")
+			if got.Code != want {
+				t.Errorf("%s at %s: exit code %d, want %d:\n%s", field, context, got.Code, want, got.Stdout)
+			}
+		}
 	}
 }

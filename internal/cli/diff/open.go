@@ -31,7 +31,7 @@ const openToEverybody = "OPEN TO EVERYBODY: "
 // noteBypasses reports the protected paths that are in fact open. Before is nil for a create.
 func (it *item) noteBypasses(before, after gateway.AnySpec) {
 	bypassed := routing.Within(after).Bypassed()
-	if len(bypassed) == 0 || it.unknowns.has(nameOfPolicy.MatchString) {
+	if len(bypassed) == 0 {
 		return
 	}
 	keyOf := func(spec gateway.AnySpec, d routing.Detour) (key gateway.Route) {
@@ -55,8 +55,20 @@ func (it *item) noteBypasses(before, after gateway.AnySpec) {
 			forwarded = append(forwarded, name)
 		}
 	}
+	if it.unknowns.has(nameOfPolicy.MatchString) && len(open)+len(forwarded) > 0 {
+		it.mayOpen()
+		return
+	}
 	it.noteOpen(openToEverybody+"calls of these protected operations take a wider route, which lets them in without a token or key", open)
 	it.noteOpen("DENIAL HAS NO EFFECT: calls of these denied operations take a wider route to the vendor", forwarded)
+}
+
+// mayOpen is for an item whose stand-ins open checked calls, as its true values may do too.
+func (it *item) mayOpen() {
+	if it.Action != Refused && it.Action != Conflict {
+		it.Action = Unknown
+		it.note(errOpaque.Error())
+	}
 }
 
 func (it *item) noteOpen(text string, operations []string) {
@@ -83,9 +95,10 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 		return
 	}
 	after, hasUnknownSuccessor := maps.Clone(g.Specs), false
+	doubtful := map[routing.ID]*item{}
 	for _, it := range p.items {
 		if id, ok := it.servedAs(); ok && it.site == s && (it.hasUnknownRoutes() || it.unknowns.has(nameOfPolicy.MatchString)) {
-			after[id] = s.specsBefore[id]
+			after[id], doubtful[id] = s.specsBefore[id], it
 			hasUnknownSuccessor = hasUnknownSuccessor || after[id] == nil
 		}
 	}
@@ -112,6 +125,15 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 		it.noteOpen(openToEverybody+"these operations take calls that another API checks now, and check them less; protect them, or choose another context or host", taken[id])
 		it.noteOpen(openToEverybody+"another API that checks less then takes the calls of these operations to the same backend; keep them, or protect that API's wider route", exposed[id])
 		it.noteOperations("another API that checks less then takes the calls of these operations, with their tokens and keys; move their callers first", left[id])
+	}
+	if len(doubtful) == 0 {
+		return
+	}
+	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(g.Specs), invoked) {
+		if it := doubtful[h.To.Of]; h.Taken && it != nil {
+			it.mayOpen()
+			delete(doubtful, h.To.Of)
+		}
 	}
 }
 

@@ -230,7 +230,7 @@ func isAboutAny(problem schema.Problem, paths []string) bool {
 var errOpaque = errors.New("to compare it, replace the values first and pipe the result to -f -")
 
 // admitUnknowns notes the values that the files do not show, and takes back what a made-up credential has caused.
-// A refusal waits for withdrawUnproven, because a later write may end it.
+// A refusal waits for retractUnproven, because a later write may end it.
 func (it *item) admitUnknowns() {
 	u := it.unknowns
 	if len(u.notes) == 0 {

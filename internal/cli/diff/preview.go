@@ -106,8 +106,8 @@ type item struct {
 	indirect bool
 	cause    string
 	unknowns unknowns
-	// withdrawn is true if a refusal was taken back, because it may rest on an unknown value.
-	withdrawn bool
+	// retracted is true if a refusal was taken back, because it may rest on an unknown value.
+	retracted bool
 	// rivals are the objects at the gateway that have a name or a route which the item wants.
 	rivals []reference
 	// sameManifest is true if the manifest is known to be the one that was deployed.
@@ -180,7 +180,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		again = deletions.proceed(ctx) || again
 	}
 	p.reportSharedRoutes(ctx)
-	p.withdrawUnproven()
+	p.retractUnproven()
 	p.noteClosedPlans(ctx)
 	deletions.finish()
 	p.warnOfGuesses()

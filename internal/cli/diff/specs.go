@@ -56,7 +56,7 @@ func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 		p.noteHandovers(v.site, items, g)
 		notes := p.provenNotes(v.site, g)
 		for _, it := range items {
-			if id, _ := it.servedAs(); g.Specs[id] != nil && !it.Pruned && (!it.withdrawn || it.writes()) {
+			if id, _ := it.servedAs(); g.Specs[id] != nil && !it.Pruned && (!it.retracted || it.writes()) {
 				it.noteBypasses(v.site.specsBefore[id], g.Specs[id])
 				it.noteSpec(g.Specs[id], slices.DeleteFunc(slices.Clone(notes[id]), func(n specnote.Note) bool { return p.restsOnUnknown(it, n) }))
 			}
