@@ -58,7 +58,6 @@ var (
 	rotationRequested    = secrets.RotationRequested
 	sameMillisecond      = spec.SameMillisecond
 	secondID             = kubestore.SecondID
-	tokenSource          = spec.TokenSource
 	connectionSecretName = connectionsecret.Name
 )
 
