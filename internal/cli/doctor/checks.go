@@ -108,7 +108,7 @@ func checkAccess(out findings, f *facts) {
 		// checkCapacity knows more objects than the provider does.
 		if c.Status == corev1.ConditionFalse && c.Type != "Ready" && c.Type != v1alpha1.TypeHasCapacity {
 			out.add(Error, fmt.Sprintf("the provider reports %s=False on %s: %s", c.Type, f.config.Ref, cmp.Or(c.Message, string(c.Reason))),
-				fmt.Sprintf("Look up the reason %s in the provider's troubleshooting page.", c.Reason), nil)
+				fmt.Sprintf("Look up the reason %s in the provider's page on conditions.", c.Reason), nil)
 		}
 	}
 	if g := f.config.Settings.Gateway; g != nil && g.Generation != "" && g.Generation != v1alpha1.GatewayGenerationAuto &&

@@ -251,7 +251,7 @@ func report(out findings, group []failure) {
 	case gatewayUnusable, notReady:
 	}
 	if remedy == "" {
-		remedy = fmt.Sprintf("Look up the reason %s in the provider's troubleshooting page.", first.reason)
+		remedy = fmt.Sprintf("Look up the reason %s in the provider's page on conditions.", first.reason)
 	}
 	out.group(severity, problem, remedy, objects)
 }
