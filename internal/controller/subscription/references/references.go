@@ -88,6 +88,7 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 		return "", nil, err
 	}
 	missing := func(format string, args ...any) (string, *rules.Problem, error) {
+		scheduling.RetryAtEachPoll(ctx)
 		return "", rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...), nil
 	}
 	if api == nil {
