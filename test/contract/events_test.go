@@ -223,13 +223,15 @@ func TestRepeatedWarningsHideNoOtherEvent(t *testing.T) {
 		creates := emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}
 		accept := w.gw.Inject(emulator.Always(creates, emulator.Status(http.StatusBadRequest, "refused")))
 		w.gw.DeleteSubscription(externalName(s))
-		w.eventually("the gateway has refused 30 creates", func() error {
-			if w.gw.Count(creates) > 30 {
+		// A refused recreate is repeated at each poll.
+		for n := 1; n <= 30; n++ {
+			w.eventually(fmt.Sprintf("the gateway has refused %d creates", n), func() error {
+				if w.gw.Count(creates) <= n {
+					return errNotYet
+				}
 				return nil
-			}
-			w.poked(s)
-			return errNotYet
-		})
+			})
+		}
 		accept()
 		w.tells(s, "Recreated")
 	})
