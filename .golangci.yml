@@ -150,13 +150,13 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/apis
         grant-is-pure:
           list-mode: lax
-          files: ["**/internal/grant/**"]
+          files: ["**/internal/domain/grant/**"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform
               desc: the function and the provider share it, so it imports nothing of ours
         ownerindex-is-below:
           list-mode: lax
-          files: ["**/internal/ownerindex/**", "!$test"]
+          files: ["**/internal/domain/ownerindex/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal
               desc: imports go down only
@@ -164,10 +164,10 @@ linters:
               desc: imports go down only
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
-            - github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex
         connection-and-cache-are-below-controllers:
           list-mode: lax
-          files: ["**/internal/connection/**", "**/internal/gatewaycache/**", "!$test"]
+          files: ["**/internal/connection/**", "**/internal/connection/gatewaycache/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/metrics
               desc: who is to be told is handed in, and what counts stands above
@@ -181,7 +181,7 @@ linters:
               desc: imports go down only
         metrics-are-below-controllers:
           list-mode: lax
-          files: ["**/internal/metrics/**", "**/internal/products/**", "!$test"]
+          files: ["**/internal/metrics/**", "**/internal/reconciler/products/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
               desc: imports go down only
@@ -201,7 +201,7 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/internal/emulator
         controllers-are-below-the-sandbox:
           list-mode: lax
-          files: ["**/internal/controller/**", "**/internal/manager/**", "**/internal/reconciler/**", "!$test"]
+          files: ["**/internal/controller/**", "**/internal/provider/manager/**", "**/internal/reconciler/**", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/sandbox
               desc: imports go down only
@@ -215,14 +215,14 @@ linters:
               desc: the function sees what users see, and shares nothing with the provider but the types and pure rules
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/apis
-            - github.com/crossplane-contrib/provider-apiplatform/internal/grant
-            - github.com/crossplane-contrib/provider-apiplatform/internal/leak
-            - github.com/crossplane-contrib/provider-apiplatform/internal/progress
-            - github.com/crossplane-contrib/provider-apiplatform/internal/shell
-            - github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
-            - github.com/crossplane-contrib/provider-apiplatform/test/release
+            - github.com/crossplane-contrib/provider-apiplatform/test/framework/release
         nothing-imports-the-function:
           list-mode: lax
           files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**", "!**/internal/cli/diff/function.go", "!**/test/life/agree_test.go"]
@@ -240,9 +240,9 @@ linters:
           files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!**/internal/cli/diff/*.go", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: only diff runs controllers; other shared code belongs in internal/convert
+              desc: only diff runs controllers; other shared code belongs in internal/domain/translate
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
-              desc: only diff runs controllers; other shared code belongs in internal/convert
+              desc: only diff runs controllers; other shared code belongs in internal/domain/translate
         the-plugin-needs-no-emulator:
           list-mode: lax
           files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!$test"]
@@ -266,11 +266,11 @@ linters:
             - "**/internal/connection/**"
             - "**/internal/controller/**"
             - "**/internal/function/**"
-            - "**/internal/manager/**"
+            - "**/internal/provider/manager/**"
             - "**/internal/metrics/**"
-            - "**/internal/gatewaycache/**"
-            - "**/internal/ownerindex/**"
-            - "**/internal/products/**"
+            - "**/internal/connection/gatewaycache/**"
+            - "**/internal/domain/ownerindex/**"
+            - "**/internal/reconciler/products/**"
             - "**/internal/provider/**"
             - "**/internal/reconciler/**"
             - "!$test"
@@ -304,7 +304,7 @@ linters:
               desc: imports go down only
         only-the-catalogue-imports-kinds:
           list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**", "!**/internal/manager/*.go", "!**/internal/cli/diff/*.go", "!$test"]
+          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**", "!**/internal/provider/manager/*.go", "!**/internal/cli/diff/*.go", "!$test"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
               desc: a kind never imports another kind; what two of them need belongs in internal/reconciler
@@ -326,7 +326,7 @@ linters:
           list-mode: lax
           files: ["**/internal/**", "!**/internal/provider/**", "!$test"]
           deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/manager
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager
               desc: imports go down only
         shims-are-below-scheduling:
           list-mode: lax

@@ -140,8 +140,8 @@ E2E   := ./test/crossplane ./test/chart ./test/docs ./test/xpkg ./test/compositi
 # These suites use both cores, or depend on timing, and so run alone.
 ALONE := ./test/commits ./test/contract ./test/crash
 # The packages whose tests run goroutines side by side. A kind's scenarios reconcile one at a time.
-RACED := $(patsubst %,./internal/%/...,gateway connection gatewaycache metrics ownerindex emulator sandbox/process sandbox/binaries) \
-         $(patsubst %,./internal/%,manager controller/providerconfig reconciler/scheduling reconciler/flapping)
+RACED := $(patsubst %,./internal/%/...,gateway metrics domain/ownerindex emulator sandbox/process sandbox/binaries) \
+         $(patsubst %,./internal/%,connection connection/gatewaycache provider/manager controller/providerconfig reconciler/scheduling reconciler/flapping)
 
 # The race detector needs a C compiler, which a machine with only Go lacks.
 RACE ?= $(if $(and $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $$(go env CC) 2>/dev/null)),-race)

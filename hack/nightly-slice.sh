@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# Runs one line of test/nightly/slices.txt: the line SLICE, or else the line that the commit chooses.
+# Runs one line of test/framework/nightly/slices.txt: the line SLICE, or else the line that the commit chooses.
 #
 # usage: [SLICE=number] hack/nightly-slice.sh go test [FLAG...]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
-slices=$(grep -vE '^(#|$)' test/nightly/slices.txt)
+slices=$(grep -vE '^(#|$)' test/framework/nightly/slices.txt)
 total=$(grep -c '' <<<"$slices")
 slice=${SLICE:-$((16#$(git rev-parse HEAD | cut -c1-7) % total + 1))}
 if [[ ! $slice =~ ^[1-9][0-9]{0,3}$ ]] || ((slice > total)); then

@@ -33,7 +33,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // played is what a user adds to the quickstart: objects in another namespace, one that is paused
@@ -195,7 +195,7 @@ func (v visit) await(condition func(context.Context) error) {
 func (v visit) play(manifests string) []*unstructured.Unstructured {
 	v.t.Helper()
 	v.must((&runner{out: io.Discard, failed: v.box.Failed}).run(v.t.Context(), v.steps()[:1]))
-	objects, err := manifest.Parse([]byte(manifests))
+	objects, err := yamlfile.Parse([]byte(manifests))
 	v.must(err)
 	for _, o := range objects {
 		if v.must(v.kube.Create(v.t.Context(), o)); o.GetAPIVersion() != "v1" {

@@ -22,8 +22,8 @@ import (
 	"os/exec"
 	"path/filepath"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // instructions suggests commands to try on the quickstart.

@@ -39,7 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/examples"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // Names in examples/quickstart.
@@ -226,7 +226,7 @@ func readObjects(fsys fs.FS, dir string) ([]*unstructured.Unstructured, error) {
 		if err != nil {
 			return nil, errors.Wrap(err, "cannot read an example")
 		}
-		found, err := manifest.Parse(content)
+		found, err := yamlfile.Parse(content)
 		if err != nil {
 			return nil, errors.Wrapf(err, "cannot read %s", file)
 		}

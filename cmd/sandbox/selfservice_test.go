@@ -22,7 +22,7 @@ import (
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // The suggested commands are among those that test/crossplane runs, in the same order.

@@ -47,6 +47,6 @@ limitations under the License.
 //	schema     the API server's validation of a manifest, without a cluster
 //	clitest    runs a command in process, for tests
 //
-// Conversion and comparison are in internal/convert, which the controllers use too. Package diff runs
+// Conversion and comparison are in internal/domain/translate, which the controllers use too. Package diff runs
 // the controllers' own Observe.
 package cli

@@ -27,9 +27,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
 // ObserveAPIKeys returns a parent's keys of the gateway.APIKeyFamily of a name, from the cache if that

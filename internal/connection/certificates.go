@@ -20,8 +20,8 @@ import (
 	"context"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
 // A trustStore is the list of a gateway's certificates, cached as one object. A Certificate owns

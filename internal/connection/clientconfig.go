@@ -32,9 +32,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
 )
 
 // clientConfig is everything that a client is built from. A client is reused while its clientConfig

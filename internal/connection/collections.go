@@ -22,9 +22,9 @@ import (
 	"reflect"
 	"slices"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
 // collections returns the lists that the provider caches of each gateway. A new kind that is no

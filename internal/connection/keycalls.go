@@ -23,14 +23,14 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
 // A keyCall is the last read of how to call a parent with a key. The lock of families guards it.
 type keyCall struct {
-	value convert.APIKeyCall
+	value translate.APIKeyCall
 	// seenAt is when the gateway last showed the value. It is zero if there is no value.
 	seenAt time.Time
 	// asked is true if a key has the value, or is reading it.
@@ -53,7 +53,7 @@ func (g *Gateway) withFamily(p Parent, f func(*family)) {
 
 // KeyCall says how to call a parent whose keys were just observed. All keys of the parent share one read
 // for maxAge, or until ReportSpec shows a change.
-func (g *Gateway) KeyCall(ctx context.Context, p Parent, maxAge time.Duration) (convert.APIKeyCall, error) {
+func (g *Gateway) KeyCall(ctx context.Context, p Parent, maxAge time.Duration) (translate.APIKeyCall, error) {
 	var last keyCall
 	g.withFamily(p, func(f *family) { last, f.call.asked = f.call, true })
 	now := g.gate.pool.o.Now()
@@ -62,9 +62,9 @@ func (g *Gateway) KeyCall(ctx context.Context, p Parent, maxAge time.Duration) (
 	}
 	served, err := g.GetAPIKeyParent(ctx, p)
 	if err != nil {
-		return convert.APIKeyCall{}, err
+		return translate.APIKeyCall{}, err
 	}
-	call := convert.APIKeyCallOf(served)
+	call := translate.APIKeyCallOf(served)
 	g.withFamily(p, func(f *family) {
 		if f.call.changes == last.changes {
 			f.call.value, f.call.seenAt = call, now
@@ -81,7 +81,7 @@ func ReportSpec[S gateway.ArtifactSpec[S]](g *Gateway, observed *gateway.Artifac
 		return
 	}
 	served, _ := json.Marshal(observed.Spec) // A failure only makes the keys read the parent again.
-	call := convert.APIKeyCallOf(served)
+	call := translate.APIKeyCallOf(served)
 
 	var keys []types.NamespacedName
 	g.withFamily(p, func(f *family) {

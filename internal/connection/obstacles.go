@@ -26,7 +26,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 )
 
 // An Obstacle is a state of the gateway that keeps a write from being accepted, such as another object with

@@ -20,8 +20,8 @@ import (
 	"context"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
 // A keyedPlan is a plan under one of its three keys: its ID, and its name after each prefix.

@@ -24,9 +24,9 @@ import (
 
 	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // routeListPolls is after how many polls a kind of artifact that no resource reads is listed again.

@@ -23,9 +23,9 @@ import (
 	"strings"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 const (
@@ -184,7 +184,7 @@ func (s *secretSearch) catchUp(ctx context.Context, c *gateway.Client, written m
 }
 
 func (s *secretSearch) add(d gateway.Document) {
-	if handles, computed, hidden := convert.SecretsOf(d); len(handles) > 0 || computed || hidden {
+	if handles, computed, hidden := translate.SecretsOf(d); len(handles) > 0 || computed || hidden {
 		s.users[routing.ID{Kind: d.Kind, Handle: d.Metadata.Name}] = secretUser{d, handles, computed || hidden}
 	}
 }

@@ -22,7 +22,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -31,7 +31,7 @@ func (w *burstFixture) usersOf(secret string) (users int) {
 	w.t.Helper()
 	documents, err := w.gw.PossibleSecretUsers(w.t.Context(), w.read(secret), []string{secret})
 	w.check(err)
-	known, possible := convert.SecretUsers(secret, documents)
+	known, possible := translate.SecretUsers(secret, documents)
 	return len(known) + len(possible)
 }
 
@@ -53,7 +53,7 @@ func TestRemovalsShareASearch(t *testing.T) {
 				w.createAPI("other", "")
 				for _, name := range names {
 					w.AddSecret(name, "value")
-					w.createAPI(name, convert.SecretExpression(name))
+					w.createAPI(name, translate.SecretExpression(name))
 				}
 				w.beginBurst()
 				for _, name := range names {
@@ -71,7 +71,7 @@ func TestRemovalsShareASearch(t *testing.T) {
 
 // contract: K5
 func TestSharedSearchFindsNewUsers(t *testing.T) {
-	use := convert.SecretExpression("key")
+	use := translate.SecretExpression("key")
 	byHand := func(w *burstFixture) {
 		_, err := gateway.New(gateway.Options{Endpoint: w.gw.Endpoint()}).UpdateRestAPI(w.t.Context(), "books", apiWithParam("books", use))
 		w.check(err)

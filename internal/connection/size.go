@@ -20,7 +20,7 @@ import (
 	"context"
 	"sync/atomic"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 )
 
 // EstimateSize returns the size of the gateway's snapshots by the lists that are cached anyway, and

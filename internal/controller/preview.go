@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -46,7 +46,7 @@ type Before struct {
 
 // Planned is the result of one Observe.
 type Planned struct {
-	plan.Plan
+	writeplan.Plan
 
 	// Observed is true if the external resource exists, so that status.atProvider is now filled in.
 	Observed bool
@@ -77,7 +77,7 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 			if err != nil {
 				return Planned{}, err
 			}
-			planner, ok := e.(plan.Planner[T])
+			planner, ok := e.(writeplan.Planner[T])
 			if !ok {
 				return Planned{}, fmt.Errorf("the controller of %s has no method Plan", k.GroupVersionKind.Kind)
 			}

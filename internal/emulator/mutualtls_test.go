@@ -26,7 +26,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 func issuedBy(ca, name string) string { return certtest.Issued(ca, name, notAfter) }

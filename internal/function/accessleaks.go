@@ -22,7 +22,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 )
 
 // passLeaks merges the leaks that the access and its Subscription or ApiKey know of. It writes them to the

@@ -21,7 +21,7 @@ import (
 	"regexp"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // An access has the event eventExpiresSoon for the last expiryNotice before its end, as an ApiKey has.

@@ -19,7 +19,7 @@ package function
 import (
 	"cmp"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // requestFor returns this access's request for a plan.

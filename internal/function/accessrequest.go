@@ -20,7 +20,7 @@ import (
 	"cmp"
 	"fmt"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // usedObject returns the spec.of of a Usage. An empty namespace is that of the Usage.

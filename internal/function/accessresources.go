@@ -22,7 +22,7 @@ import (
 	"maps"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // forProvider returns the Subscription's spec.forProvider, a description of each field whose

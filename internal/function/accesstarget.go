@@ -22,7 +22,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // A target is a Subscription's product, API and plan, both by their names in the product and

@@ -25,7 +25,7 @@ import (
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 const past, future, farFuture = "2020-01-01T00:00:00Z", "2200-01-01T00:00:00Z", "2300-01-01T00:00:00Z"

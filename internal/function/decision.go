@@ -17,7 +17,7 @@ limitations under the License.
 package function
 
 import (
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // An event is recorded as a warning on the composite resource and its claim.

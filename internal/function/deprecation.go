@@ -23,7 +23,7 @@ import (
 	"net/url"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // reasonCurrent is the reason of the condition Deprecated after a deprecation is taken back.

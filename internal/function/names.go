@@ -22,7 +22,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // keptPrefixLength is how much of a composite resource's name Crossplane keeps in a name that it

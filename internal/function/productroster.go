@@ -27,8 +27,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
 // nameRoster is the composition name of the ConfigMap that lists a product's accesses.

@@ -19,7 +19,7 @@ package function
 import (
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // showUngranted keeps a product from counting as current while the gateway may admit an access that the product no

@@ -22,7 +22,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // maxUnmatched bounds status.unmatchedApprovals and status.unmatchedDenials.

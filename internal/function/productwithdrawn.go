@@ -22,7 +22,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // withdrawals are the APIs and plans that are kept after their removal from the spec, with the

@@ -21,7 +21,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 func TestPastedApostrophe(t *testing.T) {

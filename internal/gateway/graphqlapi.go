@@ -40,7 +40,7 @@ type GraphQLAPISpec struct {
 	DeploymentState   string    `json:"deploymentState,omitempty"`
 }
 
-// privateContext matches a context that WithVhost has put under a host from convert.NewPrivateHost.
+// privateContext matches a context that WithVhost has put under a host from translate.NewPrivateHost.
 var privateContext = regexp.MustCompile(`^/([a-z2-7]{26,}\.invalid)(.*)$`)
 
 // Summary implements ArtifactSpec. It takes a private context apart, so that the API looks like any

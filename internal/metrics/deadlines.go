@@ -25,9 +25,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
 const (
@@ -104,9 +104,9 @@ func keyExpiry(k *v1alpha1.ApiKey, now time.Time) *metav1.Time {
 	if at.IssuedAt == nil || withdrawal.Judge(k, "", now).State != grant.Active {
 		return nil
 	}
-	desired := convert.APIKeyExpiry(p, at.IssuedAt.Time)
+	desired := translate.APIKeyExpiry(p, at.IssuedAt.Time)
 	switch {
-	case convert.APIKeyIsRenewed(k) && at.NextRotationAt.After(now):
+	case translate.APIKeyIsRenewed(k) && at.NextRotationAt.After(now):
 		// The rotation comes first, and starts the lifetime again.
 		return nil
 	case k.Status.Deployed && desired != nil && (at.ExpiresAt == nil || at.ExpiresAt.After(*desired)):

@@ -43,8 +43,8 @@ import (
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	manifests "github.com/crossplane-contrib/provider-apiplatform/package"
 )
 

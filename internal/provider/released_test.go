@@ -19,7 +19,7 @@ package provider
 import (
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/release"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
 func TestReleasedFlags(t *testing.T) {

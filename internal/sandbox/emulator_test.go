@@ -25,7 +25,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 func TestCurlLogsInWithACertificate(t *testing.T) {

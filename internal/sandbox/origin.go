@@ -25,9 +25,9 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // This file decides which objects of a gateway the sandbox may delete.
@@ -138,5 +138,5 @@ func isInUse(ctx context.Context, gw *gateway.Client, mg *unstructured.Unstructu
 	if gateway.ReasonOf(err) == gateway.ReasonMissingDependency {
 		return false, nil
 	}
-	return len(subscriptions)+len(convert.WithoutPlaceholders(keys)) > 0, err
+	return len(subscriptions)+len(translate.WithoutPlaceholders(keys)) > 0, err
 }

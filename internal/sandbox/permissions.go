@@ -25,7 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/examples"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // productsRole names the provider's ClusterRole in examples/access/roles.yaml, and its binding.
@@ -39,7 +39,7 @@ func (s *Sandbox) grantProducts(ctx context.Context) error {
 	if err != nil {
 		return errors.Wrap(err, "cannot read examples/access/roles.yaml")
 	}
-	objects, err := manifest.Parse(content)
+	objects, err := yamlfile.Parse(content)
 	if err != nil {
 		return errors.Wrap(err, "cannot parse examples/access/roles.yaml")
 	}

@@ -31,7 +31,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // filesIn a folder and their content, by name.
@@ -73,7 +73,7 @@ func TestExampleRole(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	example, err := manifest.Parse(content)
+	example, err := yamlfile.Parse(content)
 	if err != nil {
 		t.Fatal(err)
 	}

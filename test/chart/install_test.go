@@ -46,9 +46,9 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
 )
 
 const (
@@ -92,7 +92,7 @@ func examples(t *testing.T, gw *emulator.Server, patterns ...string) []*unstruct
 			if err != nil {
 				t.Fatal(err)
 			}
-			objects, err := manifest.Parse(content)
+			objects, err := yamlfile.Parse(content)
 			if err != nil {
 				t.Fatalf("%s: %v", file, err)
 			}

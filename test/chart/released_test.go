@@ -23,7 +23,7 @@ import (
 
 	kyaml "sigs.k8s.io/yaml"
 
-	releases "github.com/crossplane-contrib/provider-apiplatform/test/release"
+	releases "github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
 // The chart accepts the values of every release: its defaults, which helm upgrade

@@ -39,7 +39,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 const (
@@ -103,7 +103,7 @@ func (m team) delete(t *testing.T) {
 
 func parsed(t *testing.T, yaml string) []*unstructured.Unstructured {
 	t.Helper()
-	objects, err := manifest.Parse([]byte(yaml))
+	objects, err := yamlfile.Parse([]byte(yaml))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -39,7 +39,7 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 const (

@@ -27,8 +27,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // The real Helm passes each rename, and fails a revocation that did not arrive and a spec that needs an edit.

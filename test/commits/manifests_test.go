@@ -29,8 +29,8 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // manifests are the content of a Git repository at one commit. Their methods return copies.
@@ -38,7 +38,7 @@ type manifests []*unstructured.Unstructured
 
 func parse(t *testing.T, content string) manifests {
 	t.Helper()
-	all, err := manifest.Parse([]byte(content))
+	all, err := yamlfile.Parse([]byte(content))
 	must(t, err)
 	return all
 }

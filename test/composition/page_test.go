@@ -23,7 +23,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // withoutDocker defines the command crossplane for a shell. Its flags replace the containers that

@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/release"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
 // Today's CRDs and XRDs admit the examples of every release, with strict field validation.
@@ -51,7 +51,7 @@ func TestReleasedExamples(t *testing.T) {
 	}
 	release.EachDocument(t, "examples.yaml", func() []byte { return ownExamples(t) }, func(t *testing.T, frozen []byte) {
 		t.Helper()
-		objects, err := manifest.Parse(frozen)
+		objects, err := yamlfile.Parse(frozen)
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -85,7 +85,7 @@ func ownExamples(t *testing.T) []byte {
 		if err != nil {
 			return err
 		}
-		objects, err := manifest.Parse(content)
+		objects, err := yamlfile.Parse(content)
 		if err != nil {
 			return err
 		}

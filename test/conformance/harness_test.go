@@ -36,7 +36,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
 // The base paths of gateway 1.2.0 and later, and of 1.1.0.

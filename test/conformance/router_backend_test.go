@@ -25,11 +25,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote/celnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
 )
 
 // These are the facts behind package specnote. Each check shows a fault with its note, and then that the note's

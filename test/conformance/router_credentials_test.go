@@ -21,7 +21,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
 // sendWithID sends a write whose event is lost if the correlation ID was used before.

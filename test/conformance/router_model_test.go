@@ -25,10 +25,10 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // These are the facts behind package routing, and behind the notes that it gives rise to.

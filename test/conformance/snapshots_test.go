@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
 func (g *gatewayUnderTest) readSnapshots(t *testing.T) *xds.Snapshots {

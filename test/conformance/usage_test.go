@@ -24,7 +24,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // shortLived returns a self-signed certificate and its key. A gateway refuses an expired client CA or

@@ -26,8 +26,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // guardedLLMProvider returns an LLM provider that asks for a key.

@@ -37,8 +37,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/diff"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
 )
 
 // allKinds lack their apiVersion and providerConfigRef, which completed adds.

@@ -32,7 +32,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // TestMeasureBadAnswers runs the provider binary that MEASURE_ANSWERS names against a gateway with
@@ -151,7 +151,7 @@ func (w *world) oneOfEachKind(name, config string) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		objects, err := manifest.Parse(fmt.Appendf(nil,
+		objects, err := yamlfile.Parse(fmt.Appendf(nil,
 			"apiVersion: %s\nkind: %s\nmetadata: {namespace: %s, name: %s}\nspec: {providerConfigRef: {kind: ProviderConfig, name: %s}, forProvider: %s}",
 			gvk.GroupVersion(), gvk.Kind, w.ns, name, config, spec))
 		if err != nil {

@@ -30,8 +30,8 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
@@ -57,7 +57,7 @@ func estateValues(ca string) map[string]string {
 // parse returns manifests in the world's namespace, with its provider config.
 func (w *world) parse(manifests string) []*unstructured.Unstructured {
 	w.t.Helper()
-	all, err := manifest.Parse([]byte(completed(manifests)))
+	all, err := yamlfile.Parse([]byte(completed(manifests)))
 	if err != nil {
 		w.t.Fatal(err)
 	}

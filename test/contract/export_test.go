@@ -33,15 +33,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/export"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // applyExport applies the output of export, and waits until all of its resources are ready.
 func (w *world) applyExport(args ...string) (applied []resource.Managed) {
 	w.t.Helper()
 	r := clitest.Run[export.Command](w.t, clitest.Options{Cluster: client.NewNamespacedClient(w.kube, w.ns)}, append(args, "-n", w.ns, "--provider-config", "gateway")...)
-	objects, err := manifest.Parse([]byte(r.Stdout))
+	objects, err := yamlfile.Parse([]byte(r.Stdout))
 	if r.Code != 0 || err != nil {
 		w.t.Fatalf("export ended with %d (%v): %s", r.Code, err, r.Stderr)
 	}

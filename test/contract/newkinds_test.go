@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
@@ -138,7 +138,7 @@ func (w *world) reconciles(plural, name string) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	objects, err := manifest.Parse(fmt.Appendf(nil,
+	objects, err := yamlfile.Parse(fmt.Appendf(nil,
 		"apiVersion: %s\nkind: %s\nmetadata: {namespace: %s, name: %s}\nspec: {providerConfigRef: {kind: ProviderConfig, name: gateway}, forProvider: %s}",
 		gvk.GroupVersion(), gvk.Kind, w.ns, name, minimalSpecs[plural]))
 	if err != nil {

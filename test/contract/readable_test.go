@@ -27,7 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 // The provider can decode every object that the API server stores. A single undecodable object

@@ -33,9 +33,9 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // A cluster is lost in the middle of an overlap, and another takes its place while consumers call.
@@ -237,7 +237,7 @@ func (w *world) export(objects ...client.Object) (saved []*unstructured.Unstruct
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		saved = append(saved, manifest.Restorable(u))
+		saved = append(saved, yamlfile.Restorable(u))
 	}
 	return saved
 }

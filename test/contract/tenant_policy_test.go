@@ -36,7 +36,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // The example admission policy denies tenants the fields with which they could take over or orphan
@@ -55,7 +55,7 @@ func TestTenantPolicy(t *testing.T) {
 		}
 		// The provider here is no service account.
 		raw = bytes.ReplaceAll(raw, []byte("system:serviceaccount:crossplane-system:"), []byte("sandbox-admin"))
-		objects, err := manifest.Parse(raw)
+		objects, err := yamlfile.Parse(raw)
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -35,8 +35,8 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/release"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
 // A storedState is the content of a recording's folder: objects.yaml and gateway.json.
@@ -51,7 +51,7 @@ func readState(t *testing.T, dir string) storedState {
 	if err != nil {
 		t.Fatal(err)
 	}
-	objects, err := manifest.Parse(content)
+	objects, err := yamlfile.Parse(content)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -41,7 +41,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/release"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
 // storedKinds are the kinds that are recorded, in the order in which they are

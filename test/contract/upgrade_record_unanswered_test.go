@@ -28,8 +28,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 )
 
 // unansweredSuffix ends the names of the folders that recordUnanswered writes.

@@ -45,13 +45,13 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
-	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/release"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
 const (
@@ -682,7 +682,7 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 	// Plain texts are replaced at once, what the API server gives as it is known.
 	texts := []string{recordedNamespace, w.ns, recordedURL, w.gw.URL(), recordedGateway, w.gw.GatewayID()}
 	var out []unstructured.Unstructured
-	objects, err := manifest.Parse(content)
+	objects, err := yamlfile.Parse(content)
 	if err != nil {
 		w.t.Fatal(err)
 	}

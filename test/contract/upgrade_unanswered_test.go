@@ -27,10 +27,10 @@ import (
 	"k8s.io/apimachinery/pkg/util/uuid"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // upgradeUnanswered takes over withdrawals that got no response. Reads show them as done, and only status

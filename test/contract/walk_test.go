@@ -45,8 +45,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 // stepsAtOnce are how many steps there are for each of the objects of a specimen

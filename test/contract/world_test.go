@@ -44,10 +44,10 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/narrow"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 const (

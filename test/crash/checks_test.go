@@ -27,8 +27,8 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // violation returns an error for a state that is never allowed.

@@ -30,7 +30,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 // A journey is a change of managed resources, and the result that it must have wherever the

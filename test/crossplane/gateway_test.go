@@ -23,7 +23,7 @@ import (
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
 // gatewayFromEnvironment starts an emulated legacy gateway. It returns nil if GATEWAY_URL names a real one,

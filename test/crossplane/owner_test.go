@@ -41,7 +41,7 @@ import (
 	accesscmd "github.com/crossplane-contrib/provider-apiplatform/internal/cli/access"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 func (w *world) runAccess(args ...string) clitest.Result {

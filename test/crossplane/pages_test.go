@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // pages are the blocks of commands that this suite has to run, and who types them.

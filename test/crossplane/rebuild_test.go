@@ -37,7 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // A tenant has a product, an access and a claim in the namespace of its name.
@@ -296,7 +296,7 @@ func (w *world) backUp(n *tenant) (saved []*unstructured.Unstructured) {
 		}
 		for i := range l.Items {
 			if o := &l.Items[i]; o.GetNamespace() == n.name || o.GetLabels()["crossplane.io/claim-namespace"] == n.name {
-				saved = append(saved, manifest.Restorable(o))
+				saved = append(saved, yamlfile.Restorable(o))
 			}
 		}
 	}

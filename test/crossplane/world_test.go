@@ -41,7 +41,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // patience is how long something may take that takes seconds; a busy machine must not
@@ -374,7 +374,7 @@ func read(path string) ([]*unstructured.Unstructured, error) {
 		if err != nil {
 			return nil, err
 		}
-		found, err := manifest.Parse(content)
+		found, err := yamlfile.Parse(content)
 		if err != nil {
 			return nil, fmt.Errorf("cannot read %s: %w", file, err)
 		}
@@ -386,7 +386,7 @@ func read(path string) ([]*unstructured.Unstructured, error) {
 // object parses one.
 func (w *world) object(text string) *unstructured.Unstructured {
 	w.t.Helper()
-	objects, err := manifest.Parse([]byte(text))
+	objects, err := yamlfile.Parse([]byte(text))
 	if err != nil || len(objects) != 1 {
 		w.t.Fatalf("cannot read an object: %d found, %v", len(objects), err)
 	}

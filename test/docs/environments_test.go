@@ -31,8 +31,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // overlay copies examples/environments, adds a folder with these files, and returns that folder.
@@ -77,7 +77,7 @@ func TestKustomizeFollowsReferences(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v: %s", err, built)
 	}
-	objects, err := manifest.Parse([]byte(built))
+	objects, err := yamlfile.Parse([]byte(built))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -114,7 +114,7 @@ func TestOverlayCannotForgetItsGateway(t *testing.T) {
 	if err != nil {
 		t.Fatalf("%v: %s", err, built)
 	}
-	objects, err := manifest.Parse([]byte(built))
+	objects, err := yamlfile.Parse([]byte(built))
 	if err != nil || len(objects) <= len(managedKinds()) {
 		t.Fatalf("%v: %s", err, built)
 	}

@@ -32,7 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // What hack/tools/gitops answers.
@@ -183,7 +183,7 @@ func TestHealth(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	example, err := manifest.Parse(content)
+	example, err := yamlfile.Parse(content)
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -318,7 +318,7 @@ func TestOtherTools(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		objects, err := manifest.Parse(content)
+		objects, err := yamlfile.Parse(content)
 		if err != nil {
 			t.Fatalf("%s: %v", file, err)
 		}
@@ -342,7 +342,7 @@ func TestBackedUp(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	objects, err := manifest.Parse(content)
+	objects, err := yamlfile.Parse(content)
 	if err != nil || len(objects) != 1 {
 		t.Fatalf("%d objects, %v", len(objects), err)
 	}

@@ -25,7 +25,7 @@ import (
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // root of the repository.

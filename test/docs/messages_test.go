@@ -34,7 +34,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	"sigs.k8s.io/yaml"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 const (
@@ -182,7 +182,7 @@ func TestMessages(t *testing.T) {
 		if s := literal(n); s != "" {
 			messages = append(messages, s)
 		}
-	}, "internal/connection", "internal/controller", "internal/gateway", "internal/manager", "internal/reconciler", "internal/savedtext")
+	}, "internal/connection", "internal/controller", "internal/gateway", "internal/provider/manager", "internal/reconciler", "internal/domain/savedtext")
 	inspectSchemas(t, func(s *apiextensionsv1.JSONSchemaProps) {
 		for _, rule := range s.XValidations {
 			messages = append(messages, rule.Message, rule.MessageExpression)

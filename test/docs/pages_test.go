@@ -33,9 +33,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // The commands of each page do, in their order, what the page says.
@@ -103,7 +103,7 @@ func TestManifests(t *testing.T) {
 			if b.Info != "yaml" {
 				continue
 			}
-			objects, err := manifest.Parse([]byte(strings.Join(b.Lines, "\n")))
+			objects, err := yamlfile.Parse([]byte(strings.Join(b.Lines, "\n")))
 			if err != nil {
 				t.Errorf("%s:%d: %v", name, b.Line, err)
 				continue

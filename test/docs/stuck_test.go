@@ -34,10 +34,10 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/page"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 // teamManifests are a namespace with its own credentials and one managed resource of each kind.
@@ -146,7 +146,7 @@ func TestStuckNamespace(t *testing.T) {
 		return p
 	}
 	create := func(manifests string) []*unstructured.Unstructured {
-		objects, err := manifest.Parse([]byte(manifests))
+		objects, err := yamlfile.Parse([]byte(manifests))
 		must(err)
 		for _, o := range objects {
 			must(w.kube.Create(ctx, o))

@@ -46,7 +46,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 const (
@@ -265,7 +265,7 @@ func (w *world) quickstart(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
-		objects, err := manifest.Parse(content)
+		objects, err := yamlfile.Parse(content)
 		if err != nil {
 			return errors.Wrap(err, file)
 		}

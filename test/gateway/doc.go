@@ -24,7 +24,7 @@ limitations under the License.
 //	RAPID_SEED  selects the changes; 0 takes a random seed
 //	PROVIDER    the path of another binary of the provider, such as an earlier release's
 //
-// The manifests and edits are those of test/life, and test/xds judges the calls.
+// The manifests and edits are those of test/life, and test/framework/xds judges the calls.
 //
 // TestAdoption plays docs/adopt.md, which takes over all objects, so it skips a real gateway that has any.
 package gateway

@@ -23,7 +23,7 @@ import (
 	"strconv"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 // contract: S27, Y7, Y15

@@ -28,13 +28,13 @@ import (
 
 	"golang.org/x/sync/errgroup"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
-	"github.com/crossplane-contrib/provider-apiplatform/test/xds"
 )
 
 // A router is the emulator, or the snapshots of a real gateway.
@@ -130,7 +130,7 @@ func (w *world) keepBusy() (stop func()) {
 }
 
 func (w *world) createByHand(p *parent) {
-	body, err := convert.RestAPI(p.Handle, p.restAPI(), nil, "")
+	body, err := translate.RestAPI(p.Handle, p.restAPI(), nil, "")
 	w.must(err)
 	w.created = append(w.created, p.APIKeyParent)
 	_, err = w.client.CreateRestAPI(w.ctx, body)

@@ -20,7 +20,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // deadline is how long a withdrawn value may pass at a gateway that answers.

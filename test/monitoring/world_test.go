@@ -46,8 +46,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 const (
@@ -131,7 +131,7 @@ func admin(password string) []emulator.User {
 
 func (w *world) apply(t *testing.T, manifests string) {
 	t.Helper()
-	objects, err := manifest.Parse([]byte(manifests))
+	objects, err := yamlfile.Parse([]byte(manifests))
 	must(t, err)
 	for _, o := range objects {
 		must(t, w.kube.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test"), client.ForceOwnership))

@@ -27,19 +27,19 @@ const (
 	apiKey       = "internal/controller/apikey"
 	certificate  = "internal/controller/certificate"
 	llmProvider  = "internal/controller/llmprovider"
-	ownerindex   = "internal/ownerindex"
+	ownerindex   = "internal/domain/ownerindex"
 	plan         = "internal/controller/subscriptionplan"
-	record       = "internal/record"
+	record       = "internal/domain/record"
 	restAPI      = "internal/controller/restapi"
 	routeguard   = "internal/reconciler/routeguard"
-	routing      = "internal/routing"
+	routing      = "internal/domain/routing"
 	secret       = "internal/controller/managedsecret"
 	subscription = "internal/controller/subscription"
 	template     = "internal/controller/llmprovidertemplate"
 	identity     = "internal/reconciler/gatewayidentity"
-	grant        = "internal/grant"
-	progress     = "internal/progress"
-	withdrawal   = "internal/withdrawal"
+	grant        = "internal/domain/grant"
+	progress     = "internal/domain/progress"
+	withdrawal   = "internal/domain/withdrawal"
 )
 
 // mutants disable the guards whose loss would cost a user access or ownership. Each is named for
@@ -213,12 +213,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "auth-shows-secret", promise: "U7",
-		pkg: "internal/convert", fn: "ClearAuthSecret", edit: returns(`""`),
+		pkg: "internal/domain/translate", fn: "ClearAuthSecret", edit: returns(`""`),
 		test: "TestOAuth2", testPkg: llmProvider,
 	},
 	{
 		name: "credential-precedes-trial", promise: "L4",
-		pkg: "internal/convert", fn: "NeedsTrial", edit: returns("false"),
+		pkg: "internal/domain/translate", fn: "NeedsTrial", edit: returns("false"),
 		test: "TestAuthPolicyOnOlderGateway", testPkg: llmProvider,
 	},
 
@@ -506,7 +506,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "deletes-foreign-certificate", promise: "X3",
-		pkg: "internal/convert", fn: "BundleOwnerHash", edit: returns(`"0123456789abcdef"`),
+		pkg: "internal/domain/translate", fn: "BundleOwnerHash", edit: returns(`"0123456789abcdef"`),
 		test: "TestOwners", testPkg: certificate,
 	},
 	{
@@ -536,7 +536,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "older-replica-deletes-ca-in-use", promise: "X7",
-		pkg: "internal/convert", fn: "NamesCertificate", edit: returns("false"),
+		pkg: "internal/domain/translate", fn: "NamesCertificate", edit: returns("false"),
 		test: "TestOlderReplicaDeletesNothingInUse", testPkg: "internal/reconciler/mutualtls",
 	},
 	{
@@ -597,12 +597,12 @@ var mutants = []mutant{
 	},
 	{
 		name: "unapplied-path-is-published", promise: "S27",
-		pkg: "internal/convert", fn: "InvocationAt", edit: returns("ServedInvocation{Invocation: asked}"),
+		pkg: "internal/domain/translate", fn: "InvocationAt", edit: returns("ServedInvocation{Invocation: asked}"),
 		test: "TestShortLives", testPkg: life,
 	},
 	{
 		name: "old-state-is-believed", promise: "S50",
-		pkg: "internal/leak", fn: "Record.ReopenUnconfirmed", edit: returns(),
+		pkg: "internal/domain/leak", fn: "Record.ReopenUnconfirmed", edit: returns(),
 		test: "TestShortLives", testPkg: life,
 	},
 	{
@@ -632,7 +632,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "restored-gateway-reopens-no-leak", promise: "S53",
-		pkg: "internal/leak", fn: "Record.Revive", edit: returns(),
+		pkg: "internal/domain/leak", fn: "Record.Revive", edit: returns(),
 		test: "TestRestoredGatewayGetsTheTokenBack", testPkg: subscription,
 	},
 	{
@@ -691,7 +691,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "veto-judges-requested-plan", promise: "R10",
-		pkg: "internal/products", fn: "facts.planWithID", edit: returns("f.Plan"),
+		pkg: "internal/reconciler/products", fn: "facts.planWithID", edit: returns("f.Plan"),
 		test: "TestRefusedMove", testPkg: subscription,
 	},
 	{

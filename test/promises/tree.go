@@ -29,7 +29,7 @@ import (
 )
 
 // ByTest are the numbers of the promises that each test names, by the folder and the
-// name of the test (internal/record.TestX), in all tests of the module with the given
+// name of the test (internal/domain/record.TestX), in all tests of the module with the given
 // root.
 func ByTest(root string) (map[string][]string, error) {
 	found, wrong, err := inTree(root)

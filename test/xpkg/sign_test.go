@@ -30,7 +30,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
 	"github.com/google/go-cmp/cmp"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 const (

@@ -21,7 +21,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // Deny is kubectl apiplatform access deny.

@@ -23,7 +23,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // never is the value of --expires that removes an expiry.

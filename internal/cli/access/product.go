@@ -32,7 +32,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 var productKind = schema.GroupVersionKind{Group: grant.Group, Version: grant.Version, Kind: grant.KindProduct}

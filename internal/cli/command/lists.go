@@ -22,7 +22,7 @@ import (
 
 	"github.com/alecthomas/kong"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 )
 
 // relaxLists lets every flag that takes a list with commas accept "a, b" too. Kong would look for " b".

@@ -24,9 +24,9 @@ import (
 	"net/http"
 	"os"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // Environment variables for a gateway that --endpoint alone names. A flag would show the
@@ -86,7 +86,7 @@ func authoritiesIn(file string) (*x509.CertPool, error) {
 	if err != nil {
 		return nil, err
 	}
-	bundle, err := convert.ParseBundle(string(raw))
+	bundle, err := translate.ParseBundle(string(raw))
 	if err != nil {
 		return nil, err
 	}

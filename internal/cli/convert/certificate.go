@@ -25,7 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -64,10 +64,10 @@ func (o *object) certificate() draft {
 }
 
 // bundle parses the text of the field certificate. It returns nil if it refuses the object.
-func (o *object) bundle(text string) convert.Bundle {
+func (o *object) bundle(text string) translate.Bundle {
 	path := o.path("certificate")
 	o.dropOthers(input.Field(o.spec, "certificate"), path, "value")
-	bundle, err := convert.ParseBundle(text)
+	bundle, err := translate.ParseBundle(text)
 	if err != nil {
 		o.refuse(path, "cannot be used: %s", err)
 	}
@@ -104,7 +104,7 @@ func (o *object) tlsSecretRef() fields {
 // referToCertificates replaces the gateway's names of certificates by the names of their Certificates.
 func (o *object) referToCertificates(forProvider fields) fields {
 	// A value that is no JSON leaves the fields as they are, for the schema to refuse.
-	renamed, _ := convert.RenameCertificates(forProvider, func(name, usage string) string {
+	renamed, _ := translate.RenameCertificates(forProvider, func(name, usage string) string {
 		for _, other := range o.batch.objects {
 			if other.kind != gateway.KindCertificate || other.namespace != o.namespace || len(other.resources) == 0 {
 				continue

@@ -22,7 +22,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // contract: X7, X8

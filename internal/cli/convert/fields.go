@@ -28,7 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // schema returns the schema of spec.forProvider.
@@ -76,7 +76,7 @@ func (o *object) dropOthers(n *yaml.Node, path string, read ...string) {
 func (o *object) copyValue(n *yaml.Node, s structural.Structural, path string) any {
 	switch {
 	case s.XPreserveUnknownFields:
-		return o.params(n, path, convert.Param{})
+		return o.params(n, path, translate.Param{})
 	case n.Kind == yaml.MappingNode && len(s.Properties) > 0:
 		return o.copyFields(n, s, path)
 	case n.Kind == yaml.SequenceNode && s.Items != nil:
@@ -109,11 +109,11 @@ var (
 
 // spell returns text in the spelling that the schema allows, if there is one with the same meaning.
 func (o *object) spell(text string, s structural.Structural, path string) string {
-	if convert.HasURLPassword(text) {
+	if translate.HasURLPassword(text) {
 		o.refuse(path, "has a password in a URL; remove the user and the password, and send them in an Authorization header, with auth or a policy")
 		return ""
 	}
-	if convert.WithoutURLCredentials(text) != text {
+	if translate.WithoutURLCredentials(text) != text {
 		o.warn(path, "contains credentials, which stay in the manifest; move them to a header from a Secret")
 	}
 	if s.ValueValidation == nil {

@@ -22,7 +22,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -125,7 +125,7 @@ func (o *object) apiKey() draft {
 	parent := fields{"kind": kind, "id": o.text("parentRef", "name")}
 	o.refer(parent, "id", gateway.Kind(kind))
 	d.forProvider["parent"] = parent
-	if !convert.IsAPIKeyName(o.handle) {
+	if !translate.IsAPIKeyName(o.handle) {
 		o.refuse("metadata.name", "must be 3 to 63 lower-case letters and digits, with single hyphens or underscores between them")
 	}
 
@@ -138,7 +138,7 @@ func (o *object) apiKey() draft {
 	}
 
 	if value, ok := literalOf(input.Field(o.spec, "apiKey")); ok {
-		if err := convert.CheckAPIKeyValue(strings.TrimSpace(value)); err != nil {
+		if err := translate.CheckAPIKeyValue(strings.TrimSpace(value)); err != nil {
 			o.refuse(o.path("apiKey"), "cannot be used: %s", err)
 		}
 	}

@@ -23,11 +23,11 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // params converts a policy's free-form parameters.
-func (o *object) params(n *yaml.Node, path string, param convert.Param) any {
+func (o *object) params(n *yaml.Node, path string, param translate.Param) any {
 	switch {
 	case isValueFrom(n):
 		return o.valueFrom(input.Field(n, "valueFrom"), join(path, "valueFrom"), param)
@@ -59,11 +59,11 @@ func (o *object) params(n *yaml.Node, path string, param convert.Param) any {
 	return value
 }
 
-func (o *object) textParam(text, path string, param convert.Param) any {
+func (o *object) textParam(text, path string, param translate.Param) any {
 	if !param.BelongsInSecret(text) {
-		if convert.HasURLPassword(text) {
+		if translate.HasURLPassword(text) {
 			o.refuse(path, `has a password in a URL, and an expression that a Secret cannot replace; remove the expression, or write the password as {{ secret "handle" }}`)
-		} else if convert.WithoutURLCredentials(text) != text {
+		} else if translate.WithoutURLCredentials(text) != text {
 			o.warn(path, `contains credentials, which stay in the manifest; write them as {{ secret "handle" }}`)
 		}
 		return text
@@ -73,7 +73,7 @@ func (o *object) textParam(text, path string, param convert.Param) any {
 }
 
 // valueFrom keeps a reference to a Secret. The provider reads no ConfigMaps, so their values are copied.
-func (o *object) valueFrom(n *yaml.Node, path string, param convert.Param) any {
+func (o *object) valueFrom(n *yaml.Node, path string, param translate.Param) any {
 	if ref := input.Field(n, "secretKeyRef"); ref != nil {
 		o.dropOthers(n, path, "secretKeyRef")
 		return fields{"valueFrom": fields{"secretKeyRef": o.keyRef(ref, join(path, "secretKeyRef"))}}

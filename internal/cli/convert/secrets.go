@@ -31,7 +31,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -111,7 +111,7 @@ func (o *object) auth(n *yaml.Node, s structural.Structural, path string) fields
 		auth["valuePrefix"], auth["valueManagedSecretRef"] = m[1], o.managedSecretRef(m[2])
 		return auth
 	}
-	if strings.Contains(text, convert.ExpressionStart) {
+	if strings.Contains(text, translate.ExpressionStart) {
 		o.refuse(join(path, "value"), `has an expression that a Secret cannot replace; write the value itself, or a prefix and {{ secret "handle" }}`)
 	} else if ref := o.secretRef(n, path, "value", "auth"); ref != nil {
 		auth["valueSecretRef"] = ref

@@ -38,7 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential/credentialtest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 )
 
 func read(t testing.TB, stdin string) (credential.Pasted, error) {

@@ -30,8 +30,8 @@ import (
 	"unicode"
 	"unicode/utf8"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 )
 
 // maxMarks is how many punctuation marks and spaces a value may have, and still be found inside a line.

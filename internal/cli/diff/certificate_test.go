@@ -24,7 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // contract: X7, X8

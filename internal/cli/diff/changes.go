@@ -24,12 +24,12 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
 const (
-	forProvider = plan.ForProvider
+	forProvider = writeplan.ForProvider
 	pathPlanID  = forProvider + "subscriptionPlanId"
 	pathStatus  = forProvider + "status"
 	masked      = "***"
@@ -50,7 +50,7 @@ type Change struct {
 }
 
 // addChanges adds a plan's changes as they may be shown.
-func (it *item) addChanges(ctx context.Context, changes []plan.Change) {
+func (it *item) addChanges(ctx context.Context, changes []writeplan.Change) {
 	if len(changes) == 0 {
 		return
 	}
@@ -104,7 +104,7 @@ func (l literals) mask(value any, inParams bool) any {
 	case map[string]any:
 		out := make(map[string]any, len(v))
 		for key, item := range v {
-			out[key] = l.mask(item, inParams || convert.IsParams(key))
+			out[key] = l.mask(item, inParams || translate.IsParams(key))
 		}
 		return out
 	case []any:

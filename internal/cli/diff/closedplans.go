@@ -23,12 +23,12 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-func offerOf(plan gateway.SubscriptionPlan, api string, offered map[string][]string) convert.PlanOffer {
-	return convert.PlanOffer{PlanName: plan.PlanName, PlanStatus: plan.Status, API: api, Offered: offered[api]}
+func offerOf(plan gateway.SubscriptionPlan, api string, offered map[string][]string) translate.PlanOffer {
+	return translate.PlanOffer{PlanName: plan.PlanName, PlanStatus: plan.Status, API: api, Offered: offered[api]}
 }
 
 // noteClosedPlans warns of the updates after which a plan takes no new subscriptions. They stay updates, because
@@ -132,6 +132,6 @@ func (p *preview) subscribersOfClosed(ctx context.Context, it *item, api string,
 func (it *item) noteSubscribers(names []string) {
 	if len(names) > 0 {
 		it.note("this closes the plan of these subscriptions, so move them to another plan first: " + firstOf(names))
-		it.note("their tokens keep working, but " + convert.ClosedPlanEffects)
+		it.note("their tokens keep working, but " + translate.ClosedPlanEffects)
 	}
 }

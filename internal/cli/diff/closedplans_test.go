@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -66,7 +66,7 @@ func TestClosingAPlan(t *testing.T) {
 				t.Helper()
 				shop := w.get(h.kind, "shop")
 				w.WantKStatus(shop, status.CurrentStatus)
-				if applied := shop.GetCondition(v1alpha1.TypeApplied); strings.Contains(applied.Message, convert.ClosedPlanEffects) != want {
+				if applied := shop.GetCondition(v1alpha1.TypeApplied); strings.Contains(applied.Message, translate.ClosedPlanEffects) != want {
 					t.Errorf("got %+v, want a warning: %t", applied, want)
 				}
 			}

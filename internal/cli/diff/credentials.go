@@ -26,11 +26,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // The unique values that are credentials, and are never shown.
@@ -95,15 +95,15 @@ func unreadKey(resource string) uniqueValue { return credentialValue("", "\n"+re
 // A token is unique within its API, and a key at the whole gateway, where api is empty.
 func credentialValue(api, value string) uniqueValue {
 	if api == "" {
-		return uniqueValue{string(gateway.KindAPIKey), plan.Unique{Field: fieldKeyValue, Value: value}}
+		return uniqueValue{string(gateway.KindAPIKey), writeplan.Unique{Field: fieldKeyValue, Value: value}}
 	}
-	return uniqueValue{string(gateway.KindSubscription), plan.Unique{Field: fieldToken, Value: api + "\n" + value}}
+	return uniqueValue{string(gateway.KindSubscription), writeplan.Unique{Field: fieldToken, Value: api + "\n" + value}}
 }
 
 // sendsCredential reports whether a Subscription or an ApiKey sends a token or key that may be new to the gateway.
 func (it *item) sendsCredential() bool {
-	return it.plan.Has(plan.Create) || slices.ContainsFunc(it.Changes, func(c Change) bool { return c.secret }) ||
-		slices.ContainsFunc(it.plan.Steps, func(s plan.Step) bool { return s.Reason == plan.Unverified })
+	return it.plan.Has(writeplan.Create) || slices.ContainsFunc(it.Changes, func(c Change) bool { return c.secret }) ||
+		slices.ContainsFunc(it.plan.Steps, func(s writeplan.Step) bool { return s.Reason == writeplan.Unverified })
 }
 
 // checkKey notes the value that an ApiKey takes, or gives up.
@@ -155,7 +155,7 @@ func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 	if value := credentialIn(ctx, p.overlay, it.Namespace, name, key); value != "" {
 		p.readCredentials(ctx, it, api)
 		u := credentialValue(api, value)
-		if c := (claim{it.site, u}); it.plan.Has(plan.Create) && p.taken[c] == it.String() {
+		if c := (claim{it.site, u}); it.plan.Has(writeplan.Create) && p.taken[c] == it.String() {
 			// A restored status says that the resource has the value, but the gateway has lost it.
 			delete(p.taken, c)
 		}
@@ -177,7 +177,7 @@ func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 
 // freeCredential is for a write that ends the stored resource's token or key.
 func (p *preview) freeCredential(ctx context.Context, it *item, api string) {
-	if it.stored == nil || it.plan.Has(plan.Create) {
+	if it.stored == nil || it.plan.Has(writeplan.Create) {
 		return
 	}
 	if value := p.appliedCredential(ctx, it.stored); value != "" {
@@ -228,12 +228,12 @@ func (p *preview) readCredential(ctx context.Context, it *item, r *inventory.Res
 }
 
 // recordOfKey returns the record that the provider has stored with a key. It is zero if the gateway lacks the key.
-func recordOfKey(ctx context.Context, gw *gateway.Client, at v1alpha1.ApiKeyObservation) (convert.APIKeyRecord, error) {
+func recordOfKey(ctx context.Context, gw *gateway.Client, at v1alpha1.ApiKeyObservation) (translate.APIKeyRecord, error) {
 	keys, err := gw.ListAPIKeys(ctx, gateway.APIKeyParent{Kind: gateway.Kind(at.ParentKind), Handle: at.ParentID})
 	for i := range keys {
 		if keys[i].Name == cmp.Or(at.CurrentID, at.ID) {
-			return convert.ReadAPIKeyRecord(&keys[i]), nil
+			return translate.ReadAPIKeyRecord(&keys[i]), nil
 		}
 	}
-	return convert.APIKeyRecord{}, err
+	return translate.APIKeyRecord{}, err
 }

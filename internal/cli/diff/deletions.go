@@ -35,11 +35,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // deletions predict what the pruned resources do at their gateways. Most go before the other resources
@@ -160,7 +160,7 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 // observeDeleted asks the controller whether a deleted resource has an object to delete.
 func (d *deletions) observeDeleted(ctx context.Context, it *item) (bool, error) {
 	_, err := d.ask(ctx, it, deepCopy(it.mg))
-	return it.plan.Has(plan.Delete), err
+	return it.plan.Has(writeplan.Delete), err
 }
 
 // assumeOwned stands in for observeDeleted where no cluster has the resource's records.
@@ -214,13 +214,13 @@ func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObjec
 				users = append(users, it.object(v1alpha1.SubscriptionKind, id))
 			}
 		}
-	case convert.Needs(kind) != nil:
+	case translate.Needs(kind) != nil:
 		documents, err := d.documentsAt(ctx, it)
 		if err != nil {
 			return nil, err
 		}
 		for _, o := range documents {
-			if convert.Needs(kind)(o, it.handle) && !d.gone[it.collection(o.Kind)].Has(o.Metadata.Name) {
+			if translate.Needs(kind)(o, it.handle) && !d.gone[it.collection(o.Kind)].Has(o.Metadata.Name) {
 				users = append(users, it.object(string(o.Kind), o.Metadata.Name))
 			}
 		}
@@ -262,7 +262,7 @@ func (d *deletions) addKeys(ctx context.Context, it *item) error {
 	if err != nil {
 		return fmt.Errorf("it would be deleted, but its keys cannot be listed: %w", err)
 	}
-	for _, k := range convert.WithoutPlaceholders(keys) {
+	for _, k := range translate.WithoutPlaceholders(keys) {
 		d.addDependent(it, Dependent{Kind: v1alpha1.ApiKeyKind, ID: k.Name}, inventory.KeyID(parent, k.Name))
 	}
 	return nil
@@ -360,7 +360,7 @@ func (d *deletions) proceed(ctx context.Context) bool {
 			continue
 		}
 		switch successor := holders[it.object(it.Kind, it.handle)]; {
-		case successor != it && successor.isDecided() && successor.plan.Has(plan.Adopt):
+		case successor != it && successor.isDecided() && successor.plan.Has(writeplan.Adopt):
 			it.Action = Unchanged
 			it.note("it is pruned, and its object passes to " + successor.String())
 		case len(d.staying(it, holders)) > 0:
@@ -462,7 +462,7 @@ func (it *item) uses(used *item) bool {
 	if s := it.plan.Subscription; s != nil {
 		return used.Kind == v1alpha1.SubscriptionPlanKind && s.NewPlan == used.handle
 	}
-	needs := convert.Needs(gateway.Kind(used.Kind))
+	needs := translate.Needs(gateway.Kind(used.Kind))
 	return needs != nil && it.result != nil && it.result.Document != nil && needs(*it.result.Document, used.handle)
 }
 

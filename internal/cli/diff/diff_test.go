@@ -36,9 +36,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	plugin "github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 func startGateway(t testing.TB, o emulator.Options) *emulator.Server {
@@ -95,7 +95,7 @@ func TestWithoutCluster(t *testing.T) {
 				`  spec.forProvider.operations: + {"method":"PUT","path":"/"}`,
 				`  spec.forProvider.policies: (not set) -> [{"name":"p","params":{"key":"***","limit":5},"version":"v1"}]`,
 				`  spec.forProvider.upstream.main.url: "http://backend.example.com" -> "http://***@b.example.com?***"`,
-				"  " + plan.OwnerNote,
+				"  " + writeplan.OwnerNote,
 				`  no object at the gateway uses the policy "p" v1`,
 				"  spec.forProvider.upstream.main.url has a user or password",
 				"  spec.forProvider.upstream.main.url has a query",
@@ -105,7 +105,7 @@ func TestWithoutCluster(t *testing.T) {
 		"DisplayNameTaken": {manifests: resourceYAML("RestApi", "a", "", apiSpec("books", "")), code: 1, stdout: []string{"RestApi default/a: conflict", "  the object books at the gateway has the displayName"}},
 		"DisplayNameFreed": {
 			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("books", ""), "/books", "/new", 1)) + resourceYAML("RestApi", "b", "books", strings.Replace(apiSpec("books", ""), "v1.0", "v0.9", 1)),
-			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: update", `  spec.forProvider.version: "v1.0" -> "v0.9"`, "  " + plan.OwnerNote},
+			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: update", `  spec.forProvider.version: "v1.0" -> "v0.9"`, "  " + writeplan.OwnerNote},
 		},
 		"RouteTaken": {
 			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("a", ""), "/a", "/books", 1)),
@@ -113,7 +113,7 @@ func TestWithoutCluster(t *testing.T) {
 		},
 		"RouteFreed": {
 			manifests: resourceYAML("RestApi", "a", "", strings.Replace(apiSpec("a", ""), "/a", "/books", 1)) + resourceYAML("RestApi", "b", "books", apiSpec("books", ", deploymentState: undeployed")),
-			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: update", "  spec.forProvider.deploymentState", "  it moves to a private host", "  " + plan.OwnerNote},
+			code:      1, stdout: []string{"RestApi default/a: create", "RestApi default/b: update", "  spec.forProvider.deploymentState", "  it moves to a private host", "  " + writeplan.OwnerNote},
 		},
 		"SameRouteTwice": {
 			manifests: resourceYAML("RestApi", "a", "", apiSpec("a", "")) + resourceYAML("RestApi", "b", "", strings.Replace(apiSpec("b", ""), "/b,", "/a,", 1)),

@@ -27,10 +27,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 const fieldArtifactName = "displayName and version"
@@ -70,7 +70,7 @@ func (p *preview) expect(ctx context.Context, it *item) error {
 }
 
 func nameOfArtifact(a gateway.Routed) uniqueValue {
-	return uniqueValue{string(a.Kind), plan.Unique{Field: fieldArtifactName, Value: a.Name}}
+	return uniqueValue{string(a.Kind), writeplan.Unique{Field: fieldArtifactName, Value: a.Name}}
 }
 
 // atGateway names the holder of a unique value, if no predicted write has taken it.
@@ -97,7 +97,7 @@ func (p *preview) readNames(ctx context.Context, it *item) error {
 			return err
 		}
 		for _, other := range it.site.plans {
-			hold(uniqueValue{it.Kind, plan.Unique{Field: "planName", Value: other.PlanName}}, other.ID)
+			hold(uniqueValue{it.Kind, writeplan.Unique{Field: "planName", Value: other.PlanName}}, other.ID)
 		}
 	}
 	p.listed[names] = true

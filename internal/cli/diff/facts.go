@@ -33,9 +33,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -106,13 +106,13 @@ func planName(ctx context.Context, it *item, id any) any {
 }
 
 // checkSubscription adds what the gateway would answer to the write of a subscription.
-func (p *preview) checkSubscription(ctx context.Context, it *item, s *plan.Subscription) error {
-	creates, id := it.plan.Has(plan.Create), it.plan.ID
+func (p *preview) checkSubscription(ctx context.Context, it *item, s *writeplan.Subscription) error {
+	creates, id := it.plan.Has(writeplan.Create), it.plan.ID
 	if creates {
 		if _, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: s.API}); gateway.IsAPIMissing(err) {
 			return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", s.API)
 		}
-		it.unique = append(it.unique, uniqueValue{it.Kind, plan.Unique{Field: "ID", Value: id}})
+		it.unique = append(it.unique, uniqueValue{it.Kind, writeplan.Unique{Field: "ID", Value: id}})
 		if s.Immutable != nil {
 			it.refusePart(string(s.Immutable.Reason), s.Immutable.Message)
 		}
@@ -171,10 +171,10 @@ func checkPlan(ctx context.Context, it *item, api, planID string) error {
 // checkSecrets refuses a spec whose expressions name a secret that the gateway will not have.
 func checkSecrets(ctx context.Context, it *item, spec []byte) error {
 	s := it.site
-	handles, _, _ := convert.SecretsOf(gateway.Document{Spec: spec})
+	handles, _, _ := translate.SecretsOf(gateway.Document{Spec: spec})
 	for _, handle := range handles {
 		// The provider writes its own secrets with the artifact. Some databases ignore case.
-		if strings.HasPrefix(handle, convert.OwnSecretPrefix) || s.newSecrets[strings.ToLower(handle)] {
+		if strings.HasPrefix(handle, translate.OwnSecretPrefix) || s.newSecrets[strings.ToLower(handle)] {
 			continue
 		}
 		if s.secrets == nil {
@@ -214,7 +214,7 @@ func policiesIn(spec []byte) (found []policy) {
 				return
 			}
 			for key, item := range v {
-				if !convert.IsParams(key) {
+				if !translate.IsParams(key) {
 					visit(item, strings.HasSuffix(strings.ToLower(key), "policies"))
 				}
 			}

@@ -23,7 +23,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // literals are the texts in policies' params that may be shown. Only the policy knows which of its
@@ -46,7 +46,7 @@ func (l literals) add(value any, inParams, secret bool) {
 	switch v := value.(type) {
 	case fields:
 		for key, item := range v {
-			l.add(item, inParams || convert.IsParams(key), inParams && (secret || holdsSecret(v, key)))
+			l.add(item, inParams || translate.IsParams(key), inParams && (secret || holdsSecret(v, key)))
 		}
 	case []any:
 		for _, item := range v {
@@ -63,7 +63,7 @@ func (l literals) add(value any, inParams, secret bool) {
 	}
 }
 
-// These patterns are wider than those of convert.Param: a needless mask costs little, and a comment
+// These patterns are wider than those of translate.Param: a needless mask costs little, and a comment
 // on a pull request cannot be taken back.
 const secretWords = `passw|passphrase|passcode|pwd|secret|token|credential|authoriz|bearer|cookie|session|signature|hmac|private|api[-_]?key`
 
@@ -94,5 +94,5 @@ func holdsSecret(object fields, field string) bool {
 }
 
 func looksSecret(text string) bool {
-	return secretText.MatchString(text) || convert.WithoutUserinfo(text) != text || slices.ContainsFunc(longWord.FindAllString(text, -1), randomPart.MatchString)
+	return secretText.MatchString(text) || translate.WithoutUserinfo(text) != text || slices.ContainsFunc(longWord.FindAllString(text, -1), randomPart.MatchString)
 }

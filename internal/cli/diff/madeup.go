@@ -31,7 +31,7 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // madeUpValues lead back from what the controllers were given to the manifest's texts with placeholders.
@@ -135,7 +135,7 @@ func candidatesFor(text, scheme string, pattern *regexp.Regexp) []any {
 
 // isIn reports whether a value of a spec has a placeholder, or stands in for one.
 func (u unknowns) isIn(value string) bool {
-	return u.madeUp.texts[value] != "" || len(u.paths) > 0 && convert.HasUnknownValue(value)
+	return u.madeUp.texts[value] != "" || len(u.paths) > 0 && translate.HasUnknownValue(value)
 }
 
 // showLeftOut keeps a field that was left out from looking as if the manifest removed it.

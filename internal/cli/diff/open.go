@@ -21,9 +21,9 @@ import (
 	"net/url"
 	"slices"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 const openToEverybody = "OPEN TO EVERYBODY: "

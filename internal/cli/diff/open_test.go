@@ -26,7 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -181,7 +181,7 @@ func TestOpenedAgreesWithTheRouter(t *testing.T) {
 		operations := rapid.SliceOfN(operation, 2, 6).Draw(t, "operations")
 		before, was := deploy(t, operations[:rapid.IntRange(1, len(operations)).Draw(t, "end of before")])
 		after, is := deploy(t, operations[rapid.IntRange(0, len(operations)-1).Draw(t, "start of after"):])
-		opened, letsIn := convert.Opened(before, after), false
+		opened, letsIn := translate.Opened(before, after), false
 		for i, c := range calls {
 			letsIn = letsIn || is[i] == http.StatusOK && was[i] != http.StatusOK
 			if is[i] == http.StatusOK && was[i] == http.StatusUnauthorized && len(opened) == 0 {

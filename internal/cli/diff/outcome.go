@@ -24,24 +24,24 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // outcomeOfStep returns the action that diff prints for a step.
-func outcomeOfStep(s plan.Step) Action {
+func outcomeOfStep(s writeplan.Step) Action {
 	switch {
-	case s.Reason == plan.InProgress, s.Reason == plan.Named:
+	case s.Reason == writeplan.InProgress, s.Reason == writeplan.Named:
 		// The provider has begun that work, or the manifest only says which object it describes.
 		return Unchanged
-	case s.Reason == plan.Unverified:
+	case s.Reason == writeplan.Unverified:
 		return Unknown
-	case s.Action == plan.Create:
+	case s.Action == writeplan.Create:
 		return Create
-	case s.Action == plan.Replace:
+	case s.Action == writeplan.Replace:
 		return Replace
-	case s.Action == plan.Delete && s.Reason != plan.OverlapEnded && s.Reason != plan.Leaked:
+	case s.Action == writeplan.Delete && s.Reason != writeplan.OverlapEnded && s.Reason != writeplan.Leaked:
 		return Delete
 	}
 	// Also where one credential ends, since the access stays.
@@ -49,9 +49,9 @@ func outcomeOfStep(s plan.Step) Action {
 }
 
 // outcomeOfPlan returns the action of the step that matters most.
-func outcomeOfPlan(p plan.Plan) Action {
+func outcomeOfPlan(p writeplan.Plan) Action {
 	for _, action := range []Action{Delete, Replace, Create, Update, Unknown} {
-		if slices.ContainsFunc(p.Steps, func(s plan.Step) bool { return outcomeOfStep(s) == action }) {
+		if slices.ContainsFunc(p.Steps, func(s writeplan.Step) bool { return outcomeOfStep(s) == action }) {
 			return action
 		}
 	}
@@ -61,9 +61,9 @@ func outcomeOfPlan(p plan.Plan) Action {
 // readPlan turns an item's plan into its result. Observed is the resource after Observe. It returns the
 // problem that the controller would report in place of a write, or after it.
 func (p *preview) readPlan(ctx context.Context, it *item, observed managedResource) error {
-	var changes []plan.Change
+	var changes []writeplan.Change
 	for _, s := range it.plan.Steps {
-		if s.Reason == plan.Takeover {
+		if s.Reason == writeplan.Takeover {
 			it.note(fmt.Sprintf("it takes over %q at the gateway, because the provider config's spec.ownership is Exclusive", it.plan.ID))
 		}
 		changes, it.Notes = append(changes, s.Changes...), append(it.Notes, s.Notes...)
@@ -78,10 +78,10 @@ func (p *preview) readPlan(ctx context.Context, it *item, observed managedResour
 		}
 		return &rules.Problem{Reason: problem.Reason, Message: problem.Message}
 	}
-	appliesSpec := func(s plan.Step) bool {
+	appliesSpec := func(s writeplan.Step) bool {
 		// The provider tidies up after a key even while it refuses the ApiKey's spec.
-		tidiesUp := it.plan.Key != nil && s.Reason == plan.InProgress
-		return s.Action != plan.Adopt && !tidiesUp
+		tidiesUp := it.plan.Key != nil && s.Reason == writeplan.InProgress
+		return s.Action != writeplan.Adopt && !tidiesUp
 	}
 	if !slices.ContainsFunc(it.plan.Steps, appliesSpec) {
 		if err := it.readConditions(observed); err != nil {

@@ -26,7 +26,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // What deployment tools replace before an object reaches the cluster.
@@ -38,7 +38,7 @@ const (
 )
 
 var (
-	fluxVariable = `\$?` + convert.FluxVariable
+	fluxVariable = `\$?` + translate.FluxVariable
 
 	withoutFlux  = regexp.MustCompile(sopsValue + "|" + vaultPath)
 	withFlux     = regexp.MustCompile(sopsValue + "|" + vaultPath + "|" + fluxVariable)

@@ -41,12 +41,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -120,15 +120,15 @@ type item struct {
 	// gives up those in frees.
 	unique, frees []uniqueValue
 	// plan is the controller's, and result its result for as long as the write is expected to succeed.
-	plan   plan.Plan
-	result *plan.Result
+	plan   writeplan.Plan
+	result *writeplan.Result
 	// handle is the ID of the object that the gateway has.
 	handle string
 }
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
 	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName]()}
-	p.claims = claims{taken: map[claim]string{}, holderIDs: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]convert.APIKeyRecord{}}
+	p.claims = claims{taken: map[claim]string{}, holderIDs: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]translate.APIKeyRecord{}}
 	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
 	p.pending, p.standIns, p.unknownLabels = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string][]string{}
@@ -251,7 +251,7 @@ func (it *item) isDecided() bool {
 		return false
 	case Unchanged, Refused:
 		// An adoption without a result needs no write, so Observe has already carried it out.
-		return it.result != nil || it.plan.Has(plan.Adopt) && it.plan.Result == nil
+		return it.result != nil || it.plan.Has(writeplan.Adopt) && it.plan.Result == nil
 	default:
 		return true
 	}
@@ -267,7 +267,7 @@ var errBeingDeleted = errors.New("the resource is being deleted; compare again w
 // observe records in an item what its controller would do, in place of any earlier prediction.
 func (p *preview) observe(ctx context.Context, it *item) error {
 	it.Result = Result{Kind: it.Kind, Namespace: it.Namespace, Name: it.Name, ComposedBy: it.ComposedBy}
-	it.plan, it.handle, it.unique, it.frees, it.result, it.rivals = plan.Plan{}, "", nil, nil, nil, nil
+	it.plan, it.handle, it.unique, it.frees, it.result, it.rivals = writeplan.Plan{}, "", nil, nil, nil, nil
 	if it.unknowns.opaque {
 		return errOpaque
 	}
@@ -312,7 +312,7 @@ func (p *preview) ask(ctx context.Context, it *item, mg managedResource) (observ
 	p.loadProduct(ctx, mg)
 	in := scheduling.PreviewInput{Kube: p.overlay, Gateway: it.connection, Options: p.options}
 	planned, err := it.controller.Plan(ctx, mg, in, controller.Before{Kube: p.cluster, Resource: it.stored})
-	if it.plan = planned.Plan; !planned.Has(plan.Create) {
+	if it.plan = planned.Plan; !planned.Has(writeplan.Create) {
 		it.handle = planned.ID
 	}
 	return planned.Observed, err

@@ -31,10 +31,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // TestPredictions has the provider apply random edits and deletions. Then some credentials leak, and the cluster

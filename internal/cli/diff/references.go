@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -61,7 +61,7 @@ func referencesIn(spec fields, namespace string) (all []reference) {
 			all = append(all, ref)
 		}
 	})
-	handles, _, _ := convert.SecretsOf(gateway.Document{Spec: []byte(compact(spec))})
+	handles, _, _ := translate.SecretsOf(gateway.Document{Spec: []byte(compact(spec))})
 	for _, handle := range handles {
 		all = append(all, reference{kind: v1alpha1.ManagedSecretKind, name: handle})
 	}

@@ -20,7 +20,7 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
 // resume marks a result for --fail-on resume.
@@ -53,7 +53,7 @@ func (it *item) resumesCredential() bool {
 		return false
 	}
 	// The provider sends a subscription's status even if the rest of the update is refused.
-	isStatus := s != nil && !it.plan.Has(plan.Create)
+	isStatus := s != nil && !it.plan.Has(writeplan.Create)
 	return isStatus || it.Action != Refused && it.Action != Conflict
 }
 

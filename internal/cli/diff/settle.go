@@ -22,15 +22,15 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // A uniqueValue is one that only one object of a gateway may have.
 type uniqueValue struct {
 	kind string
-	plan.Unique
+	writeplan.Unique
 }
 
 // A claim is a unique value at one gateway.
@@ -51,7 +51,7 @@ type claims struct {
 	mayHave map[claim][]string
 	// unread has the gateway's records of the keys whose values no Secret shows, by the claim that stands
 	// for such a value.
-	unread map[claim]convert.APIKeyRecord
+	unread map[claim]translate.APIKeyRecord
 }
 
 // settle decides which writes of some items succeed, and shows those to the items that are compared later.

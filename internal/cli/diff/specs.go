@@ -24,11 +24,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote/celnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
 )
 
 // noteSpecs adds the notes on each artifact, as it and its gateway would be after all writes.
@@ -150,7 +150,7 @@ func (it *item) noteTemplate() {
 		return
 	}
 	// The controller has reported any error.
-	if body, err := convert.LLMProviderTemplate(it.handle, t.Spec.ForProvider, ""); err == nil {
+	if body, err := translate.LLMProviderTemplate(it.handle, t.Spec.ForProvider, ""); err == nil {
 		it.Notes = append(it.Notes, specnote.Texts(specnote.OfTemplate(body.Spec))...)
 	}
 }

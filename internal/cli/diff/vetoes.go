@@ -25,8 +25,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 )
 
 // loadProduct shows the controllers the product that a resource was composed for, as the change leaves it. If that

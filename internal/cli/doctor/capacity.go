@@ -19,8 +19,8 @@ package doctor
 import (
 	"fmt"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 

@@ -27,7 +27,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -128,7 +128,7 @@ func checkPolicies(out findings, f *facts) {
 	}
 	var open, partly, conditional, unlimited []Object
 	for _, api := range f.APIs {
-		if version := convert.UnknownSubscriptionPolicy(api.Spec); version != "" && isDeployed(api) {
+		if version := translate.UnknownSubscriptionPolicy(api.Spec); version != "" && isDeployed(api) {
 			unlimited = append(unlimited, Object{Kind: gateway.KindRestAPI, Name: api.Metadata.Name, Detail: version})
 		}
 		n := subscriptions[api.Metadata.Name]
@@ -139,8 +139,8 @@ func checkPolicies(out findings, f *facts) {
 		if n > 0 {
 			o.Detail = fmt.Sprintf("subscriptions: %d", n)
 		}
-		public := convert.PublicOperations(api.Spec)
-		switch everyOperation, everyCall := convert.ChecksSubscriptions(api.Spec); {
+		public := translate.PublicOperations(api.Spec)
+		switch everyOperation, everyCall := translate.ChecksSubscriptions(api.Spec); {
 		case len(public) > 0:
 			o.Detail = strings.Join(public, ", ")
 			partly = append(partly, o)

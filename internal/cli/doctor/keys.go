@@ -22,9 +22,9 @@ import (
 	"time"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // checkKeyPolicies finds the keys that their parent does not check.
@@ -40,7 +40,7 @@ func checkKeyPolicies(out findings, f *facts) {
 		if keys[parent]+len(ended[parent]) == 0 || !a.Routed().Deployed {
 			continue
 		}
-		ignores, open := convert.IgnoresKeys(a.Spec)
+		ignores, open := translate.IgnoresKeys(a.Spec)
 		if ignores && keys[parent] > 0 {
 			unchecked = append(unchecked, Object{Kind: parent.Kind, Name: parent.Handle, Detail: fmt.Sprintf("keys: %d", keys[parent])})
 		}

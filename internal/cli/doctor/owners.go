@@ -20,7 +20,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -76,7 +76,7 @@ func reportUnownedKeys(out findings, f *facts) {
 			continue
 		}
 		o := Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}
-		switch observers, writer := f.cluster.Observers(gateway.KindAPIKey, id, k.CreatedAt), convert.ReadAPIKeyRecord(&k.APIKey).Owner; {
+		switch observers, writer := f.cluster.Observers(gateway.KindAPIKey, id, k.CreatedAt), translate.ReadAPIKeyRecord(&k.APIKey).Owner; {
 		case len(observers) > 0:
 			o.Detail = "observed by " + observers[0].String()
 		case writer != "":

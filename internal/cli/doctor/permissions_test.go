@@ -42,7 +42,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // failing makes the lists of some kinds fail.
@@ -61,7 +61,7 @@ func example(t *testing.T, name string) (objects []client.Object) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	parsed, err := manifest.Parse(content)
+	parsed, err := yamlfile.Parse(content)
 	if err != nil {
 		t.Fatal(err)
 	}

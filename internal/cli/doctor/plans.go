@@ -17,7 +17,7 @@ limitations under the License.
 package doctor
 
 import (
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -37,7 +37,7 @@ func checkPlans(out findings, f *facts) {
 	var stranded []Object
 	for _, s := range f.Subscriptions {
 		plan := plans[s.SubscriptionPlanID]
-		why := convert.PlanOffer{PlanName: plan.PlanName, PlanStatus: plan.Status, API: s.API, Offered: offered[s.API]}.WhyClosed()
+		why := translate.PlanOffer{PlanName: plan.PlanName, PlanStatus: plan.Status, API: s.API, Offered: offered[s.API]}.WhyClosed()
 		if why == "" || s.Status != gateway.SubscriptionActive {
 			continue
 		}
@@ -51,5 +51,5 @@ func checkPlans(out findings, f *facts) {
 		stranded = append(stranded, o)
 	}
 	out.group(Note, "active subscriptions whose plan takes no new subscriptions",
-		"Move them to another plan, or open their plan again. Until then, "+convert.ClosedPlanEffects+".", stranded)
+		"Move them to another plan, or open their plan again. Until then, "+translate.ClosedPlanEffects+".", stranded)
 }

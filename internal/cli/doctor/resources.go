@@ -35,11 +35,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 )
 
 // A rank orders failures, the worst first.

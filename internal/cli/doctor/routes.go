@@ -20,8 +20,8 @@ import (
 	"cmp"
 	"slices"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // checkContexts reports each object that shares a route, with the first such route.

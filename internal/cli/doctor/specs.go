@@ -22,10 +22,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote/celnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
 )
 
 // checkSpecs notes the specs that the gateway does not serve as they read.

@@ -23,7 +23,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -77,7 +77,7 @@ func checkSecrets(out findings, f *facts) {
 	}
 	var hiding []Object
 	for _, d := range f.documents {
-		handles, computed, hidden := convert.SecretsOf(d)
+		handles, computed, hidden := translate.SecretsOf(d)
 		secrets.use(d.Kind, d.Metadata.Name, handles...)
 		if computed {
 			secrets.computed = append(secrets.computed, Object{Kind: d.Kind, Name: d.Metadata.Name})
@@ -104,7 +104,7 @@ type dependencies struct {
 func (d *dependencies) use(kind gateway.Kind, user string, handles ...string) {
 	for _, handle := range handles {
 		switch {
-		case strings.Contains(handle, convert.ExpressionStart):
+		case strings.Contains(handle, translate.ExpressionStart):
 			d.computed = append(d.computed, Object{Kind: kind, Name: user})
 		case !d.exist.Has(strings.ToLower(handle)):
 			d.broken = append(d.broken, Object{Kind: kind, Name: user, Parent: string(d.kind) + "/" + handle})

@@ -20,7 +20,7 @@ import (
 	"cmp"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -29,11 +29,11 @@ func (e *exporter) agents() []candidate {
 		mg := &v1alpha1.Agent{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
-		if *p, err = convert.AgentParameters(agent); err != nil {
+		if *p, err = translate.AgentParameters(agent); err != nil {
 			return err
 		}
 		d.nameCredential(p.Upstream.Auth, "upstream")
-		body, err := convert.Agent(agent.Metadata.Name, *p, "")
-		return cmp.Or(err, d.compared(convert.DiffArtifact(body, agent)), linkCertificates(e, d, p), removeSecrets(d, p))
+		body, err := translate.Agent(agent.Metadata.Name, *p, "")
+		return cmp.Or(err, d.compared(translate.DiffArtifact(body, agent)), linkCertificates(e, d, p), removeSecrets(d, p))
 	})
 }

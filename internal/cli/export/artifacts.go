@@ -25,7 +25,7 @@ import (
 	"strconv"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -53,7 +53,7 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationFields)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationOwner)
 			d.lacks(a.Unknown)
-			if convert.IsPrivateHost(a.Spec.Summary().Vhost) {
+			if translate.IsPrivateHost(a.Spec.Summary().Vhost) {
 				d.needf("the provider has moved the object to a host that no caller can reach; put its real host into the manifest, or remove the host")
 			}
 			return cmp.Or(build(d, &a), e.checkExpressions(d))
@@ -80,7 +80,7 @@ func (e *exporter) checkExpressions(d *draft) error {
 	// The gateway does not render metadata.
 	delete(mg.Spec.ForProvider, "labels")
 	delete(mg.Spec.ForProvider, "annotations")
-	path, err := convert.Expression(mg.Spec.ForProvider)
+	path, err := translate.Expression(mg.Spec.ForProvider)
 	if path != "" {
 		d.needf("%s has a template expression, which the provider config denies; remove it, or set spec.templateExpressions of the provider config to Allow", path)
 	}
@@ -96,7 +96,7 @@ func (e *exporter) apis() []candidate {
 		mg := &v1alpha1.RestApi{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
-		if *p, err = convert.RestAPIParameters(api); err != nil {
+		if *p, err = translate.RestAPIParameters(api); err != nil {
 			return err
 		}
 		offered := slices.Compact(slices.Sorted(slices.Values(p.SubscriptionPlans)))
@@ -108,8 +108,8 @@ func (e *exporter) apis() []candidate {
 				p.SubscriptionPlans = append(p.SubscriptionPlans, name)
 			}
 		}
-		body, err := convert.RestAPI(api.Metadata.Name, *p, api.Spec.SubscriptionPlans, "")
-		return cmp.Or(err, d.compared(convert.DiffRestAPI(body, api, false)), linkCertificates(e, d, p), removeSecrets(d, p))
+		body, err := translate.RestAPI(api.Metadata.Name, *p, api.Spec.SubscriptionPlans, "")
+		return cmp.Or(err, d.compared(translate.DiffRestAPI(body, api, false)), linkCertificates(e, d, p), removeSecrets(d, p))
 	})
 }
 
@@ -118,19 +118,19 @@ func (e *exporter) mcps() []candidate {
 		mg := &v1alpha1.Mcp{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
-		if *p, err = convert.MCPParameters(proxy); err != nil {
+		if *p, err = translate.MCPParameters(proxy); err != nil {
 			return err
 		}
 		d.nameCredential(p.Upstream.Auth, "upstream")
 		d.dropTLS(p.UpstreamDefinitions)
-		body, err := convert.MCP(proxy.Metadata.Name, *p, "")
-		return cmp.Or(err, d.compared(convert.DiffMCP(body, proxy)), removeSecrets(d, p))
+		body, err := translate.MCP(proxy.Metadata.Name, *p, "")
+		return cmp.Or(err, d.compared(translate.DiffMCP(body, proxy)), removeSecrets(d, p))
 	})
 }
 
 func (e *exporter) templates() (all []candidate) {
 	for _, t := range e.objects.Templates {
-		if convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
+		if translate.IsBuiltInTemplate(t.Metadata.Name, &t) {
 			continue // Every gateway has it.
 		}
 		c := byHandle(t.Metadata.Name, t.Metadata.Annotations[v1alpha1.AnnotationOwner], t.Status)
@@ -139,13 +139,13 @@ func (e *exporter) templates() (all []candidate) {
 			delete(t.Metadata.Annotations, v1alpha1.AnnotationFields)
 			delete(t.Metadata.Annotations, v1alpha1.AnnotationOwner)
 			d.lacks(t.Unknown)
-			p, err := convert.LLMProviderTemplateParameters(&t)
+			p, err := translate.LLMProviderTemplateParameters(&t)
 			d.resource = &v1alpha1.LlmProviderTemplate{Spec: v1alpha1.LlmProviderTemplateSpec{ForProvider: p}}
 			if err != nil {
 				return err
 			}
-			body, err := convert.LLMProviderTemplate(t.Metadata.Name, p, "")
-			return cmp.Or(err, d.compared(convert.DiffLLMProviderTemplate(body, &t)), e.checkExpressions(d))
+			body, err := translate.LLMProviderTemplate(t.Metadata.Name, p, "")
+			return cmp.Or(err, d.compared(translate.DiffLLMProviderTemplate(body, &t)), e.checkExpressions(d))
 		}
 		all = append(all, c)
 	}
@@ -157,14 +157,14 @@ func (e *exporter) providers() []candidate {
 		mg := &v1alpha1.LlmProvider{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
-		if *p, err = convert.LLMProviderParameters(provider); err != nil {
+		if *p, err = translate.LLMProviderParameters(provider); err != nil {
 			return err
 		}
 		p.Template, p.TemplateRef = e.link(gateway.KindLLMProviderTemplate, p.Template)
 		d.nameCredential(p.Upstream.Auth, "upstream")
 		d.dropTLS(p.UpstreamDefinitions)
-		body, err := convert.LLMProvider(provider.Metadata.Name, *p, provider.Spec.Template, "")
-		return cmp.Or(err, d.compared(convert.DiffArtifact(body, provider)), removeSecrets(d, p))
+		body, err := translate.LLMProvider(provider.Metadata.Name, *p, provider.Spec.Template, "")
+		return cmp.Or(err, d.compared(translate.DiffArtifact(body, provider)), removeSecrets(d, p))
 	})
 }
 
@@ -173,7 +173,7 @@ func (e *exporter) proxies() []candidate {
 		mg := &v1alpha1.LlmProxy{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
-		if *p, err = convert.LLMProxyParameters(proxy); err != nil {
+		if *p, err = translate.LLMProxyParameters(proxy); err != nil {
 			return err
 		}
 		p.Provider.ID, p.Provider.IDRef = e.link(gateway.KindLLMProvider, p.Provider.ID)
@@ -187,8 +187,8 @@ func (e *exporter) proxies() []candidate {
 				d.nameCredential(&more.Auth.Auth, fmt.Sprintf("additional-provider-%d", i+1))
 			}
 		}
-		body, err := convert.LLMProxy(proxy.Metadata.Name, *p, proxy.Spec.ProviderIDs(), "")
-		return cmp.Or(err, d.compared(convert.DiffArtifact(body, proxy)), removeSecrets(d, p))
+		body, err := translate.LLMProxy(proxy.Metadata.Name, *p, proxy.Spec.ProviderIDs(), "")
+		return cmp.Or(err, d.compared(translate.DiffArtifact(body, proxy)), removeSecrets(d, p))
 	})
 }
 

@@ -24,18 +24,18 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 func (e *exporter) certificates() (all []candidate) {
 	var used []string
 	if api := e.narrowedAPI(); api != nil {
-		used = convert.CertificateNames(api.Spec)
+		used = translate.CertificateNames(api.Spec)
 	}
 	for _, bundle := range e.objects.Certificates {
 		c := candidate{id: bundle.ID, externalName: bundle.Name, title: strconv.Quote(bundle.Name), name: bundle.Name}
-		if convert.BundleOwner(bundle.Name) != "" {
+		if translate.BundleOwner(bundle.Name) != "" {
 			c.partOf = "the Certificate that uploaded it"
 		}
 		c.unwanted = e.options.api != "" && !slices.Contains(used, bundle.Name)
@@ -66,7 +66,7 @@ func (e *exporter) certificates() (all []candidate) {
 // linkCertificates replaces the gateway's names of certificates in a spec.forProvider by the names
 // of their Certificates.
 func linkCertificates[P any](e *exporter, d *draft, p *P) (err error) {
-	*p, err = convert.RenameCertificates(*p, func(name, usage string) string {
+	*p, err = translate.RenameCertificates(*p, func(name, usage string) string {
 		resource, exported := e.certificateFor(name)
 		need := ""
 		switch {

@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -122,7 +122,7 @@ func (c *Command) read(ctx context.Context, env *command.Env, gw *connect.Gatewa
 		return nil, fmt.Errorf("the gateway has no RestApi with the handle %q; correct --api, or leave it out to export all APIs", c.API)
 	}
 	if slices.ContainsFunc(objects.APIs, func(a gateway.RestAPI) bool {
-		return a.Metadata.Name == c.API && len(convert.CertificateNames(a.Spec)) > 0
+		return a.Metadata.Name == c.API && len(translate.CertificateNames(a.Spec)) > 0
 	}) {
 		objects.Certificates, err = gw.ListCertificates(ctx)
 		// The order decides between certificates that resemble one name, and must be that of a whole export.

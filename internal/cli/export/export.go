@@ -35,8 +35,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // maxName leaves room for the kind in a file name, and for the suffix of a Secret's name.

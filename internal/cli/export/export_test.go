@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	stream "github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 var update = flag.Bool("update", false, "Rewrite the expected output in testdata.")
@@ -67,7 +67,7 @@ func run(t *testing.T, gw *emulator.Server, o clitest.Options, code int, args ..
 
 // names returns kind/name of each manifest, without the hash at the end of a name.
 func names(r clitest.Result) (all []string) {
-	for _, o := range must(stream.Parse([]byte(r.Stdout))) {
+	for _, o := range must(yamlfile.Parse([]byte(r.Stdout))) {
 		name := o.GetName()
 		if i := strings.LastIndex(name, "-"); len(name)-i == 11 && i > 0 {
 			name = name[:i] + "-#"

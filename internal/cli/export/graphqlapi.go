@@ -20,7 +20,7 @@ import (
 	"cmp"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -29,11 +29,11 @@ func (e *exporter) graphQLAPIs() []candidate {
 		mg := &v1alpha1.GraphQLApi{}
 		p := &mg.Spec.ForProvider
 		d.resource = mg
-		if *p, err = convert.GraphQLAPIParameters(api); err != nil {
+		if *p, err = translate.GraphQLAPIParameters(api); err != nil {
 			return err
 		}
-		body, err := convert.GraphQLAPI(api.Metadata.Name, *p, "")
-		err = cmp.Or(err, d.compared(convert.DiffArtifact(body, api)))
+		body, err := translate.GraphQLAPI(api.Metadata.Name, *p, "")
+		err = cmp.Or(err, d.compared(translate.DiffArtifact(body, api)))
 		if s := api.Spec.Summary(); s.DeploymentState == gateway.StateUndeployed {
 			// The provider keeps the private segment while the API is undeployed, and no manifest needs it.
 			p.Context = s.Context

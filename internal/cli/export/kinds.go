@@ -31,9 +31,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 func (e *exporter) secrets() (all []candidate) {
@@ -43,20 +43,20 @@ func (e *exporter) secrets() (all []candidate) {
 		narrowedTo = []gateway.Document{{Kind: gateway.KindRestAPI, Metadata: api.Metadata, Spec: spec}}
 	}
 	for _, secret := range e.objects.Secrets {
-		if convert.IsRetiredSecret(&secret) {
+		if translate.IsRetiredSecret(&secret) {
 			continue // For the provider it does not exist.
 		}
-		p, owner := convert.ManagedSecretParameters(&secret)
+		p, owner := translate.ManagedSecretParameters(&secret)
 		c := byHandle(secret.Name, owner, &secret.Status)
-		if strings.HasPrefix(strings.ToLower(secret.Name), convert.OwnSecretPrefix) {
+		if strings.HasPrefix(strings.ToLower(secret.Name), translate.OwnSecretPrefix) {
 			c.partOf = cmp.Or(owner, "the resource whose credential it holds")
 		}
-		users, _ := convert.SecretUsers(secret.Name, narrowedTo)
+		users, _ := translate.SecretUsers(secret.Name, narrowedTo)
 		c.unwanted = e.options.api != "" && len(users) == 0
 		c.build = func(d *draft) error {
 			d.resource = &v1alpha1.ManagedSecret{Spec: v1alpha1.ManagedSecretSpec{ForProvider: p}}
 			d.needf("the value is not exported; put it into a Secret, and name that in spec.forProvider.valueSecretRef")
-			return d.compared(convert.DiffManagedSecret(convert.ManagedSecret(secret.Name, p, "", owner), &secret), nil)
+			return d.compared(translate.DiffManagedSecret(translate.ManagedSecret(secret.Name, p, "", owner), &secret), nil)
 		}
 		all = append(all, c)
 	}
@@ -82,12 +82,12 @@ func (e *exporter) plans() (all []candidate) {
 			id: plan.ID, externalName: plan.ID, title: strconv.Quote(plan.PlanName), name: plan.PlanName, created: plan.CreatedAt,
 			unwanted: api != nil && !used[plan.ID] && !slices.ContainsFunc(api.Spec.SubscriptionPlans, offered),
 			build: func(d *draft) error {
-				p := convert.PlanParameters(&plan)
+				p := translate.PlanParameters(&plan)
 				d.resource = &v1alpha1.SubscriptionPlan{Spec: v1alpha1.SubscriptionPlanSpec{ForProvider: p}}
-				if left := convert.UnspecifiedLimits(p, &plan); len(left) > 0 {
-					d.notes = append(d.notes, "the plan keeps "+convert.DescribeLimits(left, &plan)+", which a spec cannot express")
+				if left := translate.UnspecifiedLimits(p, &plan); len(left) > 0 {
+					d.notes = append(d.notes, "the plan keeps "+translate.DescribeLimits(left, &plan)+", which a spec cannot express")
 				}
-				return d.compared(convert.DiffPlan(p, &plan, true).Paths, nil)
+				return d.compared(translate.DiffPlan(p, &plan, true).Paths, nil)
 			},
 		})
 	}
@@ -161,7 +161,7 @@ func optional(text string) *string {
 func (e *exporter) keys() (all []candidate) {
 	newest := newestKeys(e.objects.Keys)
 	for _, key := range e.objects.Keys {
-		name, owner, partOf := key.Name, convert.ReadAPIKeyRecord(&key.APIKey).Owner, ""
+		name, owner, partOf := key.Name, translate.ReadAPIKeyRecord(&key.APIKey).Owner, ""
 		if owner != "" {
 			// An ApiKey finds the keys of its rotations by its first name.
 			name = gateway.APIKeyFirstName(key.Name)
@@ -188,10 +188,10 @@ func (e *exporter) keys() (all []candidate) {
 				}
 				d.resource = &v1alpha1.ApiKey{Spec: v1alpha1.ApiKeySpec{ForProvider: p}}
 				d.needf("the gateway does not return the key; put it into a Secret, and name that in spec.forProvider.apiKeySecretRef")
-				if !convert.IsAPIKeyName(key.Name) {
+				if !translate.IsAPIKeyName(key.Name) {
 					return errors.New("the provider does not accept the key's name; replace the key with an ApiKey")
 				}
-				return d.compared(convert.DiffAPIKey(convert.APIKey(key.Name, p, "", convert.APIKeyRecord{}), &key.APIKey, false), nil)
+				return d.compared(translate.DiffAPIKey(translate.APIKey(key.Name, p, "", translate.APIKeyRecord{}), &key.APIKey, false), nil)
 			},
 		})
 	}

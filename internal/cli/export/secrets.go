@@ -29,7 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // secretName is the Secret in which the user is to put the credentials of a resource.
@@ -94,7 +94,7 @@ var sentValue = regexp.MustCompile(`(?i)\.value$|(headers|query|queryParams)\.[^
 var expressions = regexp.MustCompile(`(?i)(^(bearer|basic) +)?\{\{.*?\}\}`)
 
 // formerSecret matches what the provider has made of a former resource's reference to a Secret.
-var formerSecret = regexp.MustCompile(`^\{\{ secret "` + convert.OwnSecretPrefix + `[^"]+" \}\}$`)
+var formerSecret = regexp.MustCompile(`^\{\{ secret "` + translate.OwnSecretPrefix + `[^"]+" \}\}$`)
 
 // literalUserinfo matches a URL with text before its host, once expressions are removed.
 var literalUserinfo = regexp.MustCompile(`://[^/?#\s]*[^/?#\s:]:?@`)
@@ -103,7 +103,7 @@ var literalUserinfo = regexp.MustCompile(`://[^/?#\s]*[^/?#\s:]:?@`)
 func hasLiteralForBackend(path, text string, inParams bool) bool {
 	literal := expressions.ReplaceAllString(text, "")
 	isSent := inParams && sentValue.MatchString(path) && !strings.Contains(path, ".params.response")
-	return isSent && literal != "" || convert.HasQueryLiteral(text) || literalUserinfo.MatchString(literal)
+	return isSent && literal != "" || translate.HasQueryLiteral(text) || literalUserinfo.MatchString(literal)
 }
 
 func (r *remover) flawf(format string, args ...any) {
@@ -113,7 +113,7 @@ func (r *remover) flawf(format string, args ...any) {
 
 // clean returns a JSON value without secrets. It changes objects and lists in place. Outside a
 // policy's params, at is nil.
-func (r *remover) clean(value any, path string, at *convert.Param) any {
+func (r *remover) clean(value any, path string, at *translate.Param) any {
 	switch v := value.(type) {
 	case string:
 		if at != nil && at.BelongsInSecret(v) {
@@ -122,10 +122,10 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 		if at != nil && formerSecret.MatchString(v) {
 			return r.fromSecret(path, at.Name)
 		}
-		if strings.Contains(v, convert.ExpressionStart) && strings.Contains(v, convert.OwnSecretPrefix) {
+		if strings.Contains(v, translate.ExpressionStart) && strings.Contains(v, translate.OwnSecretPrefix) {
 			r.draft.needf("%s uses a gateway secret that the provider wrote for a former resource; put the value into a Secret, and write {valueFrom: {secretKeyRef: {name: …, key: …}}}", path)
 		}
-		cleaned := convert.WithoutURLCredentials(v)
+		cleaned := translate.WithoutURLCredentials(v)
 		if cleaned != v {
 			r.flawf("%s has a user, key or password in a URL, which is left out; send the credential with a policy, from a Secret", path)
 		}
@@ -147,11 +147,11 @@ func (r *remover) clean(value any, path string, at *convert.Param) any {
 			return text
 		}
 		for _, key := range slices.Sorted(maps.Keys(v)) {
-			var next *convert.Param
+			var next *translate.Param
 			if at != nil {
 				next = new(at.Field(key, textOf))
-			} else if convert.IsParams(key) {
-				next = &convert.Param{}
+			} else if translate.IsParams(key) {
+				next = &translate.Param{}
 			}
 			v[key] = r.clean(v[key], path+"."+key, next)
 		}

@@ -26,10 +26,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
 )
 
 // takeOver completes the draft of an object whose owner is not in this cluster.
@@ -80,7 +80,7 @@ type keyOwner struct {
 func newestKeys(keys []inventory.Key) map[keyOwner]inventory.Key {
 	newest := map[keyOwner]inventory.Key{}
 	for _, k := range keys {
-		if o := (keyOwner{k.Parent, convert.ReadAPIKeyRecord(&k.APIKey).Owner, gateway.APIKeyFamily(k.Name)}); !k.CreatedAt.Before(newest[o].CreatedAt) {
+		if o := (keyOwner{k.Parent, translate.ReadAPIKeyRecord(&k.APIKey).Owner, gateway.APIKeyFamily(k.Name)}); !k.CreatedAt.Before(newest[o].CreatedAt) {
 			newest[o] = k
 		}
 	}

@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -42,7 +42,7 @@ func TestTakeOver(t *testing.T) {
 - {path: /llm-provider-templates, body: {kind: LlmProviderTemplate, metadata: {name: acme, `+mark+`acme}}, spec: {displayName: Acme}}}
 - {path: /secrets, body: {kind: Secret, metadata: {name: xp-secret-1}, spec: {displayName: own, value: hidden-1}}}
 - {path: /secrets, body: {kind: Secret, metadata: {name: shared}, spec: {displayName: shared, value: hidden-2, description: "`+
-		convert.ManagedSecret("shared", v1alpha1.ManagedSecretParameters{}, "", "lost/default/shared").Description+`"}}}
+		translate.ManagedSecret("shared", v1alpha1.ManagedSecretParameters{}, "", "lost/default/shared").Description+`"}}}
 `+api("signed", mark+"signed}", backend+`policies: [{name: p, version: v1, params: {token: '{{ secret "xp-secret-1" }}'}}]`))
 	held := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "held"}}
 	held.Status.Deployed, held.Status.AtProvider.ID, held.Status.AtProvider.Endpoint = true, "held", gw.Endpoint()

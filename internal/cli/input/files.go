@@ -28,7 +28,7 @@ import (
 	"os"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 )
 
 // The limits on input, which docs/plugin.md states.

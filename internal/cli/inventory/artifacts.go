@@ -17,7 +17,7 @@ limitations under the License.
 package inventory
 
 import (
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -39,13 +39,13 @@ type Unknown struct {
 // UnknownFields returns the artifacts and templates that have unknown fields.
 func (g *Gateway) UnknownFields() (all []Unknown) {
 	for _, a := range g.Artifacts {
-		if paths := convert.UnknownToOwner(a.Spec, a.Metadata, a.Unknown); len(paths) > 0 {
+		if paths := translate.UnknownToOwner(a.Spec, a.Metadata, a.Unknown); len(paths) > 0 {
 			all = append(all, Unknown{a.Kind(), a.Metadata.Name, paths})
 		}
 	}
 	for _, t := range g.Templates {
 		// The provider never updates a built-in template.
-		if paths := convert.UnknownToOwner(t.Spec, t.Metadata, t.Unknown); len(paths) > 0 && !convert.IsBuiltInTemplate(t.Metadata.Name, &t) {
+		if paths := translate.UnknownToOwner(t.Spec, t.Metadata, t.Unknown); len(paths) > 0 && !translate.IsBuiltInTemplate(t.Metadata.Name, &t) {
 			all = append(all, Unknown{gateway.KindLLMProviderTemplate, t.Metadata.Name, paths})
 		}
 	}

@@ -28,7 +28,7 @@ import (
 	"golang.org/x/sync/errgroup"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -284,7 +284,7 @@ func (r *reader) keys(parent gateway.APIKeyParent) request {
 		listed, err := r.client.ListAPIKeys(ctx, parent)
 		r.mu.Lock()
 		defer r.mu.Unlock()
-		for _, k := range convert.WithoutPlaceholders(listed) {
+		for _, k := range translate.WithoutPlaceholders(listed) {
 			r.Keys = append(r.Keys, Key{k, parent})
 		}
 		return err

@@ -21,7 +21,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 )
 
 var (

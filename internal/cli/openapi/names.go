@@ -27,7 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell"
 )
 
 // names identify an API. At a gateway the name must be unique, and so must displayName with version.

@@ -19,9 +19,9 @@ package openapi
 import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote/celnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote/celnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // warnOfSpec prints the warnings of greedy parameters, and the notes that diff would print for the RestApi alone.
@@ -30,7 +30,7 @@ func warnOfSpec(env *command.Env, api *v1alpha1.RestApi, d *document) {
 	for _, w := range greedy {
 		env.Log.Warnf("%s", w)
 	}
-	body, err := convert.RestAPI(api.Name, api.Spec.ForProvider, nil, "")
+	body, err := translate.RestAPI(api.Name, api.Spec.ForProvider, nil, "")
 	if err != nil {
 		env.Log.Warnf("cannot check the spec of %s %q: %s", v1alpha1.RestApiKind, api.Name, err)
 		return

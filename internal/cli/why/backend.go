@@ -22,9 +22,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // backendOf returns the URL that the backend gets, or "" if only the gateway can tell. Parameters and
@@ -44,7 +44,7 @@ func (f *facts) backendOf(r route, c call) string {
 	}
 	address, definition := routing.Backend(s, upstream)
 	u, err := url.Parse(address)
-	if err != nil || strings.Contains(address+definition.BasePath, convert.ExpressionStart) {
+	if err != nil || strings.Contains(address+definition.BasePath, translate.ExpressionStart) {
 		return ""
 	}
 	base, rest := cmp.Or(definition.BasePath, u.Path), r.Path

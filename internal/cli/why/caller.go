@@ -29,11 +29,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // An outcome is what one policy does with the call. Without a status, the call goes on.
@@ -158,7 +158,7 @@ func (g guard) unless(o outcome) outcome {
 	}
 	for _, k := range g.keys {
 		if g.kind == gateway.KindAPIKey && !g.hasPassed(k.ExpiresAt) {
-			count(inventory.KeyID(g.artifact.parent(), k.Name), k.CreatedAt, convert.ReadAPIKeyRecord(&k).Owner != "")
+			count(inventory.KeyID(g.artifact.parent(), k.Name), k.CreatedAt, translate.ReadAPIKeyRecord(&k).Owner != "")
 		}
 	}
 	if hidden > 0 {
@@ -264,7 +264,7 @@ func (g guard) judgeKey(m credential.Match, k *v1alpha1.ApiKey) outcome {
 		return g.closed(m, k, "the gateway does not have the key", "")
 	case g.hasPassed(g.keys[i].ExpiresAt):
 		return g.closed(m, k, "the key is no longer valid", v1alpha1.ReasonExpired)
-	case convert.ReadAPIKeyRecord(&g.keys[i]).Owner == "" || m.Value.Secret != m.ConnectionSecret && !isTrue(k, v1alpha1.TypeApplied):
+	case translate.ReadAPIKeyRecord(&g.keys[i]).Owner == "" || m.Value.Secret != m.ConnectionSecret && !isTrue(k, v1alpha1.TypeApplied):
 		return unsure(fmt.Sprintf("the gateway never reveals a key, and %s does not show that this one is in force; see its condition Applied", m.Ref))
 	}
 	return outcome{}

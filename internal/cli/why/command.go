@@ -38,9 +38,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // Command is kubectl apiplatform why.
@@ -138,7 +138,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, asked call) (*fa
 		}
 		if a.Kind.HasKeys() {
 			f.keys, f.keysErr = gw.ListAPIKeys(ctx, a.parent())
-			f.keys = convert.WithoutPlaceholders(f.keys)
+			f.keys = translate.WithoutPlaceholders(f.keys)
 		}
 	}
 	return f, ctx.Err()

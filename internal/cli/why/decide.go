@@ -26,9 +26,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // A Verdict is what the gateway will do with a call.
@@ -117,8 +117,8 @@ func (f *facts) unseenRoutes(c call, all []route) (doubts []string) {
 		doubts = append(doubts, fmt.Sprintf("the routes of the kind %s cannot be listed: %s", kind, f.failed[kind]))
 	}
 	for _, r := range all {
-		literal, _, inPath := strings.Cut(r.Key.Path, convert.ExpressionStart)
-		if r.of.Deployed && (inPath && strings.HasPrefix(c.path, literal) || strings.Contains(r.Key.Host, convert.ExpressionStart)) {
+		literal, _, inPath := strings.Cut(r.Key.Path, translate.ExpressionStart)
+		if r.of.Deployed && (inPath && strings.HasPrefix(c.path, literal) || strings.Contains(r.Key.Host, translate.ExpressionStart)) {
 			doubts = append(doubts, fmt.Sprintf("%s has an expression in a path or host, which only the gateway can evaluate", routing.IDOf(r.of.Routed)))
 		}
 	}
@@ -155,7 +155,7 @@ type params struct {
 
 func paramsOf(p gateway.Policy) (known params, ok bool) {
 	err := json.Unmarshal([]byte(cmp.Or(string(p.Params), "{}")), &known)
-	return known, err == nil && !strings.Contains(fmt.Sprint(known), convert.ExpressionStart)
+	return known, err == nil && !strings.Contains(fmt.Sprint(known), translate.ExpressionStart)
 }
 
 // neverRefuse are the policies that let every call go on as it is.
@@ -239,7 +239,7 @@ func (f *facts) judgeGuard(r *Report, c call, rt route, policy string, p params,
 	if p.Issuer != "" && o.status == 0 {
 		o.doubts = append(o.doubts, fmt.Sprintf("the policy wants the issuer %q, and the gateway does not reveal a key's issuer", p.Issuer))
 	}
-	if strings.Contains(changedBy, strings.ToLower(name)) || strings.Contains(changedBy, convert.ExpressionStart) {
+	if strings.Contains(changedBy, strings.ToLower(name)) || strings.Contains(changedBy, translate.ExpressionStart) {
 		o.doubts = append(o.doubts, "an earlier policy may set or remove the header "+name)
 	}
 	return o

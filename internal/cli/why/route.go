@@ -22,8 +22,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // A route has the facts of its artifact.
@@ -35,7 +35,7 @@ type route struct {
 
 func (r route) String() string {
 	shown := r.Key
-	if shown.Path = r.of.context + r.Path; convert.IsPrivateHost(shown.Host) {
+	if shown.Path = r.of.context + r.Path; translate.IsPrivateHost(shown.Host) {
 		shown.Host = "*" // The name guards the artifact only while no caller knows it.
 	}
 	return fmt.Sprintf("%s of %s", shown, routing.IDOf(r.of.Routed))
@@ -108,7 +108,7 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 	switch {
 	case !a.Deployed:
 		all = append(all, miss{1, "the nearest route is undeployed", a.edit("set deploymentState: deployed")})
-	case convert.IsPrivateHost(r.Key.Host):
+	case translate.IsPrivateHost(r.Key.Host):
 		all = append(all, miss{1, "the provider keeps the nearest route from callers", a.edit("fix what the condition Applied reports")})
 	case a.Kind.IsSingleEndpoint() && r.Key.Host != vhost:
 		all = append(all, miss{2, fmt.Sprintf("the router tries only the routes that name the host %s, and a %s cannot name a host", vhost, a.Kind), "call a host that no API names"})

@@ -19,7 +19,7 @@ package agent
 import (
 	"context"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/mutualtls"
@@ -42,7 +42,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		return lifecycle.Desired[body]{}, err
 	}
 	set.Params(p)
-	state, err := convert.Agent(in.Handle, *p, in.Owner)
+	state, err := translate.Agent(in.Handle, *p, in.Owner)
 	if err != nil {
 		return lifecycle.Desired[body]{}, err
 	}

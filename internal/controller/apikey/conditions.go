@@ -31,11 +31,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // This file alone sets and reads an ApiKey's conditions.
@@ -98,7 +98,7 @@ func (e *external) finish(ctx context.Context, err error) error {
 
 // setValueHeld tells a rotation that the management policies forbid from other drift, which fails no deployment.
 func (e *external) setValueHeld(f findings) {
-	changed := e.cr.Status.Deployed && e.cr.Spec.ForProvider.APIKeySecretRef != nil && slices.Contains(f.differences, convert.APIKeyFieldValue)
+	changed := e.cr.Status.Deployed && e.cr.Spec.ForProvider.APIKeySecretRef != nil && slices.Contains(f.differences, translate.APIKeyFieldValue)
 	if changed && !e.Policies.ShouldUpdate() {
 		conditions.Set(e.cr, conditions.ValueHeld())
 	} else if f.driftKnown || f.disowned || e.Policies.ShouldUpdate() {

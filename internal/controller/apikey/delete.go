@@ -27,11 +27,11 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // The router can keep a key that is deleted early: before the gateway's controller has handled its creation. An
@@ -122,7 +122,7 @@ func (e *external) postPlaceholder(ctx context.Context, id gateway.APIKeyID, del
 	// A POST overwrites, and a request that failed may have left a key under the name.
 	keys, err := e.Gateway.ListAPIKeys(ctx, id.Parent)
 	if err == nil && named(keys, deleted.ID) == nil {
-		err = e.Gateway.PostAPIKey(ctx, id.Parent, convert.APIKeyPlaceholder(deleted.ID, e.owner(), e.handledBy(e.Now()).Add(time.Second-1)))
+		err = e.Gateway.PostAPIKey(ctx, id.Parent, translate.APIKeyPlaceholder(deleted.ID, e.owner(), e.handledBy(e.Now()).Add(time.Second-1)))
 	}
 	if gateway.ReasonOf(err) == gateway.ReasonMissingDependency {
 		return nil // The router drops the keys of a deleted parent.

@@ -21,10 +21,10 @@ import (
 	"slices"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
 // planWithoutSecrets is planAction for a resource whose Secrets the provider may not read. It returns a step that
@@ -52,7 +52,7 @@ func (e *external) planWithoutSecrets(ctx context.Context, l location, denied er
 		return e.endAccess(ctx, s, expiry), nil
 	}
 	if s.remove = names(s.keys.all()); len(s.remove) > 0 {
-		s.reason = plan.Leaked
+		s.reason = writeplan.Leaked
 	}
 	if s, _ = e.planRepair(ctx, s); s.reason == "" {
 		return step{}, denied
@@ -66,5 +66,5 @@ func (e *external) lastExpiry(s step) *time.Time {
 	if all := s.keys.all(); len(all) > 0 {
 		newest = new(slices.MaxFunc(all, func(a, b gateway.APIKey) int { return issueOf(a).Compare(issueOf(b)) }))
 	}
-	return convert.APIKeyExpiry(e.cr.Spec.ForProvider, e.issuedAt(s, newest))
+	return translate.APIKeyExpiry(e.cr.Spec.ForProvider, e.issuedAt(s, newest))
 }

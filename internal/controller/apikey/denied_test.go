@@ -23,7 +23,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 const flag = "--secret-namespaces"

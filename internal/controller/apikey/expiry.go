@@ -26,20 +26,20 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // endAccess reports a suspended or expired key. The gateway has no suspension, and accepts no expiry
 // in the past, so the keys that are still valid there have to be deleted.
 func (e *external) endAccess(ctx context.Context, s step, expiry *time.Time) step {
-	p, reason, remedy := rules.Problemf(v1alpha1.ReasonSuspended, "the key is suspended"), plan.Suspended, "remove spec.suspended"
+	p, reason, remedy := rules.Problemf(v1alpha1.ReasonSuspended, "the key is suspended"), writeplan.Suspended, "remove spec.suspended"
 	if e.Veto.Cause != "" {
 		p, remedy = rules.Problemf(v1alpha1.ReasonWithdrawn, "the key is suspended, because %s", e.Veto.Cause), ""
 	} else if !e.cr.Spec.Suspended {
-		p, reason = rules.Problemf(v1alpha1.ReasonExpired, "the key expired at %s", expiry.UTC().Format(time.RFC3339)), plan.Expired
+		p, reason = rules.Problemf(v1alpha1.ReasonExpired, "the key expired at %s", expiry.UTC().Format(time.RFC3339)), writeplan.Expired
 		remedy = "rotate the key, or else set a longer spec.forProvider.expiresIn, which revives the old value"
 		if e.cr.Spec.ForProvider.ExpiresIn == nil {
 			remedy = "rotate the key and then set a later spec.forProvider.expiresAt; a later time alone revives the old value"
@@ -100,7 +100,7 @@ func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 			s.value.secret, s.value.generate, s.keys.isNew = secret, false, false
 		}
 		// If the new expiry has passed, s.name is empty, and the key is only deleted.
-		s.remove, s.reason, s.shortens = []string{k.Name}, plan.Differs, true
+		s.remove, s.reason, s.shortens = []string{k.Name}, writeplan.Differs, true
 		return s, true
 	}
 	return s, false
@@ -108,7 +108,7 @@ func (e *external) shortenExpiry(s step) (_ step, needed bool) {
 
 // outlivesSpec returns the expiry that the spec gives a key's value, and whether the key is valid beyond it.
 func (e *external) outlivesSpec(k gateway.APIKey) (expiry *time.Time, outlives bool) {
-	expiry = convert.APIKeyExpiry(e.cr.Spec.ForProvider, issueOf(k))
+	expiry = translate.APIKeyExpiry(e.cr.Spec.ForProvider, issueOf(k))
 	return expiry, expiry != nil && worksAt(e.Now())(k) && worksAt(*expiry)(k)
 }
 
@@ -127,7 +127,7 @@ var expiryNotices = []time.Duration{24 * time.Hour, 7 * 24 * time.Hour}
 func (e *external) announceExpiry() {
 	at, remedy := e.cr.Status.AtProvider, "rotate the key, or set spec.rotation.every so that the overlap ends at least five minutes before the expiry"
 	switch p := e.cr.Spec.ForProvider; {
-	case at.ExpiresAt == nil, convert.APIKeyIsRenewed(e.cr):
+	case at.ExpiresAt == nil, translate.APIKeyIsRenewed(e.cr):
 		return
 	case p.ExpiresIn == nil:
 		remedy = "set a later spec.forProvider.expiresAt"

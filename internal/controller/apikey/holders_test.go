@@ -20,7 +20,7 @@ import (
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 func TestConflictNamesOnlyANeighbour(t *testing.T) {

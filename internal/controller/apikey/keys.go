@@ -23,7 +23,7 @@ import (
 
 	"k8s.io/utils/ptr"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -48,7 +48,7 @@ type keySet struct {
 
 // decideKeys assigns keys to values. Checksum is that of the last value, if known.
 func decideKeys(l location, v value, checksum string) keySet {
-	keys := convert.WithoutPlaceholders(l.keys)
+	keys := translate.WithoutPlaceholders(l.keys)
 	// Sort by the time of issue first: an old key is created again when its expiry changes, and then looks new.
 	slices.SortFunc(keys, func(a, b gateway.APIKey) int {
 		return cmp.Or(issueOf(b).Compare(issueOf(a)), b.CreatedAt.Compare(a.CreatedAt))
@@ -68,7 +68,7 @@ func decideKeys(l location, v value, checksum string) keySet {
 	case published != "":
 		s.isNew = s.unpublished
 	case v.secret != "":
-		s.isNew = checksum != "" && checksum != convert.APIKeyChecksum(v.secret) || s.desired == nil && slices.ContainsFunc(keys, hasRecord)
+		s.isNew = checksum != "" && checksum != translate.APIKeyChecksum(v.secret) || s.desired == nil && slices.ContainsFunc(keys, hasRecord)
 	}
 
 	others := without(keys, s.desired)
@@ -118,7 +118,7 @@ func (s keySet) superseded() []string {
 	return names(without(s.old, s.published))
 }
 
-func recordOf(k gateway.APIKey) convert.APIKeyRecord { return convert.ReadAPIKeyRecord(&k) }
+func recordOf(k gateway.APIKey) translate.APIKeyRecord { return translate.ReadAPIKeyRecord(&k) }
 
 func issueOf(k gateway.APIKey) time.Time { return cmp.Or(recordOf(k).IssuedAt, k.CreatedAt) }
 
@@ -134,7 +134,7 @@ func withValue(keys []gateway.APIKey, v gateway.Secret) *gateway.APIKey {
 
 // valueOf returns the known value that both the record and the last characters of a key match, or "".
 func valueOf(k gateway.APIKey, known ...gateway.Secret) gateway.Secret {
-	return ptr.Deref(find(known, func(v gateway.Secret) bool { return recordOf(k).IsOf(v) && convert.EndsLikeAPIKey(v, &k) }), "")
+	return ptr.Deref(find(known, func(v gateway.Secret) bool { return recordOf(k).IsOf(v) && translate.EndsLikeAPIKey(v, &k) }), "")
 }
 
 func named(keys []gateway.APIKey, name string) *gateway.APIKey {

@@ -29,15 +29,15 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // A leak ends in this order, so that a crash loses neither the report nor the leaked value, which is needed
@@ -95,7 +95,7 @@ func decideLeaks(recorded leak.Record, keys []gateway.APIKey, known []gateway.Se
 // count only if the key has no record, or if another client has overwritten the recorded value.
 func mayHave(k gateway.APIKey, v gateway.Secret, known []gateway.Secret) bool {
 	overwritten := slices.ContainsFunc(known, recordOf(k).IsOf) && valueOf(k, known...) == ""
-	return recordOf(k).IsOf(v) || convert.EndsLikeAPIKey(v, &k) && (!hasRecord(k) || overwritten)
+	return recordOf(k).IsOf(v) || translate.EndsLikeAPIKey(v, &k) && (!hasRecord(k) || overwritten)
 }
 
 // planWithLeaks is planAction for a resource that has leaks. It deletes leaked keys and repairs the router even
@@ -106,7 +106,7 @@ func (e *external) planWithLeaks(ctx context.Context, l location, located error)
 		return step{}, located // The keys are unknown.
 	}
 	s, err := e.planLeaks(ctx, l)
-	if err != nil || s.reason == plan.Leaked {
+	if err != nil || s.reason == writeplan.Leaked {
 		return s, err
 	}
 	if len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
@@ -143,7 +143,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 		return step{}, err
 	}
 	importable := func(v gateway.Secret) bool {
-		return meta.GetExternalName(e.cr) != "" && convert.EndsLikeAPIKey(v, &l.keys[0])
+		return meta.GetExternalName(e.cr) != "" && translate.EndsLikeAPIKey(v, &l.keys[0])
 	}
 	if l.action == adopt && !slices.ContainsFunc(known, importable) {
 		l.keys = nil // The key is somebody else's.
@@ -164,7 +164,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 	if err != nil {
 		return step{}, err
 	}
-	s := step{location: l, value: v, keys: decideKeys(l, v, ""), exists: true, reason: plan.Leaked}
+	s := step{location: l, value: v, keys: decideKeys(l, v, ""), exists: true, reason: writeplan.Leaked}
 	// The policy Update allows replacing a key, as in a rotation. Deleting the last key for good also needs Delete.
 	closes := len(f.keys) == len(s.keys.all()) && (v.problem != nil || !e.Policies.ShouldCreate())
 	if !e.Policies.ShouldUpdate() || closes && !e.Policies.ShouldDelete() {

@@ -26,11 +26,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // Keys of a baseline's fields. They are permanent.
@@ -100,7 +100,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.suspends() {
 			return l, err
 		}
-		if l.leaving = l.action == manage && len(convert.WithoutPlaceholders(l.keys)) == 0; l.leaving {
+		if l.leaving = l.action == manage && len(translate.WithoutPlaceholders(l.keys)) == 0; l.leaving {
 			return l, nil
 		}
 		if l.action == manage {
@@ -115,7 +115,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 	if l.spec.problem != nil {
 		return e.locateUnderAwaited(ctx, l.spec, desired)
 	}
-	if !convert.IsAPIKeyName(desired.Name) {
+	if !translate.IsAPIKeyName(desired.Name) {
 		return l, rules.Problemf(v1alpha1.ReasonRefused, "%q cannot be the name of a key; set the annotation crossplane.io/external-name to 3 to 63 lower-case letters and digits, with single hyphens or underscores between them", desired.Name)
 	}
 	return e.read(ctx, location{id: desired, spec: l.spec})

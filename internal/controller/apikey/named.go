@@ -24,14 +24,14 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/shell"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // This file handles the withdrawal of a key that status does not show: one that the resource names and does not own,
@@ -61,7 +61,7 @@ func (e *external) locateUnderAwaited(ctx context.Context, parent resolvedParent
 
 // validKeys returns the keys that let callers in, and that the resource owns or names.
 func (e *external) validKeys(l location) []gateway.APIKey {
-	return slices.DeleteFunc(convert.WithoutPlaceholders(l.family), func(k gateway.APIKey) bool {
+	return slices.DeleteFunc(translate.WithoutPlaceholders(l.family), func(k gateway.APIKey) bool {
 		// After a rebuild under another cluster ID, the manifest names its key without an external name.
 		former, _ := record.ParseOwner(recordOf(k).Owner)
 		fromFormerCluster := former.Namespace == e.cr.Namespace && former.Name == e.cr.Name

@@ -32,18 +32,18 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // A step is the input of Create, Update and Delete.
@@ -52,11 +52,11 @@ type step struct {
 	value value
 	keys  keySet
 	// record is to be written together with the value.
-	record convert.APIKeyRecord
+	record translate.APIKeyRecord
 
 	exists bool
 	// reason says why an existing resource needs a write. It is empty if the resource is up to date.
-	reason plan.Reason
+	reason writeplan.Reason
 	// differences are the fields that differ from the spec.
 	differences []string
 	// The keys in remove are deleted. Then the value is posted under name, or a stale name is repaired.
@@ -137,7 +137,7 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		// A suspension must not wait for the user's Secret, if another client has posted the published value again.
 		known = v.stored(keyValue)
 	}
-	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !convert.EndsLikeAPIKey(known, &l.keys[0])) {
+	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !translate.EndsLikeAPIKey(known, &l.keys[0])) {
 		return step{}, e.refuseKey(l, v)
 	}
 	return e.planFor(ctx, l, v)
@@ -166,11 +166,11 @@ func (e *external) planFor(ctx context.Context, l location, v value) (s step, er
 		s.value.secret, s.value.generate = "", true
 		s.keys = decideKeys(l, s.value, "")
 	}
-	s.record = convert.APIKeyRecord{Owner: e.owner(), IssuedAt: e.issuedAt(s, s.keys.desired)}
+	s.record = translate.APIKeyRecord{Owner: e.owner(), IssuedAt: e.issuedAt(s, s.keys.desired)}
 	if s.keys.desired == nil && s.keys.isNew {
 		s.record.IssuedAt = e.Now().Truncate(time.Second)
 	}
-	expiry := convert.APIKeyExpiry(e.cr.Spec.ForProvider, s.record.IssuedAt)
+	expiry := translate.APIKeyExpiry(e.cr.Spec.ForProvider, s.record.IssuedAt)
 	if s.exists && !e.Policies.ShouldUpdate() {
 		expiry = s.keys.current().ExpiresAt
 	}
@@ -204,7 +204,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	s := step{location: l, value: v, keys: decideKeys(l, v, "")}
 	s.remove = names(s.keys.all())
 	if len(s.remove) > 0 {
-		s.reason = plan.ResourceDeleted
+		s.reason = writeplan.ResourceDeleted
 	}
 	e.trackStale(s)
 	s, until := e.planRepair(ctx, s)
@@ -229,7 +229,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 // issuedAt returns when a key, which may be nil, got its value. The key, the connection Secret, the baseline
 // and status each record that time. Any one is enough, so losing the others does not restart expiresIn.
 func (e *external) issuedAt(s step, key *gateway.APIKey) time.Time {
-	return cmp.Or(convert.ReadAPIKeyRecord(key).IssuedAt, recordedIssue(e.cr, s), ptr.Deref(key, gateway.APIKey{}).CreatedAt, e.Now()).Truncate(time.Second)
+	return cmp.Or(translate.ReadAPIKeyRecord(key).IssuedAt, recordedIssue(e.cr, s), ptr.Deref(key, gateway.APIKey{}).CreatedAt, e.Now()).Truncate(time.Second)
 }
 
 func recordedIssue(cr apiKey, s step) time.Time {
@@ -305,14 +305,14 @@ func (e *external) setBaseline(id gateway.APIKeyID, current string, issuedAt tim
 // compare finds out whether the desired value has to be posted.
 func (e *external) compare(ctx context.Context, s step) (step, error) {
 	mayUpdate := e.Policies.ShouldUpdate()
-	differences := convert.DiffAPIKey(convert.APIKey(s.id.Name, e.cr.Spec.ForProvider, s.value.secret, s.record), cmp.Or(s.keys.desired, s.keys.current()), mayUpdate)
-	if s.keys.desired == nil && !slices.Contains(differences, convert.APIKeyFieldValue) {
-		differences = slices.Insert(differences, 0, convert.APIKeyFieldValue)
+	differences := translate.DiffAPIKey(translate.APIKey(s.id.Name, e.cr.Spec.ForProvider, s.value.secret, s.record), cmp.Or(s.keys.desired, s.keys.current()), mayUpdate)
+	if s.keys.desired == nil && !slices.Contains(differences, translate.APIKeyFieldValue) {
+		differences = slices.Insert(differences, 0, translate.APIKeyFieldValue)
 	}
 	e.found.compared = true
 	if first, needed := e.shortenExpiry(s); needed && mayUpdate {
-		if first.differences = differences; !slices.Contains(differences, convert.APIKeyFieldExpiry) {
-			first.differences = append(first.differences, convert.APIKeyFieldExpiry)
+		if first.differences = differences; !slices.Contains(differences, translate.APIKeyFieldExpiry) {
+			first.differences = append(first.differences, translate.APIKeyFieldExpiry)
 		}
 		return first, nil
 	}
@@ -330,7 +330,7 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 		if !mayUpdate {
 			return s, nil
 		}
-		s.reason, s.differences = plan.Differs, differences
+		s.reason, s.differences = writeplan.Differs, differences
 		return e.prepareWrite(ctx, s)
 	}
 	e.Contests.Settled()
@@ -357,7 +357,7 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 		return s, err
 	}
 	if len(remove) > 0 && e.Policies.ShouldUpdate() {
-		s.remove, s.reason = remove, plan.OverlapEnded
+		s.remove, s.reason = remove, writeplan.OverlapEnded
 	} else if s.value.problem != nil {
 		return s, s.value.problem
 	}
@@ -437,5 +437,5 @@ func unless(name, usual string) string {
 }
 
 func (e *external) owner() string {
-	return convert.APIKeyOwner(e.OwnerOf(e.cr).String())
+	return translate.APIKeyOwner(e.OwnerOf(e.cr).String())
 }

@@ -31,8 +31,8 @@ import (
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
 )
 
 // contract: Y7

@@ -24,7 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // contract: A3, Y15

@@ -22,40 +22,40 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
-var _ plan.Planner[apiKey] = (*external)(nil)
+var _ writeplan.Planner[apiKey] = (*external)(nil)
 
-// Plan implements plan.Planner.
-func (e *external) Plan(_ apiKey) plan.Plan {
+// Plan implements writeplan.Planner.
+func (e *external) Plan(_ apiKey) writeplan.Plan {
 	s := e.next
-	p := plan.Plan{ID: s.id.Name, Key: &plan.Key{Parent: s.id.Parent, DeletesFirst: !s.sendsValueFirst && e.cr.Spec.Rotation == nil, MaySwap: s.sendsValueFirst}}
+	p := writeplan.Plan{ID: s.id.Name, Key: &writeplan.Key{Parent: s.id.Parent, DeletesFirst: !s.sendsValueFirst && e.cr.Spec.Rotation == nil, MaySwap: s.sendsValueFirst}}
 	if key := s.keys.current(); key != nil {
 		p.ID = key.Name
 	}
 	creates := !s.exists && s.name != "" && e.Policies.ShouldCreate()
 	switch {
 	case creates:
-		p.Steps = []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+		p.Steps = []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}
 	case s.reason == "":
 	case meta.WasDeleted(e.cr):
-		p.Steps = []plan.Step{{Action: plan.Delete, Reason: s.reason}}
+		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: s.reason}}
 	case e.Policies.ShouldUpdate():
-		p.Steps = []plan.Step{describe(e.cr, s)}
+		p.Steps = []writeplan.Step{describe(e.cr, s)}
 	}
 	p.Resumes = len(p.Steps) > 0 && e.revives(s)
-	if s.reason == plan.Leaked {
+	if s.reason == writeplan.Leaked {
 		e.describeLeak(&p, s)
 	}
-	if creates || s.createFollows || len(p.Steps) > 0 && slices.Contains(s.differences, convert.APIKeyFieldValue) {
+	if creates || s.createFollows || len(p.Steps) > 0 && slices.Contains(s.differences, translate.APIKeyFieldValue) {
 		after := e.cr.DeepCopy()
 		after.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: s.id.Name, ParentKind: string(s.id.Parent.Kind), ParentID: s.id.Parent.Handle, Endpoint: e.Target.Endpoint}
 		// Ready may still say that the key was deleted, and the preview of an LlmProxy would act on that.
 		after.Status.Conditions = nil
-		p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "parent and name", Value: s.id.Parent.Path() + "/" + s.id.Name}}}
+		p.Result = &writeplan.Result{Resource: after, Takes: []writeplan.Unique{{Field: "parent and name", Value: s.id.Parent.Path() + "/" + s.id.Name}}}
 	}
 	return p
 }
@@ -68,7 +68,7 @@ func (e *external) revives(s step) bool {
 }
 
 // describeLeak adds to a plan what is left once a step has deleted the leaked keys.
-func (e *external) describeLeak(p *plan.Plan, s step) {
+func (e *external) describeLeak(p *writeplan.Plan, s step) {
 	left := slices.DeleteFunc(slices.Clone(s.keys.all()), func(k gateway.APIKey) bool { return slices.Contains(s.remove, k.Name) })
 	p.EndsLeak, p.Key.Closes = true, len(left) == 0 && !s.createFollows
 	problem := s.value.problem
@@ -77,36 +77,36 @@ func (e *external) describeLeak(p *plan.Plan, s step) {
 		problem = e.ownValueLeaked(e.cr.Spec.ForProvider.APIKeySecretRef.Name, left)
 	}
 	if problem != nil && !e.suspended() {
-		p.Result = &plan.Result{Resource: e.cr.DeepCopy(), Problem: &plan.Problem{Reason: problem.Reason, Message: problem.Message}}
+		p.Result = &writeplan.Result{Resource: e.cr.DeepCopy(), Problem: &writeplan.Problem{Reason: problem.Reason, Message: problem.Message}}
 	}
 }
 
-var deletionNotes = map[plan.Reason]string{
-	plan.Suspended:    "the gateway cannot suspend a key; it returns with the same value when spec.suspended is removed",
-	plan.Expired:      "its expiry time has passed, and the gateway accepts no expiry in the past",
-	plan.OverlapEnded: "the overlap ends, so the old value stops working",
-	plan.Leaked:       "a value has leaked, so it stops working",
+var deletionNotes = map[writeplan.Reason]string{
+	writeplan.Suspended:    "the gateway cannot suspend a key; it returns with the same value when spec.suspended is removed",
+	writeplan.Expired:      "its expiry time has passed, and the gateway accepts no expiry in the past",
+	writeplan.OverlapEnded: "the overlap ends, so the old value stops working",
+	writeplan.Leaked:       "a value has leaked, so it stops working",
 }
 
 // describe says what Update does with a step.
-func describe(cr apiKey, s step) plan.Step {
+func describe(cr apiKey, s step) writeplan.Step {
 	if note, deletes := deletionNotes[s.reason]; deletes {
-		return plan.Step{Action: plan.Delete, Reason: s.reason, Notes: []string{note}}
+		return writeplan.Step{Action: writeplan.Delete, Reason: s.reason, Notes: []string{note}}
 	}
-	update := plan.Step{Action: plan.Update, Reason: s.reason}
-	if slices.Contains(s.differences, convert.APIKeyFieldValue) {
-		update.Changes = append(update.Changes, plan.Secret(convert.APIKeyFieldValue))
+	update := writeplan.Step{Action: writeplan.Update, Reason: s.reason}
+	if slices.Contains(s.differences, translate.APIKeyFieldValue) {
+		update.Changes = append(update.Changes, writeplan.Secret(translate.APIKeyFieldValue))
 	}
-	if slices.Contains(s.differences, convert.APIKeyFieldExpiry) {
+	if slices.Contains(s.differences, translate.APIKeyFieldExpiry) {
 		issued := s.record.IssuedAt
 		if at := cr.Status.AtProvider.IssuedAt; s.shortens && at != nil {
 			issued = at.Time // The step has an old key's record, and status the current key's expiry.
 		}
-		expiry := statusTime(convert.APIKeyExpiry(cr.Spec.ForProvider, issued))
-		update.Changes = append(update.Changes, plan.Field(convert.APIKeyFieldExpiry, cr.Status.AtProvider.ExpiresAt, expiry))
+		expiry := statusTime(translate.APIKeyExpiry(cr.Spec.ForProvider, issued))
+		update.Changes = append(update.Changes, writeplan.Field(translate.APIKeyFieldExpiry, cr.Status.AtProvider.ExpiresAt, expiry))
 	}
-	if slices.Contains(s.differences, convert.APIKeyFieldRecord) {
-		update.Notes = []string{plan.OwnerNote}
+	if slices.Contains(s.differences, translate.APIKeyFieldRecord) {
+		update.Notes = []string{writeplan.OwnerNote}
 	}
 	return update
 }

@@ -27,7 +27,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -51,7 +51,7 @@ func dueTimes(cr apiKey) (due []time.Time) {
 		due = append(due, at.Retiring.Until.Add(time.Second)) // Status has whole seconds.
 	}
 	if at.IssuedAt != nil && at.CreationStamp != nil && !accessEnded(cr) {
-		if expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, at.IssuedAt.Time); expiry != nil {
+		if expiry := translate.APIKeyExpiry(cr.Spec.ForProvider, at.IssuedAt.Time); expiry != nil {
 			due = append(due, *expiry)
 			for _, notice := range expiryNotices {
 				due = append(due, expiry.Add(-notice))
@@ -70,7 +70,7 @@ func (e *external) schedule(ctx context.Context, s step) bool {
 	}
 	// A rotation that an outage delayed still happens. But a value that expires before it is due is not renewed.
 	due := at.IssuedAt.Add(r.Every.Duration)
-	if expiry := convert.APIKeyExpiry(p, at.IssuedAt.Time); expiry != nil && (expiry.Before(due) || p.ExpiresAt != nil && !expiry.After(e.Now())) {
+	if expiry := translate.APIKeyExpiry(p, at.IssuedAt.Time); expiry != nil && (expiry.Before(due) || p.ExpiresAt != nil && !expiry.After(e.Now())) {
 		return false
 	}
 	at.NextRotationAt = conditions.Seconds(due)
@@ -113,7 +113,7 @@ func (e *external) prepareWrite(ctx context.Context, s step) (_ step, err error)
 		scheduling.KeepPolling(ctx)
 		return s, rules.Problemf(v1alpha1.ReasonConflict, "another client has created the key %q%s, and this ApiKey needs that name for its value; delete that key", s.name, e.nameHolder(s.id, s.family))
 	case s.keys.desired != nil:
-		if slices.Equal(s.differences, []string{convert.APIKeyFieldExpiry}) {
+		if slices.Equal(s.differences, []string{translate.APIKeyFieldExpiry}) {
 			s.inPlace = s.keys.desired
 		}
 	case e.cr.Spec.Rotation == nil:

@@ -29,10 +29,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 const (
@@ -530,8 +530,8 @@ func TestDeletionWaitsForLostRotation(t *testing.T) {
 	w.setOwn(second)
 	w.failNextPost(emulator.Cut())
 	w.ReconcileTimes(1, k)
-	late := convert.APIKey(gateway.APIKeySuccessor("shop", "late"), k.Spec.ForProvider, second,
-		convert.ReadAPIKeyRecord(&gateway.APIKey{ExternalRefID: w.holder(first).ExternalRefID}))
+	late := translate.APIKey(gateway.APIKeySuccessor("shop", "late"), k.Spec.ForProvider, second,
+		translate.ReadAPIKeyRecord(&gateway.APIKey{ExternalRefID: w.holder(first).ExternalRefID}))
 
 	w.Delete(k)
 	w.ReconcileTimes(3, k)

@@ -26,9 +26,9 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -96,9 +96,9 @@ func wasOverwritten(cr apiKey, k gateway.APIKey, v value) bool {
 		return k.ExternalRefID != ""
 	}
 	at := cr.Status.AtProvider
-	inSpec := statusTime(convert.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt))
+	inSpec := statusTime(translate.APIKeyExpiry(cr.Spec.ForProvider, recordOf(k).IssuedAt))
 	ownPut := k.Holder != "" && (at.ExpiryChanging || statusTime(k.ExpiresAt).Equal(inSpec))
-	if k.Holder != "" && !recordOf(k).IsOf(v.secret) && convert.EndsLikeAPIKey(v.secret, &k) {
+	if k.Holder != "" && !recordOf(k).IsOf(v.secret) && translate.EndsLikeAPIKey(v.secret, &k) {
 		return false // This is the PUT of tryValue, and the holder still has the old value's record.
 	}
 	return v.isReplacedIn(k) || hasStamp(k, at.CreationStamp) && !accessEnded(cr) && !ownPut && !at.ExpiresAt.Equal(statusTime(k.ExpiresAt))
@@ -118,7 +118,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 		case key == nil || !hasStamp(*key, n.RepairedStamp):
 			found.repairing = append(found.repairing, n.ID)
 			if s.reason == "" {
-				s.repair, s.reason = n.ID, plan.InProgress
+				s.repair, s.reason = n.ID, writeplan.InProgress
 			}
 		case n.RepairedAt != nil && e.waitUntil(ctx, n.RepairedAt.Time):
 			found.repairing, until = append(found.repairing, n.ID), n.RepairedAt.Time
@@ -128,7 +128,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 	}
 	for _, deleted := range e.cr.Status.AtProvider.DeletedEarly {
 		if found.deletedEarly = append(found.deletedEarly, deleted.ID); s.reason == "" {
-			s.placeholders, s.reason = true, plan.InProgress
+			s.placeholders, s.reason = true, writeplan.InProgress
 		}
 	}
 	for _, k := range s.location.keys {
@@ -137,13 +137,13 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 		case e.waitUntil(ctx, r.KeepUntil):
 			until = r.KeepUntil
 		case s.reason == "":
-			s.remove, s.reason = []string{k.Name}, plan.InProgress
+			s.remove, s.reason = []string{k.Name}, writeplan.InProgress
 		}
 	}
 	for _, k := range s.family {
 		// A holder is listed only once its key is gone.
 		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner() && s.reason == "" {
-			s.remove, s.reason = []string{k.Name}, plan.InProgress
+			s.remove, s.reason = []string{k.Name}, writeplan.InProgress
 		}
 	}
 	e.found.stale = found
@@ -153,7 +153,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 // hasOnlyStaleNames reports whether the resource's keys are gone, and one of their names was stale.
 func (e *external) hasOnlyStaleNames(l location) bool {
 	at := &e.cr.Status.AtProvider
-	hasNoKey := (l.action == create || l.action == manage) && len(convert.WithoutPlaceholders(l.keys)) == 0
+	hasNoKey := (l.action == create || l.action == manage) && len(translate.WithoutPlaceholders(l.keys)) == 0
 	return hasNoKey && e.cr.Status.Deployed && len(at.Stale)+len(at.DeletedEarly)+len(at.UnansweredDeletes) > 0
 }
 
@@ -176,7 +176,7 @@ func (e *external) planOnlyRepair(ctx context.Context, l location) step {
 func (e *external) repair(ctx context.Context, s step) (err error) {
 	n, key := staleEntry(e.cr, s.repair), named(s.family, s.repair)
 	if key == nil {
-		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKeyPlaceholder(s.repair, e.owner(), time.Time{}))
+		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, translate.APIKeyPlaceholder(s.repair, e.owner(), time.Time{}))
 	} else if err = e.Gateway.ResendAPIKeys(ctx, s.id.Parent.Handle); err == nil {
 		n.RepairedStamp, n.RepairedAt = conditions.Microseconds(key.CreatedAt), conditions.Seconds(e.atRouter())
 	}

@@ -26,7 +26,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -43,7 +43,7 @@ func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) 
 		if err := persist.RecordKey(ctx, e.Kube, e.cr); err != nil {
 			return s, false, err
 		}
-		err = e.explain(ctx, s, e.Gateway.PutAPIKey(ctx, s.id.Parent, convert.APIKey(s.name, e.cr.Spec.ForProvider, secret, s.record)))
+		err = e.explain(ctx, s, e.Gateway.PutAPIKey(ctx, s.id.Parent, translate.APIKey(s.name, e.cr.Spec.ForProvider, secret, s.record)))
 	} else {
 		// The old name is stale, so the new key has another name anyway.
 		first := s
@@ -77,7 +77,7 @@ func (e *external) tryValue(ctx context.Context, s step, secret gateway.Secret) 
 // A waiter is an ApiKey that keeps its old value, because its new value is taken.
 type waiter struct {
 	endpoint string
-	has      convert.APIKeyRecord
+	has      translate.APIKeyRecord
 	wants    gateway.Secret
 }
 

@@ -32,12 +32,12 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // Keys of a connection Secret. They must never change. A new value is staged under keyNext until the
@@ -85,7 +85,7 @@ func (v value) annotatedTime(key string) time.Time {
 // isReplacedIn reports whether another client has changed the value of a key, as far as that shows.
 func (v value) isReplacedIn(k gateway.APIKey) bool {
 	return !hasRecord(k) || slices.ContainsFunc([]gateway.Secret{v.secret, v.stored(keyValue), v.stored(keyPrevious)}, func(s gateway.Secret) bool {
-		return recordOf(k).IsOf(s) && !convert.EndsLikeAPIKey(s, &k)
+		return recordOf(k).IsOf(s) && !translate.EndsLikeAPIKey(s, &k)
 	})
 }
 
@@ -93,7 +93,7 @@ func (v value) isReplacedIn(k gateway.APIKey) bool {
 func (v value) isRefused(keys []gateway.APIKey, now time.Time) bool {
 	published := v.stored(keyValue)
 	return published != "" && !slices.ContainsFunc(keys, func(k gateway.APIKey) bool {
-		return worksAt(now)(k) && convert.EndsLikeAPIKey(published, &k) && (!hasRecord(k) || recordOf(k).IsOf(published))
+		return worksAt(now)(k) && translate.EndsLikeAPIKey(published, &k) && (!hasRecord(k) || recordOf(k).IsOf(published))
 	})
 }
 
@@ -109,7 +109,7 @@ func (v value) isWithdrawn(cr apiKey, keys []gateway.APIKey) bool {
 // right if both keys were deleted during a scheduled rotation, as by a suspension. It is wrong for a requested
 // rotation, which may be meant to end a leaked value.
 func (v value) comesBackFirst(cr apiKey, keys []gateway.APIKey, now time.Time) bool {
-	expiry := convert.APIKeyExpiry(cr.Spec.ForProvider, ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.Time{}).Time)
+	expiry := translate.APIKeyExpiry(cr.Spec.ForProvider, ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.Time{}).Time)
 	return v.stored(keyValue) != "" && withValue(keys, v.stored(keyValue)) == nil && withValue(keys, v.stored(keyNext)) == nil &&
 		v.connection.Annotations[v1alpha1.AnnotationRotateToken] == cr.Status.AtProvider.HandledRotation &&
 		!v.isWithdrawn(cr, keys) && (expiry == nil || expiry.After(now))
@@ -133,7 +133,7 @@ func ownChecksum(cr apiKey, v value) string {
 	if cr.Spec.ForProvider.APIKeySecretRef == nil {
 		return ""
 	}
-	return convert.APIKeyChecksum(v.secret)
+	return translate.APIKeyChecksum(v.secret)
 }
 
 // rememberValue keeps the checksum of a value whose lifetime must restart when the user changes it, and
@@ -211,7 +211,7 @@ func (e *external) withValueOf(s *corev1.Secret, key string, l location, v value
 			err = savedtext.ErrPlaceholder
 		}
 	}
-	switch err = cmp.Or(err, convert.CheckAPIKeyValue(text)); {
+	switch err = cmp.Or(err, translate.CheckAPIKeyValue(text)); {
 	case err != nil:
 		v.problem = rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %v", key, s.Name, err)
 	case leaked:
@@ -230,7 +230,7 @@ func (e *external) isInUse(secret gateway.Secret, source string, l location, v v
 	}
 	// The gateway has no key during a suspension, or after half of an update.
 	published := source != connectionsecret.Name(e.cr) && v.stored(keyValue) == secret
-	return published || cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum]) == convert.APIKeyChecksum(secret)
+	return published || cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum]) == translate.APIKeyChecksum(secret)
 }
 
 // dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.
@@ -306,7 +306,7 @@ func (e *external) staysExpired(s step) bool {
 	if !s.exists && at.IssuedAt != nil {
 		issuedAt = at.IssuedAt.Time // A restored Secret has the time of an earlier value.
 	}
-	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || s.keys.onlyPrevious || convert.APIKeyExpiry(p, issuedAt).After(e.Now()) {
+	if p.ExpiresIn == nil || p.APIKeySecretRef != nil || s.value.staged || s.keys.onlyPrevious || translate.APIKeyExpiry(p, issuedAt).After(e.Now()) {
 		return false
 	}
 	// If both the Secret and status are lost, the annotation may be an old request. Count it as handled, so

@@ -28,15 +28,15 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
 )
 
 // Create creates the key. Crossplane stores the annotations whatever happens next.
@@ -145,7 +145,7 @@ func (e *external) post(ctx context.Context, s step, secret gateway.Secret) (unk
 		ctx = connection.ForRestore(ctx)
 	}
 	s.record.Stale = staleEntry(e.cr, s.name) != nil
-	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, convert.APIKey(s.name, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
+	if err = e.Gateway.PostAPIKey(ctx, s.id.Parent, translate.APIKey(s.name, e.cr.Spec.ForProvider, secret, s.record)); err == nil {
 		e.refused = e.refused && secret != s.value.stored(keyValue)
 		e.forgetDeleted(s.name)
 		return false, nil
@@ -177,11 +177,11 @@ func (e *external) putExpiry(ctx context.Context, s step) (done, unknown bool, e
 		if keys, err = e.Gateway.ListAPIKeys(ctx, s.id.Parent); err != nil || !gateway.HasRoomForHolder(keys, key.CreatedBy) {
 			return false, false, e.explain(ctx, s, err)
 		}
-		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, key.NewHolder(convert.NewAPIKeyValue()))
+		err = e.Gateway.PostAPIKey(ctx, s.id.Parent, key.NewHolder(translate.NewAPIKeyValue()))
 		unknown = gateway.MayHaveBeenApplied(err)
 	}
 	if err == nil {
-		err = e.Gateway.PutAPIKey(ctx, s.id.Parent, convert.APIKey(key.Name, e.cr.Spec.ForProvider, s.value.secret, s.record))
+		err = e.Gateway.PutAPIKey(ctx, s.id.Parent, translate.APIKey(key.Name, e.cr.Spec.ForProvider, s.value.secret, s.record))
 	}
 	explained := e.explain(ctx, s, err)
 	if p := (*rules.Problem)(nil); errors.As(explained, &p) {
@@ -256,7 +256,7 @@ func (e *external) takeSteps(ctx context.Context) error {
 
 		next := e.next
 		upToDate := next.exists && next.reason == ""
-		mayNotReplace := sent.reason == plan.Leaked && !next.exists && next.name == ""
+		mayNotReplace := sent.reason == writeplan.Leaked && !next.exists && next.name == ""
 		if upToDate || mayNotReplace {
 			return nil
 		}
@@ -264,7 +264,7 @@ func (e *external) takeSteps(ctx context.Context) error {
 			// Only Create stores the annotations of the next key.
 			return rules.WaitFor(time.Second, "waiting to create the key under its new parent or name")
 		}
-		vanished := !next.exists && sent.reason != plan.Leaked
+		vanished := !next.exists && sent.reason != writeplan.Leaked
 		// Only a step that shortens an expiry is followed by a second POST, and that is for another key.
 		postsAgain := sent.name != "" && next.name != "" && (next.name == sent.name || !sent.shortens)
 		if vanished || postsAgain {
@@ -303,7 +303,7 @@ func (e *external) announce(s step) {
 		e.Contests.Wrote(e.cr.Generation, s.differences, e.Now())
 	}
 	switch {
-	case s.reason == plan.OverlapEnded:
+	case s.reason == writeplan.OverlapEnded:
 		e.Recorder.Event(e.cr, event.Normal("OverlapEnded", "The gateway no longer accepts the old value of the key"))
 	case s.name == "":
 	case s.keys.isNew && s.keys.desired == nil:

@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -50,7 +50,7 @@ type facts struct {
 	source source
 	// desired has one bundle for each entry that the gateway should have. Only the usage downstream can
 	// need several entries.
-	desired []convert.Bundle
+	desired []translate.Bundle
 
 	// published is the stored status, from which APIs learn the names of the entries.
 	published v1alpha1.CertificateObservation
@@ -62,8 +62,8 @@ type facts struct {
 
 // uploadedBy returns the bundles that an owner uploaded, newest first.
 func (f facts) uploadedBy(owner string) []gateway.Certificate {
-	want := convert.BundleOwnerHash(owner)
-	return where(f.listed, func(c gateway.Certificate) bool { return convert.BundleOwner(c.Name) == want })
+	want := translate.BundleOwnerHash(owner)
+	return where(f.listed, func(c gateway.Certificate) bool { return translate.BundleOwner(c.Name) == want })
 }
 
 // owned returns the bundles that this Certificate uploaded or imported, and so may delete. A forged
@@ -79,18 +79,18 @@ func (f facts) owned() []gateway.Certificate {
 }
 
 func (f facts) isImported(c gateway.Certificate) bool {
-	return c.ID == f.recorded.importedID && f.recorded.owner == f.owner && convert.BundleOwner(c.Name) == ""
+	return c.ID == f.recorded.importedID && f.recorded.owner == f.owner && translate.BundleOwner(c.Name) == ""
 }
 
 // unowned returns the candidates for an import: bundles that are named exactly f.base, and that no
 // Certificate uploaded.
 func (f facts) unowned() []gateway.Certificate {
-	return where(f.listed, func(c gateway.Certificate) bool { return c.Name == f.base && convert.BundleOwner(c.Name) == "" })
+	return where(f.listed, func(c gateway.Certificate) bool { return c.Name == f.base && translate.BundleOwner(c.Name) == "" })
 }
 
 // hasDesiredName reports whether a bundle at the gateway has the name of one of the desired entries.
 func (f facts) hasDesiredName(c gateway.Certificate) bool {
-	return slices.ContainsFunc(f.desired, func(b convert.Bundle) bool { return f.isEntryFor(b, c) })
+	return slices.ContainsFunc(f.desired, func(b translate.Bundle) bool { return f.isEntryFor(b, c) })
 }
 
 // isDesired reports whether a bundle at the gateway holds the desired certificates. A CA bundle's name has
@@ -123,7 +123,7 @@ func (f facts) differences(bundles []gateway.Certificate) []string {
 		// An empty spec.forProvider observes a bundle of any usage.
 		case c.EffectiveUsage() != f.usage && (f.desired != nil || f.usage != gateway.UsageUpstream):
 			return []string{"usage"}
-		case f.desired != nil && !f.areDesired(bundles) && (convert.BundleOwner(c.Name) != "" || !f.source.certificates.Resembles(c)):
+		case f.desired != nil && !f.areDesired(bundles) && (translate.BundleOwner(c.Name) != "" || !f.source.certificates.Resembles(c)):
 			return []string{f.sourceField()}
 		}
 	}
@@ -160,8 +160,8 @@ func (f facts) decide(mayUpdate bool) writes {
 	return w
 }
 
-func (f facts) uploadOf(b convert.Bundle) gateway.CertificateWrite {
-	upload := gateway.CertificateWrite{Name: convert.BundleName(f.base, f.owner, f.usage, b), PEM: b.PEM(), PrivateKey: f.source.key}
+func (f facts) uploadOf(b translate.Bundle) gateway.CertificateWrite {
+	upload := gateway.CertificateWrite{Name: translate.BundleName(f.base, f.owner, f.usage, b), PEM: b.PEM(), PrivateKey: f.source.key}
 	if f.usage != gateway.UsageUpstream {
 		upload.Usage = f.usage
 	}

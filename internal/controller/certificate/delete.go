@@ -26,8 +26,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -96,7 +96,7 @@ func (e *external) renewWhileDeleting(ctx context.Context, mg certificate) error
 	defer func() { mg.Status.Conditions = kept }()
 	live := &external{Env: e.Env, memory: e.memory}
 	live.Read = e.Read.Live()
-	if _, err := live.observe(ctx, mg); err != nil || !live.plan.Has(plan.Update) && !live.plan.Has(plan.Replace) {
+	if _, err := live.observe(ctx, mg); err != nil || !live.plan.Has(writeplan.Update) && !live.plan.Has(writeplan.Replace) {
 		return err
 	}
 	return live.update(ctx, mg)

@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -33,9 +33,9 @@ func (f facts) withSource(s source) facts {
 	switch {
 	case s.certificates == nil:
 	case f.usage == gateway.UsageIdentity:
-		f.desired = []convert.Bundle{s.certificates.Path(f.now)}
+		f.desired = []translate.Bundle{s.certificates.Path(f.now)}
 	case f.usage == gateway.UsageUpstream, f.hasEntryFor(s.certificates):
-		f.desired = []convert.Bundle{s.certificates}
+		f.desired = []translate.Bundle{s.certificates}
 	default:
 		f.desired = f.clientCAs(s.certificates)
 	}
@@ -45,7 +45,7 @@ func (f facts) withSource(s source) facts {
 // clientCAs returns one entry for each certificate chain. It leaves expired CAs out of a new entry, because
 // the gateway would refuse the upload. An existing entry keeps its expired CAs, because a changed entry
 // gets a new name, and every API that uses it would have to be updated.
-func (f facts) clientCAs(all convert.Bundle) (entries []convert.Bundle) {
+func (f facts) clientCAs(all translate.Bundle) (entries []translate.Bundle) {
 	for _, chain := range all.Distinct().Chains() {
 		if f.hasEntryFor(chain) {
 			entries = append(entries, chain)
@@ -56,15 +56,15 @@ func (f facts) clientCAs(all convert.Bundle) (entries []convert.Bundle) {
 	return entries
 }
 
-func (f facts) isEntryFor(b convert.Bundle, c gateway.Certificate) bool {
-	return convert.IsBundleName(c.Name, f.base, f.owner, f.usage, b)
+func (f facts) isEntryFor(b translate.Bundle, c gateway.Certificate) bool {
+	return translate.IsBundleName(c.Name, f.base, f.owner, f.usage, b)
 }
 
-func (f facts) hasEntryFor(b convert.Bundle) bool {
+func (f facts) hasEntryFor(b translate.Bundle) bool {
 	return slices.ContainsFunc(f.owned(), func(c gateway.Certificate) bool { return f.isEntryFor(b, c) })
 }
 
-func (f facts) validity() convert.Validity { return f.source.certificates.Validity(f.usage, f.now) }
+func (f facts) validity() translate.Validity { return f.source.certificates.Validity(f.usage, f.now) }
 
 // unsendable returns a problem if the source must not be sent: it has expired, is not valid yet, or would
 // replace a working identity with a certificate that is not issued for client authentication.
@@ -106,9 +106,9 @@ func (f facts) start() time.Time {
 	all, start := f.source.certificates, f.validity().Start
 	begun := slices.DeleteFunc(all.Unexpired(f.now), func(c *x509.Certificate) bool { return c.NotBefore.After(f.now) })
 	for _, c := range all.Early(f.now) {
-		ca := convert.Bundle{c}.Authorities()[0]
+		ca := translate.Bundle{c}.Authorities()[0]
 		renews := slices.ContainsFunc(f.published.Authorities, func(was v1alpha1.CertificateAuthority) bool {
-			return convert.SameAuthority(was, ca) && was.NotAfter.After(f.now) && !was.NotAfter.Equal(&ca.NotAfter)
+			return translate.SameAuthority(was, ca) && was.NotAfter.After(f.now) && !was.NotAfter.Equal(&ca.NotAfter)
 		})
 		if renews && !hasAuthority(begun.Authorities(), ca) && c.NotBefore.After(start) {
 			start = c.NotBefore.UTC()

@@ -22,7 +22,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -58,7 +58,7 @@ func (f facts) hasIdentityForClients() bool {
 		slices.ContainsFunc(f.owned(), func(c gateway.Certificate) bool { return f.fingerprint(c) != "" })
 }
 
-func leafFingerprint(b convert.Bundle) string { return fmt.Sprintf("%x", sha256.Sum256(b[0].Raw)) }
+func leafFingerprint(b translate.Bundle) string { return fmt.Sprintf("%x", sha256.Sum256(b[0].Raw)) }
 
 func summaryOf(c gateway.Certificate) string {
 	return digest(fmt.Sprintf("%q %q %d", c.Subject, c.Issuer, c.Count))
@@ -71,8 +71,8 @@ func digest(text string) string { return fmt.Sprintf("%.16x", sha256.Sum256([]by
 // tenant can forge a receipt in the baseline annotation.
 func (f facts) fingerprint(c gateway.Certificate) string {
 	r := f.recorded.identity
-	if c.Usage != gateway.UsageIdentity || convert.BundleOwner(c.Name) != convert.BundleOwnerHash(f.owner) ||
-		r.summary != summaryOf(c) || !convert.ExpiresAt(c, r.notAfter) {
+	if c.Usage != gateway.UsageIdentity || translate.BundleOwner(c.Name) != translate.BundleOwnerHash(f.owner) ||
+		r.summary != summaryOf(c) || !translate.ExpiresAt(c, r.notAfter) {
 		return ""
 	}
 	return r.fingerprint

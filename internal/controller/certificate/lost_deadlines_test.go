@@ -21,7 +21,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // The expiry that the alert reads outlasts every loss, and an expired bundle is not sent again.

@@ -24,7 +24,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
@@ -72,7 +72,7 @@ func (f facts) removedEarlier() []removal {
 }
 
 func hasAuthority(all []v1alpha1.CertificateAuthority, ca v1alpha1.CertificateAuthority) bool {
-	return slices.ContainsFunc(all, func(other v1alpha1.CertificateAuthority) bool { return convert.SameAuthority(ca, other) })
+	return slices.ContainsFunc(all, func(other v1alpha1.CertificateAuthority) bool { return translate.SameAuthority(ca, other) })
 }
 
 // peers returns the word that messages use for the TLS peers that the CAs verify.
@@ -150,7 +150,7 @@ func (f facts) sourceNotes() (notes []string) {
 	return notes
 }
 
-func subjects(b convert.Bundle) string {
+func subjects(b translate.Bundle) string {
 	names := make([]string, len(b))
 	for i, c := range b {
 		names[i] = strconv.Quote(c.Subject.String())

@@ -32,8 +32,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -49,7 +49,7 @@ type external struct {
 	// Observe sets facts, writes and plan for Create, Update and Delete. Crossplane cannot pass them on.
 	facts  facts
 	writes writes
-	plan   plan.Plan
+	plan   writeplan.Plan
 }
 
 // Disconnect does nothing: connections are shared.
@@ -74,7 +74,7 @@ func (e *external) observeDeleted(ctx context.Context, mg certificate) (managed.
 	if e.facts, e.writes = f, f.decideDeletion(); e.writes.isEmpty() {
 		return managed.ExternalObservation{}, e.awaitUpload(f.recorded)
 	}
-	e.plan = plan.Plan{ID: f.planID(), Steps: []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}}
+	e.plan = writeplan.Plan{ID: f.planID(), Steps: []writeplan.Step{{Action: writeplan.Delete, Reason: writeplan.ResourceDeleted}}}
 	return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 }
 
@@ -240,7 +240,7 @@ func (e *external) baselineFor(f facts) baseline {
 
 func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObservation, error) {
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted)
-	if !e.plan.Has(plan.Create) {
+	if !e.plan.Has(writeplan.Create) {
 		rules.Problemf(v1alpha1.ReasonCertificateMissing, "the gateway has no certificate %q, or another resource owns it; "+
 			"check the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", f.base).SetConditions(mg)
 		// Up to date, so that Crossplane tries no update.
@@ -256,7 +256,7 @@ func (e *external) compare(ctx context.Context, mg certificate, f facts, bundles
 	status := &mg.Status.ConditionedStatus
 	conditions.Drop(status, v1alpha1.TypeDrifted, v1alpha1.TypeContested)
 	switch differences := f.differences(bundles); {
-	case e.plan.Has(plan.Create):
+	case e.plan.Has(writeplan.Create):
 		return managed.ExternalObservation{}
 	case len(e.plan.Steps) > 0:
 		return managed.ExternalObservation{ResourceExists: true, Diff: noun}

@@ -22,42 +22,42 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
-var _ plan.Planner[certificate] = (*external)(nil)
+var _ writeplan.Planner[certificate] = (*external)(nil)
 
-// Plan implements plan.Planner.
-func (e *external) Plan(mg certificate) plan.Plan {
+// Plan implements writeplan.Planner.
+func (e *external) Plan(mg certificate) writeplan.Plan {
 	p, f := e.plan, e.facts
-	if p.Has(plan.Delete) || p.Problem != nil {
+	if p.Has(writeplan.Delete) || p.Problem != nil {
 		return p
 	}
 	removed := f.removedNow()
 	if len(p.Steps) == 0 && f.changesEntries(mg.Status.AtProvider) {
 		// When a CA is removed, this reconcile only drops its entry from status. The APIs then stop using
 		// the entry, and a later reconcile deletes it. Show that as an update.
-		p.Steps = []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: []plan.Change{{Path: plan.ForProvider + f.sourceField()}}}}
+		p.Steps = []writeplan.Step{{Action: writeplan.Update, Reason: writeplan.Differs, Changes: []writeplan.Change{{Path: writeplan.ForProvider + f.sourceField()}}}}
 	}
-	if len(p.Steps) == 0 || p.Steps[0].Reason == plan.InProgress {
+	if len(p.Steps) == 0 || p.Steps[0].Reason == writeplan.InProgress {
 		return p
 	}
 	step := p.Steps[0]
 	switch {
 	case len(removed) > 0:
 		step.Notes = append(step.Notes, f.describeRemoval(removed))
-	case step.Action == plan.Replace && f.published.Authorities == nil && f.usage != gateway.UsageIdentity:
+	case step.Action == writeplan.Replace && f.published.Authorities == nil && f.usage != gateway.UsageIdentity:
 		step.Notes = append(step.Notes, "status does not list the CAs that the gateway trusts now, so this preview cannot tell whether the source drops a CA, which would lock out that CA's "+f.peers())
 	}
 	step.Notes = append(step.Notes, f.sourceNotes()...)
-	p.Steps = []plan.Step{step}
+	p.Steps = []writeplan.Step{step}
 	if e.writes.sendsBundle() {
 		// Predict the status after the write, because diff needs it for the APIs that refer to this Certificate.
 		after, f := mg.DeepCopy(), f.after(f.predict(e.writes))
 		after.Status.AtProvider = f.observation(where(f.owned(), f.isDesired))
 		after.Status.AtProvider.Endpoint = e.Target.Endpoint
-		p.Result = &plan.Result{Resource: after}
+		p.Result = &writeplan.Result{Resource: after}
 	}
 	return p
 }
@@ -91,30 +91,30 @@ func (f facts) planID() string {
 
 // decideSteps returns the plan step that describes the writes, or nil if there are no writes or the
 // management policies forbid them.
-func (f facts) decideSteps(w writes, may managed.ManagementPoliciesChecker) []plan.Step {
-	changes := []plan.Change{{Path: plan.ForProvider + f.sourceField()}}
+func (f facts) decideSteps(w writes, may managed.ManagementPoliciesChecker) []writeplan.Step {
+	changes := []writeplan.Change{{Path: writeplan.ForProvider + f.sourceField()}}
 	switch owns := len(f.owned()) > 0; {
 	case w.isEmpty(), !owns && !may.ShouldCreate():
 	case !owns:
-		return []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+		return []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}
 	case !may.ShouldUpdate():
 		if may.ShouldCreate() {
 			// The create is not complete until the gateway trusts all bundles.
-			return []plan.Step{{Action: plan.Create, Reason: plan.InProgress}}
+			return []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.InProgress}}
 		}
 	case w.reload:
-		return []plan.Step{{Action: plan.Update, Reason: plan.InProgress}}
+		return []writeplan.Step{{Action: writeplan.Update, Reason: writeplan.InProgress}}
 	case w.renew != nil:
-		return []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: changes, Notes: []string{"the identity keeps its name, and gets the certificate and private key in the Secret"}}}
+		return []writeplan.Step{{Action: writeplan.Update, Reason: writeplan.Differs, Changes: changes, Notes: []string{"the identity keeps its name, and gets the certificate and private key in the Secret"}}}
 	case len(f.superseded()) == 0:
-		return []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: changes, Notes: []string{"the new CAs are trusted beside the present ones"}}}
+		return []writeplan.Step{{Action: writeplan.Update, Reason: writeplan.Differs, Changes: changes, Notes: []string{"the new CAs are trusted beside the present ones"}}}
 	default:
-		return []plan.Step{{Action: plan.Replace, Reason: plan.Differs, Changes: changes, Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"}}}
+		return []writeplan.Step{{Action: writeplan.Replace, Reason: writeplan.Differs, Changes: changes, Notes: []string{"the bundle is uploaded before the one at the gateway is deleted"}}}
 	}
 	return nil
 }
 
 // choose sets the writes of this reconcile.
 func (e *external) choose(f facts, w writes) {
-	e.facts, e.writes, e.plan = f, w, plan.Plan{ID: f.planID(), Steps: f.decideSteps(w, e.Policies)}
+	e.facts, e.writes, e.plan = f, w, writeplan.Plan{ID: f.planID(), Steps: f.decideSteps(w, e.Policies)}
 }

@@ -27,7 +27,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -153,8 +153,8 @@ func (e *external) listUsers(ctx context.Context, bundles []gateway.Certificate,
 			return nil, rules.Unavailable(err)
 		}
 		for _, a := range artifacts {
-			names := slices.ContainsFunc(bundles, func(c gateway.Certificate) bool { return convert.NamesCertificate(a, c.Name) })
-			if (names || withAcceptAll && convert.AcceptsEveryCA(a.Spec)) && a.Routed().Deployed {
+			names := slices.ContainsFunc(bundles, func(c gateway.Certificate) bool { return translate.NamesCertificate(a, c.Name) })
+			if (names || withAcceptAll && translate.AcceptsEveryCA(a.Spec)) && a.Routed().Deployed {
 				handles = append(handles, a.Metadata.Name)
 			}
 		}

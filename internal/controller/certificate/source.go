@@ -28,7 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -45,7 +45,7 @@ const maxClientCAs = 64
 type source struct {
 	// field describes the source in messages.
 	field        string
-	certificates convert.Bundle
+	certificates translate.Bundle
 	// key is the private key of an identity.
 	key gateway.Secret
 	// fromCertManager is true for a CA in a Secret that cert-manager renews.
@@ -67,7 +67,7 @@ func readSource(ctx context.Context, kube client.Reader, mg certificate) (source
 }
 
 func parseSource(field, text string) (source, error) {
-	b, err := convert.ParseBundle(text)
+	b, err := translate.ParseBundle(text)
 	if err != nil {
 		return source{}, rules.Problemf(v1alpha1.ReasonRefused, "cannot use %s: %v", field, err)
 	}

@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -59,7 +59,7 @@ func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObse
 		Usage: v1alpha1.CertificateUsage(first.EffectiveUsage()), Fingerprint: f.fingerprint(first),
 		NotAfter: conditions.Seconds(first.NotAfter), Origin: v1alpha1.OriginCreated,
 	}
-	if f.recorded.importedID != "" || convert.BundleOwner(first.Name) == "" {
+	if f.recorded.importedID != "" || translate.BundleOwner(first.Name) == "" {
 		at.Origin = v1alpha1.OriginImported
 	}
 	for _, c := range shown {

@@ -24,8 +24,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -125,9 +125,9 @@ func (e *external) observeUnsupported(mg certificate, f facts, problem error) (m
 func (e *external) withdraw(mg certificate, f facts, w writes) managed.ExternalObservation {
 	p := unsupported(f.usage)
 	p.SetConditions(mg)
-	e.facts, e.writes, e.plan = f, w, plan.Plan{
-		Steps:   []plan.Step{{Action: plan.Update, Reason: plan.InProgress, Notes: []string{"the gateway trusts the certificate for backends, so it is deleted"}}},
-		Problem: &plan.Problem{Reason: p.Reason, Message: p.Message},
+	e.facts, e.writes, e.plan = f, w, writeplan.Plan{
+		Steps:   []writeplan.Step{{Action: writeplan.Update, Reason: writeplan.InProgress, Notes: []string{"the gateway trusts the certificate for backends, so it is deleted"}}},
+		Problem: &writeplan.Problem{Reason: p.Reason, Message: p.Message},
 	}
 	return managed.ExternalObservation{ResourceExists: true, Diff: "usage"}
 }

@@ -29,10 +29,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // routerPoll is the gateway's default.
@@ -164,7 +164,7 @@ func TestImportKeepsPurpose(t *testing.T) {
 func TestOrphanOfEarlierRelease(t *testing.T) {
 	w := newWorld(t)
 	base := strings.Repeat("long name ", 15)
-	w.Gateway.AddCertificate(fmt.Sprintf("%s-%s-%.8x", base, convert.BundleOwnerHash(scenario.ClusterID+"/a/ca"), sha256.Sum256([]byte(first))), first)
+	w.Gateway.AddCertificate(fmt.Sprintf("%s-%s-%.8x", base, translate.BundleOwnerHash(scenario.ClusterID+"/a/ca"), sha256.Sum256([]byte(first))), first)
 	otherUsage := w.add("a", first, named(base), downstream)
 	w.reports(otherUsage, v1alpha1.ReasonConflict, "has the usage upstream, not downstream")
 	w.DeleteAndWait(otherUsage)

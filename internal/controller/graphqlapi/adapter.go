@@ -19,7 +19,7 @@ package graphqlapi
 import (
 	"context"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
@@ -37,7 +37,7 @@ var (
 func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
 	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
 	set.Params(p)
-	state, err := convert.GraphQLAPI(in.Handle, *p, in.Owner)
+	state, err := translate.GraphQLAPI(in.Handle, *p, in.Owner)
 	if err != nil {
 		return lifecycle.Desired[body]{}, err
 	}

@@ -26,7 +26,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
@@ -84,7 +84,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		return lifecycle.Desired[body]{}, err
 	}
 	set.Params(p)
-	state, err := convert.LLMProvider(in.Handle, *p, handles[0], in.Owner)
+	state, err := translate.LLMProvider(in.Handle, *p, handles[0], in.Owner)
 	if err != nil {
 		return lifecycle.Desired[body]{}, err
 	}
@@ -92,7 +92,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)
 	}
 	if a.Policies.ShouldUpdate() {
-		state.Spec = convert.OtherAsNone(state.Spec)
+		state.Spec = translate.OtherAsNone(state.Spec)
 	}
 	desired, err := gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	if err == nil {
@@ -104,7 +104,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
 	at := &mg.Status.AtProvider
 	if at.Template, at.Revision = "", ""; observed != nil {
-		at.Template, at.Revision = observed.Spec.Template, convert.LLMProviderRevision(observed)
+		at.Template, at.Revision = observed.Spec.Template, translate.LLMProviderRevision(observed)
 	}
 	a.shared.SetAtProvider(mg, observed, p)
 }
@@ -132,7 +132,7 @@ func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
 
 func (a adapter) users(ctx context.Context, observed *object) ([]string, error) {
 	proxies, err := a.Gateway.LLMProxies().List(ctx)
-	return convert.ProviderUsers(observed.Metadata.Name, proxies), err
+	return translate.ProviderUsers(observed.Metadata.Name, proxies), err
 }
 
 func (a adapter) Namesake(ctx context.Context, mg managed) (*object, error) {

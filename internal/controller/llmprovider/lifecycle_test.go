@@ -22,7 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovider"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
 type provider = *v1alpha1.LlmProvider

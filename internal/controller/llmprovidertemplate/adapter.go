@@ -25,12 +25,12 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 type adapter struct{ lifecycle.Env }
@@ -43,7 +43,7 @@ var (
 )
 
 func (adapter) Desired(_ context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
-	state, err := convert.LLMProviderTemplate(in.Handle, mg.Spec.ForProvider, in.Owner)
+	state, err := translate.LLMProviderTemplate(in.Handle, mg.Spec.ForProvider, in.Owner)
 	return lifecycle.Desired[body]{State: state, Notes: specnote.Texts(specnote.OfTemplate(state.Spec))}, err
 }
 
@@ -56,11 +56,11 @@ func (adapter) Identify(observed *object) lifecycle.Identity {
 }
 
 func (adapter) Diff(desired body, observed *object) ([]string, error) {
-	return convert.DiffLLMProviderTemplate(desired, observed)
+	return translate.DiffLLMProviderTemplate(desired, observed)
 }
 
 func (adapter) Describe(_ managed, desired body, observed *object) lifecycle.Description[object] {
-	after, w := convert.DescribeLLMProviderTemplate(desired, observed)
+	after, w := translate.DescribeLLMProviderTemplate(desired, observed)
 	return lifecycle.Description[object]{Write: w, After: after}
 }
 
@@ -72,8 +72,8 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 	s := observed.Spec
 	mg.Status.AtProvider = v1alpha1.LlmProviderTemplateObservation{
 		ID: observed.Metadata.Name, DisplayName: s.DisplayName, GroupID: s.GroupID, Version: s.Version, ManagedBy: s.ManagedBy,
-		Revision:  convert.TemplateRevision(observed),
-		BuiltIn:   convert.IsBuiltInTemplate(observed.Metadata.Name, observed),
+		Revision:  translate.TemplateRevision(observed),
+		BuiltIn:   translate.IsBuiltInTemplate(observed.Metadata.Name, observed),
 		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: a.UnknownFields(mg, observed),
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
 		UpdatedAt: conditions.Seconds(a.Identify(observed).UpdatedAt),
@@ -81,7 +81,7 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 }
 
 func (adapter) UnknownFields(mg managed, observed *object) []string {
-	return convert.UnknownTemplateFields(mg.Spec.ForProvider, observed)
+	return translate.UnknownTemplateFields(mg.Spec.ForProvider, observed)
 }
 
 func (adapter) UnknownFieldsPolicy(mg managed) v1alpha1.UnknownFieldsPolicy {
@@ -92,7 +92,7 @@ func (adapter) UnknownFieldsPolicy(mg managed) v1alpha1.UnknownFieldsPolicy {
 // adopt such a template. The gateway would accept an update, and undo it at its next start.
 func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
 	observed, err := a.Gateway.ObserveLLMProviderTemplate(ctx, read, handle)
-	if convert.IsBuiltInTemplate(handle, observed) && !a.ObserveOnly() {
+	if translate.IsBuiltInTemplate(handle, observed) && !a.ObserveOnly() {
 		return nil, rules.Problemf(v1alpha1.ReasonRefused, "the template %q is built into the gateway and can only be observed; "+
 			"set spec.managementPolicies to [Observe], or choose another handle with the annotation crossplane.io/external-name", handle).Final()
 	}
@@ -104,7 +104,7 @@ func (a adapter) Create(ctx context.Context, desired body) (*object, error) {
 }
 
 func (a adapter) Update(ctx context.Context, _ managed, desired body, observed *object) (*object, error) {
-	updated, err := a.Gateway.UpdateLLMProviderTemplate(ctx, desired.Name, convert.KeepGroupAndVersion(desired, observed))
+	updated, err := a.Gateway.UpdateLLMProviderTemplate(ctx, desired.Name, translate.KeepGroupAndVersion(desired, observed))
 	if err != nil {
 		return nil, err
 	}
@@ -117,20 +117,20 @@ func (a adapter) Delete(ctx context.Context, observed *object) error {
 
 // Validate refuses a change that the gateway cannot make, or that the provider config forbids.
 func (a adapter) Validate(_ context.Context, mg managed, desired body, observed *object) error {
-	if field, want, has := convert.ImmutableTemplateField(desired.Spec, observed); field != "" {
+	if field, want, has := translate.ImmutableTemplateField(desired.Spec, observed); field != "" {
 		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.%s is %q, but the gateway has %q and cannot change it; "+
 			"restore the value, or create another LlmProviderTemplate with another handle", field, want, has).Final()
 	}
-	if desired.Spec.ManagedBy == convert.BuiltInManager {
+	if desired.Spec.ManagedBy == translate.BuiltInManager {
 		// If the template lost its owner annotation, the provider would mistake it for a built-in template.
-		return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.managedBy is %q, which marks the gateway's built-in templates; remove the field, or choose another value", convert.BuiltInManager).Final()
+		return rules.Problemf(v1alpha1.ReasonRefused, "spec.forProvider.managedBy is %q, which marks the gateway's built-in templates; remove the field, or choose another value", translate.BuiltInManager).Final()
 	}
-	path, err := convert.LLMProviderTemplateExpression(desired.Spec)
+	path, err := translate.LLMProviderTemplateExpression(desired.Spec)
 	if err != nil || path == "" || !a.Target.ExpressionsDenied {
 		return err
 	}
 	config := scheduling.ConfigOf(mg)
-	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
+	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: translate.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
 // CheckDelete blocks the deletion of a template that an LLM provider uses. The gateway would delete the template,
@@ -153,5 +153,5 @@ func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
 
 func (a adapter) users(ctx context.Context, observed *object) ([]string, error) {
 	providers, err := a.Gateway.LLMProviders().List(ctx)
-	return convert.TemplateUsers(observed.Metadata.Name, providers), err
+	return translate.TemplateUsers(observed.Metadata.Name, providers), err
 }

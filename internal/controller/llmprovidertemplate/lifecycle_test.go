@@ -21,10 +21,10 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/llmprovidertemplate"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
 type template = *v1alpha1.LlmProviderTemplate
@@ -45,7 +45,7 @@ var fixture = &lifecycletest.Fixture[template]{
 	},
 	Adopt:     func(mg template) { mg.Spec.AdoptionPolicy = v1alpha1.HandleAdoptionTakeover },
 	AddByHand: func(g *emulator.Server, name string) bool { return g.AddTemplate(name) },
-	BuiltIn:   func(name string) bool { return convert.IsBuiltInTemplate(name, nil) },
+	BuiltIn:   func(name string) bool { return translate.IsBuiltInTemplate(name, nil) },
 	Field:     []string{"spec", "displayName"}, Value: "Acme AI", OtherValue: "Other",
 	Change: func(mg template) { mg.Spec.ForProvider.DisplayName = "Other" },
 }

@@ -25,7 +25,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
@@ -101,7 +101,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		return lifecycle.Desired[body]{}, err
 	}
 	set.Params(p)
-	state, err := convert.LLMProxy(in.Handle, *p, handles, in.Owner)
+	state, err := translate.LLMProxy(in.Handle, *p, handles, in.Owner)
 	if err != nil {
 		return lifecycle.Desired[body]{}, err
 	}
@@ -111,7 +111,7 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 		}
 	}
 	if a.Policies.ShouldUpdate() {
-		state.Spec = convert.OtherAsNone(state.Spec)
+		state.Spec = translate.OtherAsNone(state.Spec)
 	}
 	desired, err := gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 	if err == nil {

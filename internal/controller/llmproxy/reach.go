@@ -24,13 +24,13 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // checkReach adds a note or a problem to the desired state for each reason why the proxy's calls would not
@@ -48,14 +48,14 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 			return rules.Unavailable(err)
 		case n == 0:
 			first = p
-		case first != nil && d.Unresolved == nil && convert.OnOtherHosts(first, p):
+		case first != nil && d.Unresolved == nil && translate.OnOtherHosts(first, p):
 			d.Unresolved = rules.Problemf(v1alpha1.ReasonRefused, "%s: calls cannot reach the LLM provider %q, because its vhost differs from that of the default provider %q; "+
 				"give both the same vhost or none, or use an LlmProxy for each", providerField(n), handle, handles[0])
 			scheduling.KeepPolling(ctx)
 			// An observe-only resource does not report Unresolved, so add the message as a note too.
 			d.Notes = append(d.Notes, d.Unresolved.Message)
 		}
-		if field := providerField(n) + ".auth"; set.HasScheme(field) && strings.TrimSpace(convert.KeyPrefix(p)) != "" {
+		if field := providerField(n) + ".auth"; set.HasScheme(field) && strings.TrimSpace(translate.KeyPrefix(p)) != "" {
 			d.Notes = append(d.Notes, fmt.Sprintf("%s sends a scheme such as Bearer, and the gateway adds another scheme, from the valuePrefix of the policy api-key-auth of the LLM provider %q; "+
 				"remove this auth's valuePrefix, or the scheme from its value", field, handle))
 		}
@@ -92,12 +92,12 @@ func (a adapter) readProvider(ctx context.Context, handle string, several bool) 
 // reason is empty if calls may still succeed, because a caller or a policy can supply the key. expired is
 // the name of the proxy's ApiKey if that key has expired.
 func decideRefusal(proxy gateway.LLMProxySpec, n int, p *gateway.LLMProvider, expired string) (why string, reason xpv2.ConditionReason) {
-	field, auth, sent := providerField(n)+".auth", proxy.Providers()[n].Auth, convert.HeadersSetBy(proxy.LLMPolicies)
+	field, auth, sent := providerField(n)+".auth", proxy.Providers()[n].Auth, translate.HeadersSetBy(proxy.LLMPolicies)
 	if auth != nil && auth.Header != "" {
 		sent = append(sent, auth.Header)
 	}
-	place, missing := convert.MissingKey(p.Spec, sent)
-	_, demandsKey := convert.MissingKey(p.Spec, nil)
+	place, missing := translate.MissingKey(p.Spec, sent)
+	_, demandsKey := translate.MissingKey(p.Spec, nil)
 	refuses := fmt.Sprintf("the LLM provider %q refuses this proxy's calls, because it demands a key in %s", p.Metadata.Name, place)
 	switch {
 	case proxy.DeploymentState == gateway.StateUndeployed:
@@ -106,13 +106,13 @@ func decideRefusal(proxy gateway.LLMProxySpec, n int, p *gateway.LLMProvider, ex
 		return expiredMessage(field+".apiKeyRef", expired), v1alpha1.ReasonKeyExpired
 	case !missing, auth.HasPolicy(): // Only the policy knows which header it sets.
 		return "", ""
-	case auth != nil && auth.Header == "" && !convert.ReadsOwnKey(proxy, place):
+	case auth != nil && auth.Header == "" && !translate.ReadsOwnKey(proxy, place):
 		return fmt.Sprintf("%s sends no key, so a call reaches the LLM provider %q only if its caller or a policy puts a key in %s", field, p.Metadata.Name, place), ""
 	case place.InQuery:
 		return fmt.Sprintf("%s: %s, and a proxy sends its key in a header; let the provider's policy api-key-auth read a header, and name that header here", field, refuses), v1alpha1.ReasonAuthHeaderMismatch
 	case auth != nil && auth.Header != "":
 		return fmt.Sprintf("%s.header is %q: %s; name that header", field, auth.Header, refuses), v1alpha1.ReasonAuthHeaderMismatch
-	case convert.ReadsOwnKey(proxy, place):
+	case translate.ReadsOwnKey(proxy, place):
 		return fmt.Sprintf("%s has no key: %s; set auth.header and auth.apiKeyRef", field, refuses), v1alpha1.ReasonAuthMissing
 	}
 	return fmt.Sprintf("%s is not set: %s; set auth.header and auth.apiKeyRef, or auth.type none if callers send the provider's key themselves", field, refuses), v1alpha1.ReasonAuthMissing

@@ -28,7 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -64,7 +64,7 @@ func TestAdditionalProviderOnAnotherHost(t *testing.T) {
 	s.WantCondition(got, v1alpha1.TypeApplied, corev1.ConditionFalse, unreachable)
 	s.WantCondition(got, xpv2.TypeReady, corev1.ConditionFalse)
 
-	editProvider(t, s.Gateway, "second", "vhost", convert.NewPrivateHost())
+	editProvider(t, s.Gateway, "second", "vhost", translate.NewPrivateHost())
 	s.SettleReady(mg)
 }
 

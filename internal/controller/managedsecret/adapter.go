@@ -25,7 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
@@ -66,20 +66,20 @@ func (a *adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[ob
 		}
 	}
 	a.value = value
-	return lifecycle.Desired[body]{State: convert.ManagedSecret(in.Handle, p, value.Secret, in.Owner), Inputs: value.Version, Notes: value.Notes}, nil
+	return lifecycle.Desired[body]{State: translate.ManagedSecret(in.Handle, p, value.Secret, in.Owner), Inputs: value.Version, Notes: value.Notes}, nil
 }
 
 func (*adapter) Identify(observed *object) lifecycle.Identity {
-	_, owner := convert.SplitSecretDescription(observed.Description)
+	_, owner := translate.SplitSecretDescription(observed.Description)
 	return lifecycle.Identity{ID: observed.Name, Owner: owner, CreatedAt: observed.Status.CreatedAt, UpdatedAt: observed.Status.UpdatedAt}
 }
 
 func (*adapter) Diff(desired body, observed *object) ([]string, error) {
-	return convert.DiffManagedSecret(desired, observed), nil
+	return translate.DiffManagedSecret(desired, observed), nil
 }
 
 func (a *adapter) Describe(_ managed, desired body, observed *object) lifecycle.Description[object] {
-	after, w := convert.DescribeManagedSecret(desired, observed)
+	after, w := translate.DescribeManagedSecret(desired, observed)
 	after.Status.UpdatedAt = a.Now() // The secret's users are written again when this time changes.
 	return lifecycle.Description[object]{Write: w, After: after}
 }
@@ -100,14 +100,14 @@ func (*adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenan
 // Get refuses the handles that the provider reserves for the secrets of APIs and other artifacts. It reports a
 // retired secret as absent: such a secret was overwritten with a random value in place of a deletion.
 func (a *adapter) Get(ctx context.Context, read connection.ReadOptions, handle string) (*object, error) {
-	if strings.HasPrefix(strings.ToLower(handle), convert.OwnSecretPrefix) { // SQL Server ignores case.
+	if strings.HasPrefix(strings.ToLower(handle), translate.OwnSecretPrefix) { // SQL Server ignores case.
 		return nil, &gateway.Error{
 			Kind: gateway.KindManagedSecret, Verb: gateway.VerbGet, ID: handle, Reason: gateway.ReasonUnsafeID,
-			Message: "handles that begin with " + convert.OwnSecretPrefix + " are reserved for the provider; choose another handle with the annotation crossplane.io/external-name",
+			Message: "handles that begin with " + translate.OwnSecretPrefix + " are reserved for the provider; choose another handle with the annotation crossplane.io/external-name",
 		}
 	}
 	observed, err := a.Gateway.ObserveManagedSecret(ctx, read, handle)
-	if err == nil && convert.IsRetiredSecret(observed) {
+	if err == nil && translate.IsRetiredSecret(observed) {
 		return nil, &gateway.Error{Kind: gateway.KindManagedSecret, Verb: gateway.VerbGet, ID: handle, Reason: gateway.ReasonNotFound, Message: "the secret is retired"}
 	}
 	return observed, err
@@ -119,7 +119,7 @@ func (a *adapter) Create(ctx context.Context, desired body) (*object, error) {
 	if !gateway.IsConflict(err) {
 		return created, err
 	}
-	if existing, getErr := a.Gateway.GetManagedSecret(ctx, desired.Name); getErr == nil && convert.IsRetiredSecret(existing) {
+	if existing, getErr := a.Gateway.GetManagedSecret(ctx, desired.Name); getErr == nil && translate.IsRetiredSecret(existing) {
 		return a.Gateway.UpdateManagedSecret(ctx, desired.Name, desired)
 	}
 	return nil, err
@@ -151,7 +151,7 @@ func (a *adapter) CheckDelete(ctx context.Context, observed *object) (*event.Eve
 
 func (a *adapter) InUse(ctx context.Context, observed *object) (bool, error) {
 	documents, err := a.Gateway.ListDocuments(ctx)
-	known, _ := convert.SecretUsers(observed.Name, documents)
+	known, _ := translate.SecretUsers(observed.Name, documents)
 	return len(known) > 0, err
 }
 

@@ -30,10 +30,10 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/managedsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
 type (
@@ -61,11 +61,11 @@ var fixture = &lifecycletest.Fixture[secret]{
 	Needs: func(namespace string) []client.Object { return []client.Object{source(namespace, firstValue+"\n")} },
 	Owner: func(doc fields) string {
 		description, _, _ := unstructured.NestedString(doc, "spec", "description")
-		_, owner := convert.SplitSecretDescription(description)
+		_, owner := translate.SplitSecretDescription(description)
 		return owner
 	},
 	SetOwner: func(doc fields, owner string) {
-		_ = unstructured.SetNestedField(doc, convert.ManagedSecret("", v1alpha1.ManagedSecretParameters{}, "", owner).Description, "spec", "description")
+		_ = unstructured.SetNestedField(doc, translate.ManagedSecret("", v1alpha1.ManagedSecretParameters{}, "", owner).Description, "spec", "description")
 	},
 	Adopt:     func(mg secret) { mg.Spec.AdoptionPolicy = v1alpha1.HandleAdoptionTakeover },
 	AddByHand: func(g *emulator.Server, name string) bool { return g.AddSecret(name, "made-by-hand") },
@@ -237,7 +237,7 @@ func TestDeleteAtGateway110(t *testing.T) {
 
 // contract: K6
 func TestReservedHandle(t *testing.T) {
-	taken := strings.ToUpper(convert.OwnSecretPrefix) + "theirs"
+	taken := strings.ToUpper(translate.OwnSecretPrefix) + "theirs"
 	s, mg := start(t, fixture.ExternalName(taken), fixture.Adopt)
 	s.Gateway.AddSecret(taken, "theirs")
 	s.WantRefused(mg, v1alpha1.ReasonRefused, "reserved", "external-name")

@@ -30,7 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -74,7 +74,7 @@ func (a *adapter) awaitBackend(ctx context.Context, handle string, kind gateway.
 	if err != nil {
 		return err
 	}
-	if _, uses := convert.ReadInputs(observed.Metadata.Annotations).Secrets[handle]; !uses ||
+	if _, uses := translate.ReadInputs(observed.Metadata.Annotations).Secrets[handle]; !uses ||
 		slices.Equal(desiredBackends(user), backends(observed.Spec.Summary())) {
 		return nil
 	}

@@ -24,10 +24,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // contract: K8
@@ -36,7 +36,7 @@ func TestValueWaitsForNewBackend(t *testing.T) {
 	s.SettleReady(mg)
 	send := func(method, path, url string) {
 		t.Helper()
-		inputs := convert.Inputs{Secrets: map[string]string{handle: "1"}}
+		inputs := translate.Inputs{Secrets: map[string]string{handle: "1"}}
 		if code, answer := s.Gateway.Do(method, path, fields{
 			"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "Mcp", "metadata": fields{"name": "tools", "annotations": fields{v1alpha1.AnnotationInputs: inputs.String()}},
 			"spec": fields{"displayName": "Tools", "version": "v1.0", "context": "/tools", "upstream": fields{"url": url}},
@@ -77,12 +77,12 @@ func TestValueThatAUserCannotSend(t *testing.T) {
 	s, mg := start(t)
 	s.Gateway.SetVersion(emulator.Version20260924)
 	s.SettleReady(mg)
-	inputs := convert.Inputs{Secrets: map[string]string{handle: "1"}, Auth: []convert.AuthInput{{Secret: handle}}}
+	inputs := translate.Inputs{Secrets: map[string]string{handle: "1"}, Auth: []translate.AuthInput{{Secret: handle}}}
 	if code, answer := s.Gateway.Do(http.MethodPost, "/agents", fields{
 		"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "Agent", "metadata": fields{"name": "planner", "annotations": fields{v1alpha1.AnnotationInputs: inputs.String()}},
 		"spec": fields{
 			"displayName": "Planner", "version": "v1.0", "context": "/planner",
-			"upstream": fields{"url": "https://a.example.org", "auth": fields{"type": "api-key", "header": "X-Key", "value": convert.SecretExpression(handle)}},
+			"upstream": fields{"url": "https://a.example.org", "auth": fields{"type": "api-key", "header": "X-Key", "value": translate.SecretExpression(handle)}},
 			"a2a":      fields{"protocolVersion": "1.0", "operationConfigs": fields{"transports": []fields{{"protocolBinding": "JSONRPC"}}}},
 		},
 	}); code != http.StatusCreated {

@@ -22,8 +22,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/mcp"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/nightly"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
 type proxy = *v1alpha1.Mcp

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
@@ -56,7 +56,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Mcp] {
 			gatewaysecrets.ManagedSecrets(func(mg managed) []*v1alpha1.Auth { return []*v1alpha1.Auth{mg.Spec.ForProvider.Upstream.Auth} }),
 		},
 	}, fields), func(env lifecycle.Env) lifecycle.Adapter[managed, object, body] {
-		return adapter{shared{Env: env, Noun: noun, Fields: fields, Changes: convert.MCPChanges, BeforeUpdate: convert.ReplaceMCPAuth}}
+		return adapter{shared{Env: env, Noun: noun, Fields: fields, Changes: translate.MCPChanges, BeforeUpdate: translate.ReplaceMCPAuth}}
 	})
 }
 

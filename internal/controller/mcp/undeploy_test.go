@@ -19,7 +19,7 @@ package mcp_test
 import (
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
 // contract: O6

@@ -25,7 +25,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 )
 
 // withCapacity appends the condition HasCapacity to cs, whose first element must be Ready. It sets Ready to

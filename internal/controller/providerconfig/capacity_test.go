@@ -31,11 +31,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // addLargeAPI adds an API whose policy chains take 43 % of the limit.

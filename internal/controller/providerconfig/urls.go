@@ -22,7 +22,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 )
 
 // withURLNotes warns in Ready, the first element of cs, of URLs that an unset template value has left

@@ -25,7 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
@@ -59,7 +59,7 @@ func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle
 		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
 	}
 	set.Params(p)
-	body, err := convert.RestAPI(in.Handle, *p, plans, in.Owner)
+	body, err := translate.RestAPI(in.Handle, *p, plans, in.Owner)
 	if err != nil {
 		return lifecycle.Desired[gateway.RestAPIWrite]{}, err
 	}
@@ -91,12 +91,12 @@ func (adapter) Identify(observed *connection.ObservedRestAPI) lifecycle.Identity
 }
 
 func (adapter) Diff(desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) ([]string, error) {
-	return convert.DiffRestAPI(desired, &observed.RestAPI, observed.Listed)
+	return translate.DiffRestAPI(desired, &observed.RestAPI, observed.Listed)
 }
 
 func (adapter) Describe(_ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) lifecycle.Description[connection.ObservedRestAPI] {
-	after, w := convert.DescribeArtifact(desired, apiOf(observed), func(desired gateway.RestAPIWrite, api *gateway.RestAPI) ([]convert.Change, error) {
-		return convert.RestAPIChanges(desired, api, observed.Listed)
+	after, w := translate.DescribeArtifact(desired, apiOf(observed), func(desired gateway.RestAPIWrite, api *gateway.RestAPI) ([]translate.Change, error) {
+		return translate.RestAPIChanges(desired, api, observed.Listed)
 	})
 	return lifecycle.Description[connection.ObservedRestAPI]{Write: w, After: &connection.ObservedRestAPI{RestAPI: *after}}
 }
@@ -124,17 +124,17 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 	}
 	if cmp.Or(at.State, observed.Spec.DeploymentState) != gateway.StateUndeployed {
 		at.SubscriptionValidation = subscriptionValidation(observed.Spec)
-		at.PublicOperations = convert.PublicOperations(observed.Spec)
+		at.PublicOperations = translate.PublicOperations(observed.Spec)
 		at.AcceptedCAs = mutualtls.AcceptedCAs(apiOf(observed), tlsOf(&mg.Spec.ForProvider), mg.Status.AtProvider.AcceptedCAs)
 	}
-	at.SubscriptionKeyHeader = new(convert.SubscriptionHeader(observed.Spec))
+	at.SubscriptionKeyHeader = new(translate.SubscriptionHeader(observed.Spec))
 	at.UnownedSubscriptions = a.Gateway.UnownedOnAPI(at.ID, mg.Status.AtProvider.UnownedSubscriptions)
 	mg.Status.AtProvider = at
 	connection.ReportSpec(a.Gateway, apiOf(observed))
 }
 
 func (adapter) UnknownFields(mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI) []string {
-	return convert.UnknownFields(&mg.Spec.ForProvider, &observed.RestAPI)
+	return translate.UnknownFields(&mg.Spec.ForProvider, &observed.RestAPI)
 }
 
 func (adapter) UnknownFieldsPolicy(mg *v1alpha1.RestApi) v1alpha1.UnknownFieldsPolicy {
@@ -153,7 +153,7 @@ func (a adapter) Create(ctx context.Context, desired gateway.RestAPIWrite) (*con
 
 func (a adapter) Update(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
 	updated, err := asObserved(a.routes().Write(desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
-		return a.Gateway.UpdateRestAPI(ctx, w.Name, convert.KeepArtifactID(w, &observed.RestAPI))
+		return a.Gateway.UpdateRestAPI(ctx, w.Name, translate.KeepArtifactID(w, &observed.RestAPI))
 	}))
 	if err != nil {
 		return nil, err

@@ -23,12 +23,12 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // Validate refuses an API that the gateway would not serve, that the provider config forbids, or that
@@ -57,16 +57,16 @@ func (a adapter) checkExpressions(mg *v1alpha1.RestApi, desired gateway.RestAPIW
 	}
 	// Check only what the user wrote. The desired state also contains the expressions that the provider
 	// adds for Secrets, which are allowed.
-	written, err := convert.RestAPI(desired.Name, mg.Spec.ForProvider, desired.Spec.SubscriptionPlans, "")
+	written, err := translate.RestAPI(desired.Name, mg.Spec.ForProvider, desired.Spec.SubscriptionPlans, "")
 	if err != nil {
 		return err
 	}
-	path, err := convert.RestAPIExpression(written.Spec, apiOf(observed))
+	path, err := translate.RestAPIExpression(written.Spec, apiOf(observed))
 	if err != nil || path == "" {
 		return err
 	}
 	config := scheduling.ConfigOf(mg)
-	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
+	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: translate.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
 // Assess reports a problem if the gateway does not serve the API, or if another artifact has the same
@@ -94,7 +94,7 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 	if s.DeploymentState == gateway.StateUndeployed {
 		return nil
 	}
-	if why := convert.MixedSchemes(s.UpstreamDefinitions); why != "" && !a.Gateway.ServesMixedSchemes() {
+	if why := translate.MixedSchemes(s.UpstreamDefinitions); why != "" && !a.Gateway.ServesMixedSchemes() {
 		return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 	}
 	if v := s.Vhosts; v != nil && v.Sandbox != "" && s.Upstream.Sandbox != nil {
@@ -110,7 +110,7 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 
 // subscriptionValidation is for status, where Subscriptions read it. They warn even if the API offers no plans.
 func subscriptionValidation(s gateway.RestAPISpec) v1alpha1.SubscriptionValidation {
-	switch everyOperation, everyCall := convert.ChecksSubscriptions(s); {
+	switch everyOperation, everyCall := translate.ChecksSubscriptions(s); {
 	case !everyOperation:
 		return v1alpha1.SubscriptionValidationMissing
 	case !everyCall:

@@ -29,12 +29,12 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -241,7 +241,7 @@ func (e *external) setError(ctx context.Context, err error, creating bool) error
 		}
 	}
 	switch {
-	case p.Reason == v1alpha1.ReasonGatewayUnavailable, obs.IsShared(err):
+	case p.Reason == v1alpha1.ReasonGatewayUnavailable, gatewaycache.IsShared(err):
 		// Nothing was read of this subscription, so Ready keeps its value.
 		conditions.Set(e.CR, conditions.Unknown(err))
 		return err

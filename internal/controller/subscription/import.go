@@ -32,11 +32,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // observeImport is the phase for a resource that owns nothing. It returns nil if a create or a
@@ -140,7 +140,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	if err != nil {
 		return nil, err
 	}
-	o.adopted, o.lateInitialized = plan.Named, late
+	o.adopted, o.lateInitialized = writeplan.Named, late
 	return o, nil
 }
 

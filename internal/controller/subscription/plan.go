@@ -30,8 +30,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
 // An observation is the decision of Observe. Create, Update and Delete carry it out, and Plan describes it.
@@ -53,7 +53,7 @@ type observation struct {
 	resend *resend
 
 	// adopted is set if Observe has made the resource the owner of an existing subscription.
-	adopted plan.Reason
+	adopted writeplan.Reason
 	// lateInitialized is true if Observe has filled in fields of the spec.
 	lateInitialized bool
 }
@@ -77,41 +77,41 @@ func (o *observation) result() managed.ExternalObservation {
 	return r
 }
 
-// Plan implements plan.Planner.
-func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
+// Plan implements writeplan.Planner.
+func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 	o, at := e.observation, cr.Status.AtProvider
-	p := plan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &plan.Subscription{API: at.APIID}}
+	p := writeplan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &writeplan.Subscription{API: at.APIID}}
 	if o.adopted != "" {
-		p.Steps = []plan.Step{{Action: plan.Adopt, Reason: o.adopted}}
+		p.Steps = []writeplan.Step{{Action: writeplan.Adopt, Reason: o.adopted}}
 	}
 	switch {
 	case o.remove != nil:
-		p.Steps = []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
+		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: writeplan.ResourceDeleted}}
 	case o.create != nil && e.Policies.ShouldCreate():
 		a := o.create.Attempt
-		p.ID, p.Steps = a.RequestedID, []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
-		p.Subscription = &plan.Subscription{
+		p.ID, p.Steps = a.RequestedID, []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}
+		p.Subscription = &writeplan.Subscription{
 			API: a.APIID, NewPlan: a.PlanID, Application: a.ApplicationID, Siblings: a.Known, IDTaken: !a.AbsentBefore,
 			MayAdopt: e.owners.AdoptionPolicy() != v1alpha1.SubscriptionAdoptNever,
 		}
 		p.Resumes = o.create.Baseline != nil && o.create.status == gateway.SubscriptionActive
 		if refused := o.create.Immutable; refused != nil {
-			p.Subscription.Immutable = &plan.Problem{Reason: refused.Reason, Message: refused.Message}
+			p.Subscription.Immutable = &writeplan.Problem{Reason: refused.Reason, Message: refused.Message}
 		}
 	case o.change != nil:
 		e.updater.Describe(&p, *o.change)
 	case o.check != nil && o.check.ofSpec != nil:
-		update.Change{Inputs: o.check.in, Live: *o.check.Owned, Token: *o.check.ofSpec}.Describe(&p, plan.Step{Action: plan.Update}, true)
+		update.Change{Inputs: o.check.in, Live: *o.check.Owned, Token: *o.check.ofSpec}.Describe(&p, writeplan.Step{Action: writeplan.Update}, true)
 	case o.check != nil:
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.Unverified, Notes: []string{"the provider first asks the gateway which token it has, and may then replace the token"}})
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{"the provider first asks the gateway which token it has, and may then replace the token"}})
 	case o.strays != nil && !o.strays.revived:
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
 	case o.strays != nil:
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.Leaked, Notes: []string{"a replaced subscription is back at the gateway, and may have a leaked token"}})
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.Leaked, Notes: []string{"a replaced subscription is back at the gateway, and may have a leaked token"}})
 	case o.replace != nil && !o.replace.Waits():
 		e.replacer.Describe(&p, *o.replace)
 	case o.resend != nil:
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.InProgress, Notes: []string{"an earlier write got no response, and a router may have missed it"}})
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.InProgress, Notes: []string{"an earlier write got no response, and a router may have missed it"}})
 	}
 	if len(p.Steps) > 0 {
 		p.Resumes = p.Resumes || slices.ContainsFunc(p.Steps, activates)
@@ -120,14 +120,14 @@ func (e *external) Plan(cr *v1alpha1.Subscription) plan.Plan {
 	return p
 }
 
-func activates(s plan.Step) bool {
-	return slices.ContainsFunc(s.Changes, func(c plan.Change) bool {
-		return c.Path == plan.ForProvider+spec.FieldStatus && c.To == gateway.SubscriptionActive
+func activates(s writeplan.Step) bool {
+	return slices.ContainsFunc(s.Changes, func(c writeplan.Change) bool {
+		return c.Path == writeplan.ForProvider+spec.FieldStatus && c.To == gateway.SubscriptionActive
 	})
 }
 
 // describeLeaks adds to a plan how the resource's leaks end.
-func (e *external) describeLeaks(p *plan.Plan, cr *v1alpha1.Subscription) {
+func (e *external) describeLeaks(p *writeplan.Plan, cr *v1alpha1.Subscription) {
 	leaks, status := e.leaks.State(), cr.Status.AtProvider.Status
 	p.EndsLeak = leaks.Closing
 	// A leak only postpones an activation. After a restore, that activation may undo a revocation.

@@ -22,8 +22,8 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 )
 
 // failLists has all lists of the gateway fail from now on.
@@ -76,7 +76,7 @@ func TestRevokedWaitsForLists(t *testing.T) {
 	w.h.DriftInterval = time.Minute
 	w.restart()
 	for range 2 {
-		if _, err := w.reconcile("s"); !obs.IsShared(err) {
+		if _, err := w.reconcile("s"); !gatewaycache.IsShared(err) {
 			t.Errorf("want the error of the list, got %v", err)
 		}
 	}
@@ -155,7 +155,7 @@ func TestRevocationIsUndoneLate(t *testing.T) {
 			}
 			w.settle("s")
 			w.wait(time.Minute)
-			if _, err := w.reconcile("s"); !obs.IsShared(err) {
+			if _, err := w.reconcile("s"); !gatewaycache.IsShared(err) {
 				t.Errorf("want it to wait for lists like all others, got %v", err)
 			}
 		})

@@ -26,17 +26,17 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // A Subscription rests on four ideas. Their code is in this file, below Observe, Create, Update and Delete.
@@ -284,9 +284,9 @@ func (e *external) post(ctx context.Context, c creation, t token.Token, fingerpr
 			e.closeAttempt(c)
 		}
 		if gateway.IsAPIMissing(err) && c.Baseline != nil {
-			e.Gateway.ReportParent(remote.APIParent(d.APIID), obs.Lost)
+			e.Gateway.ReportParent(remote.APIParent(d.APIID), gatewaycache.Lost)
 		} else if gateway.IsAPIMissing(err) {
-			e.Gateway.ReportParent(remote.APIParent(d.APIID), obs.Absent)
+			e.Gateway.ReportParent(remote.APIParent(d.APIID), gatewaycache.Absent)
 		}
 		return e.NoteMissingAPI(d, err)
 	case e.Target.Unconfirmed(c.Baseline, s.GatewayID):

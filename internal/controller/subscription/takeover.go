@@ -31,12 +31,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // observeTakeover is the phase that finds the subscription that this Subscription had before its cluster was
@@ -111,11 +111,11 @@ func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscriptio
 
 // decideAdoption returns Named if the external-name or the Secret names the subscription, and
 // Takeover otherwise.
-func decideAdoption(id, externalName, idInSecret string) plan.Reason {
+func decideAdoption(id, externalName, idInSecret string) writeplan.Reason {
 	if id == externalName || id == idInSecret {
-		return plan.Named
+		return writeplan.Named
 	}
-	return plan.Takeover
+	return writeplan.Takeover
 }
 
 // mayHavePredecessor reports whether to search for a subscription to take over. It leaves an unresolved API and

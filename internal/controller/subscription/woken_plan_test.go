@@ -22,7 +22,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // No watch shows a Subscription the API and the plan that its spec names without a reference.

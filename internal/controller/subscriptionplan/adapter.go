@@ -25,9 +25,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 )
@@ -55,8 +55,8 @@ type desired struct {
 	clear []string
 }
 
-func (d desired) diff(observed *gateway.SubscriptionPlan) convert.PlanDiff {
-	diff := convert.DiffPlan(d.spec, observed, d.imported)
+func (d desired) diff(observed *gateway.SubscriptionPlan) translate.PlanDiff {
+	diff := translate.DiffPlan(d.spec, observed, d.imported)
 	diff.Clear(d.clear)
 	return diff
 }
@@ -67,9 +67,9 @@ func (a adapter) Desired(_ context.Context, mg *v1alpha1.SubscriptionPlan, in li
 	case !in.Enforced, a.generation == connection.GenerationLegacy, a.ignored.has(mg, a.generation):
 	case in.Origin == v1alpha1.OriginCreated:
 		// The provider created this plan, so clear every limit that the spec does not set.
-		d.clear = convert.UnspecifiedLimits(d.spec, in.Observed)
+		d.clear = translate.UnspecifiedLimits(d.spec, in.Observed)
 	default:
-		d.clear = convert.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, in.Observed)
+		d.clear = translate.RemovedLimits(mg.Status.ClearOnRemoval, d.spec, in.Observed)
 	}
 	return lifecycle.Desired[desired]{State: d}, nil
 }
@@ -85,14 +85,14 @@ func (adapter) Diff(d desired, observed *gateway.SubscriptionPlan) ([]string, er
 func (adapter) Describe(mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) lifecycle.Description[gateway.SubscriptionPlan] {
 	if observed == nil {
 		// The gateway chooses the real ID. For a preview, any unique placeholder will do.
-		body := convert.Plan(d.spec)
+		body := translate.Plan(d.spec)
 		return lifecycle.Description[gateway.SubscriptionPlan]{After: &gateway.SubscriptionPlan{ID: "new-" + string(mg.UID), PlanName: body.PlanName, Status: body.Status}}
 	}
 	diff, after := d.diff(observed), *observed
 	after.PlanName, after.Status = diff.Update.PlanName, cmp.Or(diff.Update.Status, observed.Status)
 	write := diff.Describe(d.spec, observed)
 	if p := limitsKept(mg, observed); p != nil && len(d.clear) == 0 {
-		write.Problem = &plan.Problem{Reason: p.Reason, Message: p.Message}
+		write.Problem = &writeplan.Problem{Reason: p.Reason, Message: p.Message}
 	}
 	return lifecycle.Description[gateway.SubscriptionPlan]{Write: write, After: &after}
 }
@@ -121,12 +121,12 @@ func (a adapter) SetAtProvider(mg *v1alpha1.SubscriptionPlan, observed *gateway.
 		mg.Status.AtProvider.ExpiryTime = conditions.Seconds(*observed.ExpiryTime)
 	}
 	if a.Policies.ShouldUpdate() {
-		mg.Status.ClearOnRemoval = convert.ClearOnRemoval(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, observed)
+		mg.Status.ClearOnRemoval = translate.ClearOnRemoval(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, observed)
 	}
 }
 
 func (adapter) LateInitialize(mg *v1alpha1.SubscriptionPlan, observed *gateway.SubscriptionPlan) []string {
-	return convert.LateInitializePlan(&mg.Spec.ForProvider, observed)
+	return translate.LateInitializePlan(&mg.Spec.ForProvider, observed)
 }
 
 // Inherit copies origin and clearOnRemoval from the SubscriptionPlan that mg replaces, so that renaming the
@@ -150,7 +150,7 @@ func (a adapter) List(ctx context.Context) ([]gateway.SubscriptionPlan, error) {
 }
 
 func (a adapter) Create(ctx context.Context, d desired) (*gateway.SubscriptionPlan, error) {
-	return a.Gateway.CreateSubscriptionPlan(ctx, convert.Plan(d.spec))
+	return a.Gateway.CreateSubscriptionPlan(ctx, translate.Plan(d.spec))
 }
 
 func (a adapter) Update(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (*gateway.SubscriptionPlan, error) {

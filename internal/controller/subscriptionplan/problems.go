@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -38,8 +38,8 @@ import (
 // does not set or the gateway does not enforce.
 func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d desired, observed *gateway.SubscriptionPlan) (string, *rules.Problem) {
 	var notes []string
-	if fields := convert.UnspecifiedLimits(d.spec, observed); len(fields) > 0 {
-		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", convert.DescribeLimits(fields, observed)))
+	if fields := translate.UnspecifiedLimits(d.spec, observed); len(fields) > 0 {
+		notes = append(notes, fmt.Sprintf("the gateway has %s, which the spec does not set", translate.DescribeLimits(fields, observed)))
 	}
 	switch t := observed.ExpiryTime; {
 	case t == nil:
@@ -56,13 +56,13 @@ func (a adapter) Assess(ctx context.Context, mg *v1alpha1.SubscriptionPlan, d de
 
 // limitsKept returns a problem if a plan still has a limit or an expiry time that was removed from the spec.
 func limitsKept(mg *v1alpha1.SubscriptionPlan, at *gateway.SubscriptionPlan) *rules.Problem {
-	fields := convert.RemovedLimits(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, at)
+	fields := translate.RemovedLimits(mg.Status.ClearOnRemoval, mg.Spec.ForProvider, at)
 	if len(fields) == 0 {
 		return nil
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway,
 		"spec.forProvider has no %s any more, but this gateway cannot clear a plan's limit or expiry time and still has %s; set a value again, or create another plan",
-		strings.Join(fields, " and "), convert.DescribeLimits(fields, at))
+		strings.Join(fields, " and "), translate.DescribeLimits(fields, at))
 }
 
 // Diagnose recognises two errors that the gateway reports like any database failure: a rename to a name

@@ -29,10 +29,10 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario/lifecycletest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
 var generations = []emulator.Generation{emulator.Legacy, emulator.InPlace}

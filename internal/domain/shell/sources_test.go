@@ -64,7 +64,7 @@ func TestNoCommandIsBuiltByHand(t *testing.T) {
 		}
 		return found == ""
 	}
-	for _, folder := range []string{"..", "../../cmd"} {
+	for _, folder := range []string{"../..", "../../../cmd"} {
 		err := filepath.WalkDir(folder, func(path string, _ fs.DirEntry, err error) error {
 			if err != nil || filepath.Ext(path) != ".go" || strings.HasSuffix(path, "_test.go") {
 				return err

@@ -23,7 +23,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -91,7 +91,7 @@ var urlChecks = []struct {
 
 func alteredURLs(spec gateway.AnySpec) (notes []Note) {
 	check := func(field, address string) {
-		u, err := url.Parse(convert.WithoutUnknownValues(strings.TrimSpace(address)))
+		u, err := url.Parse(translate.WithoutUnknownValues(strings.TrimSpace(address)))
 		for _, c := range urlChecks {
 			// The gateway itself refuses a malformed URL.
 			if err == nil && c.applies(u, kindOf(spec)) {
@@ -105,7 +105,7 @@ func alteredURLs(spec gateway.AnySpec) (notes []Note) {
 	for i, d := range spec.Summary().UpstreamDefinitions {
 		for j, target := range d.Upstreams {
 			// The gateway refuses a query or a # in a definition.
-			if !strings.ContainsAny(convert.WithoutUnknownValues(target.URL), "?#") {
+			if !strings.ContainsAny(translate.WithoutUnknownValues(target.URL), "?#") {
 				check(fmt.Sprintf("upstreamDefinitions[%d].upstreams[%d].url", i, j), target.URL)
 			}
 		}

@@ -20,7 +20,7 @@ import (
 	"bytes"
 	"slices"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -40,7 +40,7 @@ func evadableBudget(spec gateway.AnySpec) []Note {
 		}
 	}
 	budget := slices.IndexFunc(all, func(p gateway.Policy) bool {
-		return p.Name == "token-based-ratelimit" || p.Name == convert.PolicyDollars
+		return p.Name == "token-based-ratelimit" || p.Name == translate.PolicyDollars
 	})
 	if budget < 0 || slices.ContainsFunc(all, func(p gateway.Policy) bool {
 		return (p.Name == "set-headers" || p.Name == "remove-headers") && bytes.Contains(bytes.ToLower(p.Params), []byte(`"accept-encoding"`))

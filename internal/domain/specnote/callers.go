@@ -22,9 +22,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // openToAnybody finds a credential or a vendor's budget that anybody can spend.
@@ -35,9 +35,9 @@ func openToAnybody(spec gateway.AnySpec) []Note {
 		n.Effect = "can call the LLM provider, and spend its vendor's key"
 	case kind == gateway.KindLLMProxy:
 		n.Effect = "can call the LLM proxy"
-	case kind == gateway.KindMCP && convert.SendsCredential(spec):
+	case kind == gateway.KindMCP && translate.SendsCredential(spec):
 		n.Effect, n.Correction = "can call the MCP server with this credential", "add a policy such as mcp-auth to spec.forProvider.policies"
-	case kind == gateway.KindAgent && convert.SendsCredential(spec):
+	case kind == gateway.KindAgent && translate.SendsCredential(spec):
 		n.Effect, n.Correction = "can call the agent with this credential", "add a policy such as api-key-auth to spec.forProvider.a2a.operationConfigs.policies"
 	default:
 		return nil
@@ -62,10 +62,10 @@ func uncheckedSubscriptions(spec gateway.AnySpec) []Note {
 		}}
 	}
 	s, _ := spec.(gateway.RestAPISpec)
-	everyOperation, everyCall := convert.ChecksSubscriptions(s)
-	offersPlans, public := len(s.SubscriptionPlans) > 0, convert.PublicOperations(s)
+	everyOperation, everyCall := translate.ChecksSubscriptions(s)
+	offersPlans, public := len(s.SubscriptionPlans) > 0, translate.PublicOperations(s)
 	var n Note
-	switch version := convert.UnknownSubscriptionPolicy(s); {
+	switch version := translate.UnknownSubscriptionPolicy(s); {
 	case offersPlans && len(public) > 0:
 		n = Note{
 			Field: "these operations", Effect: "need no subscription, because they lack " + policy + ": " + strings.Join(public, ", "),
@@ -78,7 +78,7 @@ func uncheckedSubscriptions(spec gateway.AnySpec) []Note {
 		}
 	case offersPlans && !everyCall:
 		n = Note{Field: "calls that do not meet the executionCondition of " + policy, Effect: "need no subscription", Correction: "remove the condition to check every call"}
-	case version == convert.NoPolicyVersion:
+	case version == translate.NoPolicyVersion:
 		n = Note{
 			Field: policy, Effect: "has no version, so an upgrade of the gateway can switch to a version that enforces no limits of plans",
 			Correction: "set version: v1", Lacks: "version",
@@ -101,7 +101,7 @@ func wideMutualTLS(spec gateway.AnySpec) (notes []Note) {
 	used := false
 	check := func(parent string, policies []gateway.Policy) {
 		for i, p := range policies {
-			if p.Name != convert.PolicyMutualTLS {
+			if p.Name != translate.PolicyMutualTLS {
 				continue
 			}
 			var params struct{ Accept *json.RawMessage }

@@ -24,8 +24,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // A Gateway has the facts for the checks that look beyond one spec.

@@ -21,9 +21,9 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 func invalidExpressions(spec gateway.AnySpec) []Note {
@@ -61,7 +61,7 @@ func NewInvalidExpressions(desired gateway.RestAPISpec, observed *gateway.RestAP
 
 func misreadHosts(spec gateway.AnySpec) (notes []Note) {
 	check := func(field, hosts string) {
-		for host := range strings.SplitSeq(convert.WithoutUnknownValues(hosts), ";") {
+		for host := range strings.SplitSeq(translate.WithoutUnknownValues(hosts), ";") {
 			if host != strings.ToLower(host) {
 				notes = append(notes, Note{
 					Effect:     "has capitals, and the router refuses the routes of all APIs as soon as two spell one host differently",

@@ -22,9 +22,9 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 const elsewhere = " get 404, or take a wider route without this path's policies or denial"
@@ -52,7 +52,7 @@ func misreadPath(path string, r routing.Reading) []Note {
 	case strings.HasPrefix(path, r.Meant+"?"):
 		n.Correction += ", which takes calls with any query"
 	}
-	if convert.HasUnknownValue(path) {
+	if translate.HasUnknownValue(path) {
 		n.Lacks = "path" // Only diff knows whether <id> is a placeholder.
 	}
 	return []Note{n}

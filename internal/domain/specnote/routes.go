@@ -20,8 +20,8 @@ import (
 	"net/http"
 	"slices"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // misleadingRoutes asks the routes of the kinds whose authors write the paths.

@@ -21,8 +21,8 @@ package specnote
 import (
 	"fmt"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
 // A Note is advice on a spec. It quotes no URL or condition, which may hold a credential, and names no other
@@ -48,7 +48,7 @@ func (n Note) String() string {
 
 // at returns the note for a field of spec.forProvider.
 func (n Note) at(field string) Note {
-	n.Field = plan.ForProvider + field
+	n.Field = writeplan.ForProvider + field
 	return n
 }
 

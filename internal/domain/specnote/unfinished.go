@@ -22,7 +22,7 @@ import (
 	"regexp"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -37,7 +37,7 @@ var (
 // Unusable is true if no call can reach that URL. The URL is not quoted, because it may have a password.
 func UnfinishedURL(field, address string) (note Note, unusable bool) {
 	// The gateway evaluates expressions, so only the text before them is known.
-	known, _, hasExpression := strings.Cut(address, convert.ExpressionStart)
+	known, _, hasExpression := strings.Cut(address, translate.ExpressionStart)
 	m := hostAndPort.FindStringSubmatch(known)
 	if m == nil || hasExpression && m[0] == known {
 		return Note{}, false

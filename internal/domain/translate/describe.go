@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package convert
+package translate
 
 import (
 	"encoding/json"
@@ -23,8 +23,8 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 )
 
 // The functions in this file describe a write in the terms of a manifest, and return the object as the
@@ -34,10 +34,10 @@ import (
 // DescribeArtifact describes the write of an artifact. Compare is its kind's comparison.
 func DescribeArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S],
 	compare func(gateway.ArtifactWrite[S], *gateway.Artifact[S]) ([]Change, error),
-) (*gateway.Artifact[S], plan.Write) {
+) (*gateway.Artifact[S], writeplan.Write) {
 	after := &gateway.Artifact[S]{Metadata: gateway.Metadata{Name: desired.Name, Labels: desired.Labels, Annotations: desired.Annotations}, Spec: desired.Spec}
-	var w plan.Write
-	routes := &plan.Artifact{Spec: desired.Spec, After: after.Routed()}
+	var w writeplan.Write
+	routes := &writeplan.Artifact{Spec: desired.Spec, After: after.Routed()}
 	if observed != nil {
 		changes, _ := compare(desired, observed)
 		host, was := desired.Spec.Summary().Vhost, observed.Spec.Summary().Vhost
@@ -55,9 +55,9 @@ func DescribeArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S
 }
 
 // DescribeLLMProviderTemplate describes the write of a template.
-func DescribeLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) (*gateway.LLMProviderTemplate, plan.Write) {
+func DescribeLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, observed *gateway.LLMProviderTemplate) (*gateway.LLMProviderTemplate, writeplan.Write) {
 	after := &gateway.LLMProviderTemplate{Metadata: gateway.Metadata{Name: desired.Name, Labels: desired.Labels, Annotations: desired.Annotations}, Spec: desired.Spec}
-	var w plan.Write
+	var w writeplan.Write
 	if observed != nil {
 		changes, _ := LLMProviderTemplateChanges(desired, observed)
 		w = describeChanges(changes)
@@ -67,7 +67,7 @@ func DescribeLLMProviderTemplate(desired gateway.LLMProviderTemplateWrite, obser
 }
 
 // describeChanges leaves out the provider's own annotations, and says what their changes mean.
-func describeChanges(changes []Change) (w plan.Write) {
+func describeChanges(changes []Change) (w writeplan.Write) {
 	for _, c := range changes {
 		switch c.Path {
 		case join("metadata.annotations", v1alpha1.AnnotationOwner):
@@ -78,7 +78,7 @@ func describeChanges(changes []Change) (w plan.Write) {
 		case join("metadata.annotations", v1alpha1.AnnotationInputs):
 			desired, observed := inputsIn(c.Desired), inputsIn(c.Observed)
 			if !maps.Equal(desired.Secrets, observed.Secrets) || !slices.Equal(desired.Auth, observed.Auth) {
-				w.Changes = append(w.Changes, plan.Secret("credentials"))
+				w.Changes = append(w.Changes, writeplan.Secret("credentials"))
 			}
 			for _, name := range slices.Sorted(maps.Keys(desired.Objects)) {
 				if desired.Objects[name] != observed.Objects[name] {
@@ -87,7 +87,7 @@ func describeChanges(changes []Change) (w plan.Write) {
 			}
 		default:
 			_, field, _ := strings.Cut(c.Path, ".")
-			w.Changes = append(w.Changes, plan.Change{Path: plan.ForProvider + field, From: c.Observed, To: c.Desired})
+			w.Changes = append(w.Changes, writeplan.Change{Path: writeplan.ForProvider + field, From: c.Observed, To: c.Desired})
 		}
 	}
 	return w
@@ -104,38 +104,38 @@ func document[S any](kind gateway.Kind, metadata gateway.Metadata, spec S) *gate
 }
 
 // DescribeManagedSecret describes the write of a gateway secret.
-func DescribeManagedSecret(desired gateway.ManagedSecretWrite, observed *gateway.ManagedSecret) (*gateway.ManagedSecret, plan.Write) {
+func DescribeManagedSecret(desired gateway.ManagedSecretWrite, observed *gateway.ManagedSecret) (*gateway.ManagedSecret, writeplan.Write) {
 	after := &gateway.ManagedSecret{Name: desired.Name, DisplayName: desired.DisplayName, Description: desired.Description}
-	w := plan.Write{Document: document(gateway.KindManagedSecret, gateway.Metadata{Name: desired.Name}, map[string]string{"displayName": desired.DisplayName, "description": desired.Description})}
+	w := writeplan.Write{Document: document(gateway.KindManagedSecret, gateway.Metadata{Name: desired.Name}, map[string]string{"displayName": desired.DisplayName, "description": desired.Description})}
 	if observed == nil {
 		return after, w
 	}
 	for _, path := range DiffManagedSecret(desired, observed) {
 		switch path {
 		case "spec.displayName":
-			w.Changes = append(w.Changes, plan.Field("displayName", observed.DisplayName, desired.DisplayName))
+			w.Changes = append(w.Changes, writeplan.Field("displayName", observed.DisplayName, desired.DisplayName))
 		case "spec.description":
 			// The rest of a description is its owner.
 			from, _ := SplitSecretDescription(observed.Description)
 			if to, _ := SplitSecretDescription(desired.Description); from != to {
-				w.Changes = append(w.Changes, plan.Field("description", from, to))
+				w.Changes = append(w.Changes, writeplan.Field("description", from, to))
 			}
 		default:
-			w.Changes = append(w.Changes, plan.Secret("value"))
+			w.Changes = append(w.Changes, writeplan.Secret("value"))
 		}
 	}
 	return after, w
 }
 
 // Describe describes the update of a subscription plan, given the spec and the plan that were compared.
-func (d PlanDiff) Describe(spec v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) (w plan.Write) {
+func (d PlanDiff) Describe(spec v1alpha1.SubscriptionPlanParameters, observed *gateway.SubscriptionPlan) (w writeplan.Write) {
 	before, _ := decode(observed)
 	after, _ := decode(spec)
 	from, _ := before.(map[string]any)
 	to, _ := after.(map[string]any)
 	for _, path := range d.Paths {
-		name := strings.TrimPrefix(path, plan.ForProvider)
-		w.Changes = append(w.Changes, plan.Change{Path: path, From: from[name], To: to[name]})
+		name := strings.TrimPrefix(path, writeplan.ForProvider)
+		w.Changes = append(w.Changes, writeplan.Change{Path: path, From: from[name], To: to[name]})
 	}
 	return w
 }

@@ -14,6 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package convert turns a spec into the body that the gateway takes, and compares a spec with an
+// Package translate turns a spec into the body that the gateway takes, and compares a spec with an
 // object at the gateway. It does no I/O.
-package convert
+package translate

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package convert
+package translate
 
 import (
 	"encoding/json"
@@ -22,8 +22,8 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // keyParams are the params of the policy api-key-auth that say where it reads the key.

@@ -22,7 +22,7 @@ import (
 	"strconv"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 // RemovedCA describes the pending withdrawal of a Certificate whose source has lost a CA.
@@ -50,7 +50,7 @@ func clientCAEnd(api *v1alpha1.RestApi) string {
 	if len(admitted) == 0 {
 		return ""
 	}
-	accepted, others := convert.AcceptedCAs(p.Policies, p.Operations)
+	accepted, others := translate.AcceptedCAs(p.Policies, p.Operations)
 	for _, name := range admitted {
 		if !others && !slices.Contains(accepted, name) {
 			return "the spec no longer accepts " + strconv.Quote(name)

@@ -26,9 +26,9 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
 const active = string(v1alpha1.SubscriptionActive)
@@ -76,7 +76,7 @@ func tokenEnd(s *v1alpha1.Subscription, now time.Time) End {
 
 func keyEnd(k *v1alpha1.ApiKey, now time.Time) End {
 	issuedAt := ptr.Deref(k.Status.AtProvider.IssuedAt, metav1.NewTime(now))
-	switch expiry := convert.APIKeyExpiry(k.Spec.ForProvider, issuedAt.Time); {
+	switch expiry := translate.APIKeyExpiry(k.Spec.ForProvider, issuedAt.Time); {
 	case k.Spec.Suspended:
 		return End{v1alpha1.ReasonSuspended, "spec.suspended is true"}
 	case expiry != nil && !now.Before(*expiry):

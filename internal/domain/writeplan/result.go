@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package plan
+package writeplan
 
 import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"

@@ -14,9 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package plan says what a reconcile would write to a gateway, and why. A controller decides that in
+// Package writeplan says what a reconcile would write to a gateway, and why. A controller decides that in
 // Observe, and carries it out in Create, Update or Delete; kubectl apiplatform diff prints it.
-package plan
+package writeplan
 
 import (
 	"slices"

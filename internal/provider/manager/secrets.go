@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/cache"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 )
 
 // newSecretScope returns the scope of Options.SecretNamespaces.

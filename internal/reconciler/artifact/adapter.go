@@ -28,7 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
@@ -77,8 +77,8 @@ type Adapter[M resource.ModernManaged, P any, S gateway.ArtifactSpec[S]] struct 
 	Noun   string
 	Fields func(M) Fields[P]
 
-	// Changes compares a body with an object. The default is convert.ArtifactChanges.
-	Changes func(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]convert.Change, error)
+	// Changes compares a body with an object. The default is translate.ArtifactChanges.
+	Changes func(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]translate.Change, error)
 
 	// BeforeUpdate adapts the body of an update to the object that it replaces. Optional.
 	BeforeUpdate func(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) gateway.ArtifactWrite[S]
@@ -99,7 +99,7 @@ func (a Adapter[M, P, S]) Assess(ctx context.Context, _ M, _ gateway.ArtifactWri
 		return "", p
 	}
 	for _, o := range observed.Spec.Served() {
-		if slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == convert.PolicyMutualTLS }) {
+		if slices.ContainsFunc(o.Policies, func(p gateway.Policy) bool { return p.Name == translate.PolicyMutualTLS }) {
 			return "", rules.Problemf(v1alpha1.ReasonRefused, "the %s at the gateway has the policy mtls-auth, which is supported only on a RestApi, and can refuse callers with a valid certificate; "+
 				"replace the policy with another, such as api-key-auth or jwt-auth", a.Noun)
 		}
@@ -121,21 +121,21 @@ func (Adapter[M, P, S]) Identify(observed *gateway.Artifact[S]) lifecycle.Identi
 	return id
 }
 
-func (a Adapter[M, P, S]) changes(desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]convert.Change, error) {
+func (a Adapter[M, P, S]) changes(desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]translate.Change, error) {
 	if a.Changes != nil {
 		return a.Changes(desired, observed)
 	}
-	return convert.ArtifactChanges(desired, observed)
+	return translate.ArtifactChanges(desired, observed)
 }
 
 // Diff implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Diff(desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) ([]string, error) {
-	return convert.FirstDifferences(a.changes(desired, observed))
+	return translate.FirstDifferences(a.changes(desired, observed))
 }
 
 // Describe implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Describe(_ M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) lifecycle.Description[gateway.Artifact[S]] {
-	after, w := convert.DescribeArtifact(desired, observed, a.changes)
+	after, w := translate.DescribeArtifact(desired, observed, a.changes)
 	return lifecycle.Description[gateway.Artifact[S]]{Write: w, After: after}
 }
 
@@ -160,7 +160,7 @@ func (a Adapter[M, P, S]) SetAtProvider(mg M, observed *gateway.Artifact[S], p l
 
 // UnknownFields implements lifecycle.Replacer.
 func (a Adapter[M, P, S]) UnknownFields(mg M, observed *gateway.Artifact[S]) []string {
-	return convert.UnknownFields(a.Fields(mg).ForProvider, observed)
+	return translate.UnknownFields(a.Fields(mg).ForProvider, observed)
 }
 
 // UnknownFieldsPolicy implements lifecycle.Replacer.
@@ -187,11 +187,11 @@ func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.Ar
 		return rules.Problemf(v1alpha1.ReasonRefused, "gateway 1.1.0 does not support these fields; upgrade the gateway to 1.2.0, or change them: %s", strings.Join(texts, "; "))
 	}
 	if spec := desired.Spec.Summary(); spec.DeploymentState != gateway.StateUndeployed {
-		if why := convert.MixedSchemes(spec.UpstreamDefinitions); why != "" {
+		if why := translate.MixedSchemes(spec.UpstreamDefinitions); why != "" {
 			return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 		}
 	}
-	if path := convert.ClearAuthSecret(desired.Spec); path != "" {
+	if path := translate.ClearAuthSecret(desired.Spec); path != "" {
 		return rules.Problemf(v1alpha1.ReasonRefused, "%s looks like a secret, which the gateway would show to its readers; put the value into a Secret, and write {valueFrom: {secretKeyRef: {name: …, key: …}}}", path)
 	}
 	if err := gatewaysecrets.CheckExpressions(a.Env, mg, a.Fields(mg).ForProvider); err != nil {

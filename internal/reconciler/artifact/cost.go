@@ -23,7 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -32,7 +32,7 @@ import (
 // CheckCost adds a warning to the desired state if the policies have a budget in dollars, and the LLM
 // provider's template does not let the gateway price a call. template is the template's handle.
 func (a Adapter[M, P, S]) CheckCost(ctx context.Context, mg M, d *lifecycle.Desired[gateway.ArtifactWrite[S]], policies gateway.LLMPolicies, template string) {
-	if !convert.HasDollarBudget(policies) || convert.IsBuiltInTemplate(template, nil) || strings.Contains(template, convert.ExpressionStart) {
+	if !translate.HasDollarBudget(policies) || translate.IsBuiltInTemplate(template, nil) || strings.Contains(template, translate.ExpressionStart) {
 		return
 	}
 	// Poll, because no watch event reports a change of a template that has no managed resource.
@@ -43,7 +43,7 @@ func (a Adapter[M, P, S]) CheckCost(ctx context.Context, mg M, d *lifecycle.Desi
 	// as that of a rotated key, and dropping the warning would make the condition flap.
 	warn := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCostNotCounted
 	if t, err := a.Gateway.GetLLMProviderTemplate(ctx, template); err == nil {
-		warn = !convert.CountsCost(t.Spec)
+		warn = !translate.CountsCost(t.Spec)
 	}
 	if !warn {
 		return

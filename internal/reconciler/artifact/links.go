@@ -29,7 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -83,7 +83,7 @@ type Built struct {
 // Resolve returns the handle of each link, and adds the revisions of the linked objects to a set.
 func (l Links[M]) Resolve(ctx context.Context, env lifecycle.Env, mg M, built Built, set *gatewaysecrets.Set) ([]string, error) {
 	var handles []string
-	recorded := convert.ReadInputs(built.Annotations).Objects
+	recorded := translate.ReadInputs(built.Annotations).Objects
 	for _, link := range l.Of(mg) {
 		to, err := l.follow(ctx, env, mg, link, built.Handles)
 		if err != nil {

@@ -23,7 +23,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -45,7 +45,7 @@ func trialOf[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S]) gateway.Arti
 			a.Value = "trial"
 		}
 		return a
-	}).WithVhost(convert.NewPrivateHost())
+	}).WithVhost(translate.NewPrivateHost())
 	return w
 }
 
@@ -67,7 +67,7 @@ func (a Adapter[M, P, S]) Update(ctx context.Context, _ M, desired gateway.Artif
 // explainAuthPolicy adds a likely cause to the refusal of an object's first auth with a policy. An
 // older gateway drops the policy, and then complains of the type or of a missing header.
 func explainAuthPolicy[S gateway.ArtifactSpec[S]](err error, desired S, observed *gateway.Artifact[S]) error {
-	if gateway.ReasonOf(err) != gateway.ReasonInvalid || !convert.HasAuthPolicy(desired) || observed != nil && convert.HasAuthPolicy(observed.Spec) {
+	if gateway.ReasonOf(err) != gateway.ReasonInvalid || !translate.HasAuthPolicy(desired) || observed != nil && translate.HasAuthPolicy(observed.Spec) {
 		return err
 	}
 	failure := *gateway.AsError(err)
@@ -77,7 +77,7 @@ func explainAuthPolicy[S gateway.ArtifactSpec[S]](err error, desired S, observed
 
 // create creates the object, by way of a trial if it may hold a credential or is to be undeployed.
 func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
-	if !convert.MayHoldCredential(desired.Spec) && desired.Spec.Summary().DeploymentState != gateway.StateUndeployed {
+	if !translate.MayHoldCredential(desired.Spec) && desired.Spec.Summary().DeploymentState != gateway.StateUndeployed {
 		return a.calls().Create(ctx, desired)
 	}
 	trial, err := a.calls().Create(ctx, trialOf(desired))
@@ -86,7 +86,7 @@ func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWr
 	}
 	// From here on the create has succeeded. If the trial stays, the next reconcile finds a
 	// difference, and its update reports the cause.
-	if len(convert.MissingFields(desired.Spec, trial.Spec)) == 0 {
+	if len(translate.MissingFields(desired.Spec, trial.Spec)) == 0 {
 		_, _ = a.replaceTrial(ctx, desired, trial)
 	}
 	return trial, nil
@@ -94,7 +94,7 @@ func (a Adapter[M, P, S]) create(ctx context.Context, desired gateway.ArtifactWr
 
 // update replaces the object, by way of a trial if it needs one.
 func (a Adapter[M, P, S]) update(ctx context.Context, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
-	if !convert.NeedsTrial(desired.Spec, observed.Spec) {
+	if !translate.NeedsTrial(desired.Spec, observed.Spec) {
 		updated, err := a.put(ctx, desired, observed)
 		if err != nil {
 			return nil, err
@@ -113,7 +113,7 @@ func (a Adapter[M, P, S]) update(ctx context.Context, desired gateway.ArtifactWr
 
 // checkKept returns a problem if the gateway has dropped a field from a write.
 func (a Adapter[M, P, S]) checkKept(desired gateway.ArtifactWrite[S], written *gateway.Artifact[S], consequence string) error {
-	dropped := convert.MissingFields(desired.Spec, written.Spec)
+	dropped := translate.MissingFields(desired.Spec, written.Spec)
 	if len(dropped) == 0 {
 		return nil
 	}
@@ -131,5 +131,5 @@ func (a Adapter[M, P, S]) put(ctx context.Context, w gateway.ArtifactWrite[S], o
 	if a.BeforeUpdate != nil {
 		w = a.BeforeUpdate(w, observed)
 	}
-	return a.calls().Update(ctx, w.Name, convert.KeepArtifactID(w, observed))
+	return a.calls().Update(ctx, w.Name, translate.KeepArtifactID(w, observed))
 }

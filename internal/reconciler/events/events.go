@@ -24,7 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 )
 
 // FoundCreated returns the event for finding the result of a create whose response was lost. It

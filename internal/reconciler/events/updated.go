@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
 // ReasonUpdated is the reason that crossplane-runtime gives the event of an update.
@@ -35,10 +35,10 @@ const ReasonUpdated event.Reason = "UpdatedExternalResource"
 const maxChanges = 8
 
 // Updated returns the event for an update that has succeeded.
-func Updated(steps []plan.Step) event.Event {
+func Updated(steps []writeplan.Step) event.Event {
 	var changes []string
 	for _, s := range steps {
-		if s.Action == plan.Replace {
+		if s.Action == writeplan.Replace {
 			// One update takes only one step of a replacement, which has its own events.
 			continue
 		}
@@ -60,8 +60,8 @@ func Updated(steps []plan.Step) event.Event {
 
 // describe names a changed field. It adds the values only where they cannot be secret: a URL, a header or
 // a policy's parameter can hold a credential.
-func describe(c plan.Change) string {
-	name := strings.TrimPrefix(c.Path, plan.ForProvider)
+func describe(c writeplan.Change) string {
+	name := strings.TrimPrefix(c.Path, writeplan.ForProvider)
 	public := []string{
 		"plan", "status", "planName", "throttleLimitCount", "throttleLimitUnit", "stopOnQuotaReach", "expiryTime", "expiresAt",
 		"displayName", "version", "context", "deploymentState",
@@ -82,19 +82,19 @@ func describe(c plan.Change) string {
 }
 
 // explain describes a step that names no changed field.
-func explain(s plan.Step) string {
+func explain(s writeplan.Step) string {
 	switch {
-	case s.Reason == plan.Leaked:
+	case s.Reason == writeplan.Leaked:
 		return "Took the next step to disable a leaked token or key"
-	case s.Reason == plan.OverlapEnded:
+	case s.Reason == writeplan.OverlapEnded:
 		return "Ended the old token or key, because the overlap is over"
-	case s.Reason == plan.Suspended:
+	case s.Reason == writeplan.Suspended:
 		return "Deleted the key at the gateway, because its access is suspended"
-	case s.Reason == plan.Expired:
+	case s.Reason == writeplan.Expired:
 		return "Deleted the key at the gateway, because it has expired"
-	case s.Reason == plan.Unverified:
+	case s.Reason == writeplan.Unverified:
 		return "Checked the token or credential, or sent it again, because the gateway does not show it"
-	case s.Action == plan.Replace, s.Reason == plan.InProgress:
+	case s.Action == writeplan.Replace, s.Reason == writeplan.InProgress:
 		return "Took the next step of a rotation, replacement or repair"
 	}
 	return "Sent the spec to the gateway again"

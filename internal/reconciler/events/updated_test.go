@@ -19,29 +19,29 @@ package events
 import (
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
 func TestUpdated(t *testing.T) {
-	update := func(changes ...plan.Change) []plan.Step {
-		return []plan.Step{{Action: plan.Update, Reason: plan.Differs, Changes: changes}}
+	update := func(changes ...writeplan.Change) []writeplan.Step {
+		return []writeplan.Step{{Action: writeplan.Update, Reason: writeplan.Differs, Changes: changes}}
 	}
 	cases := map[string]struct {
 		reason string
-		steps  []plan.Step
+		steps  []writeplan.Step
 		want   string
 	}{
 		"Values": {
 			reason: "A public field shows both values.", want: "Changed throttleLimitCount 100 to 500, planName none to Gold",
-			steps: update(plan.Field("throttleLimitCount", 100, 500), plan.Field("planName", "", "Gold")),
+			steps: update(writeplan.Field("throttleLimitCount", 100, 500), writeplan.Field("planName", "", "Gold")),
 		},
 		"MayBeSecret": {
 			reason: "A URL or a parameter can hold a credential.", want: "Changed upstream.main.url, policies[0].params.version, token",
-			steps: update(plan.Field("upstream.main.url", "http://a", "http://user:SECRET@b"), plan.Field("policies[0].params.version", "", "SECRET"), plan.Secret("token")),
+			steps: update(writeplan.Field("upstream.main.url", "http://a", "http://user:SECRET@b"), writeplan.Field("policies[0].params.version", "", "SECRET"), writeplan.Secret("token")),
 		},
 		"Replacement": {
 			reason: "One step of a replacement has not changed the plan yet.", want: "Took the next step of a rotation, replacement or repair",
-			steps: []plan.Step{{Action: plan.Replace, Reason: plan.Differs, Changes: []plan.Change{plan.Field("plan", "Bronze", "Gold")}}},
+			steps: []writeplan.Step{{Action: writeplan.Replace, Reason: writeplan.Differs, Changes: []writeplan.Change{writeplan.Field("plan", "Bronze", "Gold")}}},
 		},
 	}
 	for name, tc := range cases {

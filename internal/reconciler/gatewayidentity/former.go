@@ -19,7 +19,7 @@ package gatewayidentity
 import (
 	"net/url"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 )
 
 // Former names the gateway of a baseline, or returns "" if that is this gateway. The name is the endpoint,

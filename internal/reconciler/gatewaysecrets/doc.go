@@ -34,7 +34,7 @@ limitations under the License.
 //
 //	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
 //	set.Params(p) // Replaces {valueFrom: {secretKeyRef}} in all params, at any depth.
-//	body, err := convert.LLMProvider(in.Handle, *p, template, in.Owner)
+//	body, err := translate.LLMProvider(in.Handle, *p, template, in.Owner)
 //	…
 //	if auth := body.Spec.Upstream.Auth; auth != nil {
 //		auth.Value = set.Auth(ctx, "spec.forProvider.upstream.auth", p.Upstream.Auth)

@@ -24,7 +24,7 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -48,7 +48,7 @@ func (k ProxyKey) Users(ctx context.Context, c *gateway.Client) (outdated []stri
 		if !slices.Contains(p.Spec.ProviderIDs(), k.Provider) {
 			continue
 		}
-		for handle, built := range convert.ReadInputs(p.Metadata.Annotations).Secrets {
+		for handle, built := range translate.ReadInputs(p.Metadata.Annotations).Secrets {
 			if !strings.HasSuffix(strings.TrimSuffix(handle, spareSuffix), suffix) {
 				continue
 			}
@@ -58,7 +58,7 @@ func (k ProxyKey) Users(ctx context.Context, c *gateway.Client) (outdated []stri
 			} else if err != nil {
 				return nil, updated, err
 			}
-			_, owner := convert.SplitSecretDescription(secret.Description)
+			_, owner := translate.SplitSecretDescription(secret.Description)
 			switch revision, stale := decideRevision(secret, k.Value, built); {
 			case !strings.HasPrefix(owner, k.ClusterID+"/"+k.Namespace+"/"):
 				// Another namespace has a Secret of that name.

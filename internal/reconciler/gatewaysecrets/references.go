@@ -33,7 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -86,12 +86,12 @@ func CheckExpressions[P any](env lifecycle.Env, mg resource.ModernManaged, p *P)
 	// The gateway does not render metadata.
 	delete(fields, "labels")
 	delete(fields, "annotations")
-	path, err := convert.Expression(fields)
+	path, err := translate.Expression(fields)
 	if err != nil || path == "" {
 		return err
 	}
 	config := scheduling.ConfigOf(mg)
-	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: convert.ExpressionDenied(path, config.Kind, config.Name)}
+	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: translate.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
 // A found is a field of a spec, with a path such as .policies[0].params.

@@ -24,7 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -40,7 +40,7 @@ type Removal struct {
 // Documents must come from a live list or from PossibleSecretUsers. Deleting says whether the owning
 // resource is being deleted.
 func DecideRemoval(handle string, documents []gateway.Document, deleting bool) (Removal, error) {
-	known, possible := convert.SecretUsers(handle, documents)
+	known, possible := translate.SecretUsers(handle, documents)
 	if len(known) == 0 {
 		return Removal{handle: handle, possibleUsers: possible}, nil
 	}
@@ -65,7 +65,7 @@ func (r Removal) Do(ctx context.Context, c *gateway.Client) (err error) {
 	if len(r.possibleUsers) == 0 {
 		err = c.DeleteManagedSecret(ctx, r.handle)
 	} else {
-		_, err = c.UpdateManagedSecret(ctx, r.handle, gateway.ManagedSecretWrite{DisplayName: "Retired", Description: convert.RetiredDescription, Value: gateway.Secret(rand.Text())})
+		_, err = c.UpdateManagedSecret(ctx, r.handle, gateway.ManagedSecretWrite{DisplayName: "Retired", Description: translate.RetiredDescription, Value: gateway.Secret(rand.Text())})
 	}
 	if gateway.IsNotFound(err) {
 		return nil

@@ -36,7 +36,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -53,13 +53,13 @@ type Set struct {
 	sources []source
 	managed []managedUse
 	headers []header
-	inputs  convert.Inputs
+	inputs  translate.Inputs
 	err     error
 
 	// Attach fills in the rest: the resource's own secrets by handle, and the inputs that the
 	// artifact at the gateway has.
 	own      map[string]*ownSecret
-	recorded convert.Inputs
+	recorded translate.Inputs
 	// overwrites is set if Write changes a secret that the artifact at the gateway uses.
 	overwrites *ownSecret
 }
@@ -87,7 +87,7 @@ func New(env lifecycle.Env, mg resource.Managed) *Set {
 	return &Set{
 		env: env, mg: mg, kind: kind,
 		owner:  strings.Join([]string{env.Options.ClusterID, mg.GetNamespace(), kind, mg.GetName()}, "/"),
-		inputs: convert.Inputs{Secrets: map[string]string{}, Objects: map[string]string{}},
+		inputs: translate.Inputs{Secrets: map[string]string{}, Objects: map[string]string{}},
 		own:    map[string]*ownSecret{},
 	}
 }
@@ -99,10 +99,10 @@ func (s *Set) Params(p any) {
 		raw, err := replaceInParams(f.value.Raw, forProvider+f.path, func(from source) string {
 			if !s.writes() {
 				// The Secret need not exist yet, and the gateway may have its value as a literal, as after an export.
-				return convert.UnreadParam
+				return translate.UnreadParam
 			}
 			s.sources = append(s.sources, from)
-			return convert.SecretExpression(s.handle(from.ref))
+			return translate.SecretExpression(s.handle(from.ref))
 		})
 		if s.err = cmp.Or(s.err, err); err == nil {
 			f.value.Raw = raw
@@ -150,8 +150,8 @@ func (s *Set) authValue(field, prefix, handle string) string {
 		// The CRDs refuse this too. A brace could join the value's text into an expression.
 		s.err = rules.Problemf(v1alpha1.ReasonRefused, "%s: the valuePrefix of this auth has a brace; remove the brace", field)
 	}
-	s.inputs.Auth = append(s.inputs.Auth, convert.AuthInput{Prefix: prefix, Secret: handle})
-	return prefix + convert.SecretExpression(handle)
+	s.inputs.Auth = append(s.inputs.Auth, translate.AuthInput{Prefix: prefix, Secret: handle})
+	return prefix + translate.SecretExpression(handle)
 }
 
 // Input adds an object that the gateway copies values from when it builds the artifact. A new
@@ -165,7 +165,7 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 ) (lifecycle.Desired[gateway.ArtifactWrite[S]], error) {
 	var desired lifecycle.Desired[gateway.ArtifactWrite[S]]
 	if observed != nil {
-		s.recorded = convert.ReadInputs(observed.Metadata.Annotations)
+		s.recorded = translate.ReadInputs(observed.Metadata.Annotations)
 	} else {
 		// A gateway that has lost the artifact may have lost its secrets too. With a cached secret, it
 		// would refuse the create, and the artifact would stay down until the next poll of secrets.
@@ -194,7 +194,7 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 }
 
 // WithInputs returns a copy of a body whose annotation lists the inputs.
-func WithInputs[S gateway.ArtifactSpec[S]](body gateway.ArtifactWrite[S], inputs convert.Inputs) gateway.ArtifactWrite[S] {
+func WithInputs[S gateway.ArtifactSpec[S]](body gateway.ArtifactWrite[S], inputs translate.Inputs) gateway.ArtifactWrite[S] {
 	annotations := map[string]string{}
 	maps.Copy(annotations, body.Annotations)
 	if annotations[v1alpha1.AnnotationInputs] = inputs.String(); annotations[v1alpha1.AnnotationInputs] == "" {
@@ -284,7 +284,7 @@ func (s *Set) mayWrite(observed *gateway.ManagedSecret) bool {
 	if observed == nil {
 		return true
 	}
-	_, owner := convert.SplitSecretDescription(observed.Description)
+	_, owner := translate.SplitSecretDescription(observed.Description)
 	return owner == "" || owner == s.owner
 }
 
@@ -298,7 +298,7 @@ func (s *Set) checkOwned(ctx context.Context, slot int, use managedUse) error {
 	if observed == nil {
 		return s.notAtGateway(use.field, use.secret.GetName())
 	}
-	if _, owner := convert.SplitSecretDescription(observed.Description); owner == s.env.OwnerOf(use.secret).String() {
+	if _, owner := translate.SplitSecretDescription(observed.Description); owner == s.env.OwnerOf(use.secret).String() {
 		return nil
 	}
 	config := s.env.Gateway.Ref()
@@ -352,7 +352,7 @@ func (s *Set) explain(ctx context.Context, field string, err error) error {
 }
 
 // prefix begins the handles of this resource's secrets, and of no other resource's.
-func (s *Set) prefix() string { return convert.OwnSecretPrefix + shortHash(s.owner) + "-" }
+func (s *Set) prefix() string { return translate.OwnSecretPrefix + shortHash(s.owner) + "-" }
 
 func (s *Set) handle(ref v1alpha1.SecretKeyReference) string {
 	return s.prefix() + shortHash(ref.Name+"/"+ref.Key)

@@ -27,7 +27,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -83,8 +83,8 @@ func stage[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway.
 
 // resolve returns the body and its inputs with the chosen handles. Until then they have the first
 // handles, since the adapter builds them before the gateway's secrets are read.
-func resolve[S gateway.ArtifactSpec[S]](s *Set, body gateway.ArtifactWrite[S]) (gateway.ArtifactWrite[S], convert.Inputs, error) {
-	inputs := convert.Inputs{Secrets: maps.Clone(s.inputs.Secrets), Auth: slices.Clone(s.inputs.Auth), Objects: s.inputs.Objects}
+func resolve[S gateway.ArtifactSpec[S]](s *Set, body gateway.ArtifactWrite[S]) (gateway.ArtifactWrite[S], translate.Inputs, error) {
+	inputs := translate.Inputs{Secrets: maps.Clone(s.inputs.Secrets), Auth: slices.Clone(s.inputs.Auth), Objects: s.inputs.Objects}
 	for handle, own := range s.own {
 		inputs.Secrets[handle] = strconv.Itoa(own.revision)
 	}

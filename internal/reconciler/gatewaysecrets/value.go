@@ -29,10 +29,10 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/savedtext"
 )
 
 // A Value is one key of a Secret.
@@ -131,7 +131,7 @@ func clean(raw string, header bool) (gateway.Secret, error) {
 		return "", errors.New("it is blank; put the value there")
 	case err != nil:
 		return "", err
-	case strings.Contains(text, convert.ExpressionStart):
+	case strings.Contains(text, translate.ExpressionStart):
 		// The gateway renders some kinds twice, so the value could read any other secret.
 		return "", errors.New("it contains {{, which the gateway would evaluate as a template expression; use a value without {{")
 	case len(text) > gateway.MaxSecretValue:

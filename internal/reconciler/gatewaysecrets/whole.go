@@ -26,7 +26,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -86,7 +86,7 @@ func CheckUsers(ctx context.Context, env lifecycle.Env, field, handle string, va
 		return err
 	}
 	documents = slices.DeleteFunc(documents, func(d gateway.Document) bool {
-		return why(d.Kind) == "" || !slices.ContainsFunc(convert.ReadInputs(d.Metadata.Annotations).Auth, func(a convert.AuthInput) bool { return a.Secret == handle })
+		return why(d.Kind) == "" || !slices.ContainsFunc(translate.ReadInputs(d.Metadata.Annotations).Auth, func(a translate.AuthInput) bool { return a.Secret == handle })
 	})
 	if len(documents) == 0 {
 		return nil

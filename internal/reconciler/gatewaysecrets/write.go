@@ -28,7 +28,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -78,7 +78,7 @@ func (s *Set) write(ctx context.Context, slot int, handle string, own *ownSecret
 		return nil
 	}
 	name := strings.Join([]string{s.kind, s.mg.GetNamespace(), s.mg.GetName(), own.ref.Name, own.ref.Key}, " ")
-	body := convert.ManagedSecret(handle, v1alpha1.ManagedSecretParameters{
+	body := translate.ManagedSecret(handle, v1alpha1.ManagedSecretParameters{
 		DisplayName: name[:min(len(name), maxDisplayName)], Description: fmt.Sprintf(revisionFormat, own.revision),
 	}, own.value.Secret, s.owner)
 	if own.observed != nil {
@@ -137,7 +137,7 @@ func (s *Set) removeUnused(ctx context.Context) error {
 	}
 	var unused []string
 	for _, secret := range former {
-		if s.mayWrite(secret) && !convert.IsRetiredSecret(secret) {
+		if s.mayWrite(secret) && !translate.IsRetiredSecret(secret) {
 			unused = append(unused, secret.Name)
 		}
 	}

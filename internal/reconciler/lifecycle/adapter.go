@@ -26,7 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -121,7 +121,7 @@ type Desired[D any] struct {
 
 // A Description predicts the outcome of a write, for kubectl apiplatform diff.
 type Description[O any] struct {
-	plan.Write
+	writeplan.Write
 
 	// After is the object as the gateway would return it after the write. Only the fields that other
 	// resources read through references have to be right.

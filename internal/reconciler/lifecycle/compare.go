@@ -25,14 +25,14 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // compare copies the observed object into status, and finds out whether the object needs an update.
@@ -70,7 +70,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		drift := slices.Concat(differences, asDifferences(e.inheritedUnknownFields(mg, o, origin)))
 		// Only a write sets the annotation that lists the managed opt-in fields. This resource never
 		// updates, so that annotation is not drift.
-		drift = slices.DeleteFunc(drift, func(path string) bool { return path == convert.FieldsAnnotationPath })
+		drift = slices.DeleteFunc(drift, func(path string) bool { return path == translate.FieldsAnnotationPath })
 		conditions.Set(mg, xpv2.Available(), conditions.Drifted(drift))
 		if len(drift) > 0 {
 			conditions.Drop(status, v1alpha1.TypeApplied)

@@ -23,14 +23,14 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // prepareCreate records the coming create in the create-attempt annotation. Crossplane stores the
@@ -130,7 +130,7 @@ func (e *external[M, O, D]) create(ctx context.Context, mg M, s step[M, O, D]) e
 		return err
 	}
 	defer done()
-	if s.plan.Has(plan.Adopt) {
+	if s.plan.Has(writeplan.Adopt) {
 		return e.adopt(ctx, mg, s)
 	}
 
@@ -205,7 +205,7 @@ func (e *external[M, O, D]) adopt(ctx context.Context, mg M, s step[M, O, D]) er
 	if err := e.scheme.reserveObject(mg, s.observation); err != nil {
 		return err
 	}
-	if s.plan.Has(plan.Update) {
+	if s.plan.Has(writeplan.Update) {
 		// After a 409, Observe has not seen the object.
 		if err := e.checkErasure(mg, s.observation, v1alpha1.OriginAdopted); err != nil {
 			return e.writeFailed(ctx, mg, s, err, true)

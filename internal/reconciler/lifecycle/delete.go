@@ -22,8 +22,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -35,7 +35,7 @@ func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalD
 }
 
 func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) error {
-	if !s.plan.Has(plan.Delete) {
+	if !s.plan.Has(writeplan.Delete) {
 		return errors.Errorf("cannot delete the %s: this resource is not known to own it", e.def.Noun)
 	}
 	done := e.excludeNewUsers()

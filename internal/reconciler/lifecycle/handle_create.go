@@ -18,8 +18,8 @@ package lifecycle
 
 import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 func (s handleScheme[M, O, D]) adoptsInObserve() bool { return !s.Policies.ShouldUpdate() }

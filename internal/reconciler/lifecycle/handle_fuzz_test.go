@@ -24,9 +24,9 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // FuzzParseOwner reads marks that anybody at the gateway may have written. A mark is

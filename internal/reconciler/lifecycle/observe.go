@@ -30,7 +30,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
@@ -57,7 +57,7 @@ type step[M resource.ModernManaged, O, D any] struct {
 	observation[M, O]
 
 	// plan has the writes, without the details that Plan adds.
-	plan plan.Plan
+	plan writeplan.Plan
 
 	desired     Desired[D]
 	differences []string

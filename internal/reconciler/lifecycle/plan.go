@@ -23,7 +23,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
 // planFacts are the input of decideSteps: the action, and the result of comparing the object with the spec.
@@ -38,28 +38,28 @@ type planFacts struct {
 }
 
 // decideSteps returns what Create, Update or Delete has to do.
-func decideSteps(f planFacts) (steps []plan.Step) {
+func decideSteps(f planFacts) (steps []writeplan.Step) {
 	switch {
 	case f.action == create:
-		return []plan.Step{{Action: plan.Create, Reason: plan.Missing}}
+		return []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}
 	case f.action != adopt && f.action != manage:
 		return nil
 	case f.deleting:
-		return []plan.Step{{Action: plan.Delete, Reason: plan.ResourceDeleted}}
+		return []writeplan.Step{{Action: writeplan.Delete, Reason: writeplan.ResourceDeleted}}
 	case f.takeover:
-		steps = []plan.Step{{Action: plan.Adopt, Reason: plan.Takeover}}
+		steps = []writeplan.Step{{Action: writeplan.Adopt, Reason: writeplan.Takeover}}
 	case f.action == adopt, f.acquires:
-		steps = []plan.Step{{Action: plan.Adopt, Reason: plan.Named}}
+		steps = []writeplan.Step{{Action: writeplan.Adopt, Reason: writeplan.Named}}
 	}
 	if f.differs && f.mayUpdate {
-		steps = append(steps, plan.Step{Action: plan.Update, Reason: plan.Differs})
+		steps = append(steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs})
 	}
 	return steps
 }
 
 // planned returns a step with its plan.
 func (e *external[M, O, D]) planned(mg M, s step[M, O, D]) step[M, O, D] {
-	s.plan = plan.Plan{ID: s.identity.ID, Steps: decideSteps(planFacts{
+	s.plan = writeplan.Plan{ID: s.identity.ID, Steps: decideSteps(planFacts{
 		action: s.action, deleting: meta.WasDeleted(mg), differs: len(s.differences) > 0, mayUpdate: e.Policies.ShouldUpdate(),
 		acquires: s.baseline == nil, takeover: s.foundBy == byName && !s.inherits && !e.def.Adopts(mg),
 	})}
@@ -73,20 +73,20 @@ func (e *external[M, O, D]) planned(mg M, s step[M, O, D]) step[M, O, D] {
 // adoption runs in Create, or in Update if the management policies allow no create.
 func (s step[M, O, D]) result(mayCreate bool) managed.ExternalObservation {
 	switch {
-	case s.plan.Has(plan.Create), s.action == adopt && mayCreate:
+	case s.plan.Has(writeplan.Create), s.action == adopt && mayCreate:
 		return managed.ExternalObservation{}
-	case s.plan.Has(plan.Update), s.action == adopt:
+	case s.plan.Has(writeplan.Update), s.action == adopt:
 		return managed.ExternalObservation{ResourceExists: true, ResourceLateInitialized: s.lateInitialized, Diff: strings.Join(s.differences, ", ")}
 	}
 	// A missing object is up to date too, so that Crossplane tries no update.
 	return managed.ExternalObservation{ResourceExists: s.object != nil, ResourceUpToDate: true, ResourceLateInitialized: s.lateInitialized}
 }
 
-// Plan implements plan.Planner. It adds the details that only kubectl apiplatform diff needs, so that
+// Plan implements writeplan.Planner. It adds the details that only kubectl apiplatform diff needs, so that
 // reconciles do not spend time on them.
-func (e *external[M, O, D]) Plan(mg M) plan.Plan {
+func (e *external[M, O, D]) Plan(mg M) writeplan.Plan {
 	s, p := e.next, e.next.plan
-	writes := p.Has(plan.Create) || p.Has(plan.Update)
+	writes := p.Has(writeplan.Create) || p.Has(writeplan.Update)
 	if !writes && s.action != adopt {
 		return p
 	}
@@ -101,26 +101,26 @@ func (e *external[M, O, D]) Plan(mg M) plan.Plan {
 	after, _ := mg.DeepCopyObject().(M)
 	e.adapter.SetAtProvider(after, d.After, e.provenance(s.observation, s.origin))
 	*e.def.Status(after).Deployed = true
-	p.Result = &plan.Result{Resource: after, Takes: []plan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact, Problem: d.Problem}
+	p.Result = &writeplan.Result{Resource: after, Takes: []writeplan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact, Problem: d.Problem}
 	if unresolved := s.desired.Unresolved; unresolved != nil {
-		p.Result.Problem = &plan.Problem{Reason: unresolved.Reason, Message: unresolved.Message}
+		p.Result.Problem = &writeplan.Problem{Reason: unresolved.Reason, Message: unresolved.Message}
 	}
-	if field := strings.TrimPrefix(e.def.NameField, plan.ForProvider); field != "" {
+	if field := strings.TrimPrefix(e.def.NameField, writeplan.ForProvider); field != "" {
 		if p.Result.Takes[0].Field = field; s.object != nil {
-			p.Result.Frees = []plan.Unique{{Field: field, Value: s.identity.Name}}
+			p.Result.Frees = []writeplan.Unique{{Field: field, Value: s.identity.Name}}
 		}
 	}
 	return p
 }
 
 func (e *external[M, O, D]) notes(mg M, s step[M, O, D], d Description[O]) (notes []string) {
-	if unknown := e.unknownFields(mg, s.object); len(unknown) > 0 && s.plan.Has(plan.Update) {
+	if unknown := e.unknownFields(mg, s.object); len(unknown) > 0 && s.plan.Has(writeplan.Update) {
 		notes = append(notes, "the update erases fields that the spec does not set: "+strings.Join(unknown, ", "))
 	}
 	notes = append(notes, d.Notes...)
 	newOwner := s.action == adopt || s.object != nil && e.adapter.Identify(d.After).Owner != s.identity.Owner
-	if newOwner && s.plan.Steps[0].Reason != plan.Takeover { // The reason Takeover already implies a new owner.
-		notes = append(notes, plan.OwnerNote)
+	if newOwner && s.plan.Steps[0].Reason != writeplan.Takeover { // The reason Takeover already implies a new owner.
+		notes = append(notes, writeplan.OwnerNote)
 	}
 	return notes
 }

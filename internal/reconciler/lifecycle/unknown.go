@@ -24,7 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -74,7 +74,7 @@ func (e *external[M, O, D]) warnOfErasure(mg M, o observation[M, O], paths []str
 
 // CheckOptIns returns a problem if the gateway accepted an update but dropped an opt-in field.
 func CheckOptIns[S any](desired, written S) error {
-	if why := convert.DroppedOptIns(desired, written); why != "" {
+	if why := translate.DroppedOptIns(desired, written); why != "" {
 		return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: why}
 	}
 	return nil

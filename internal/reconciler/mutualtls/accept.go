@@ -23,7 +23,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -85,7 +85,7 @@ func (e acceptEntry) admitsNobody() bool { return e.equal(admitNobody(e.ca())[0]
 // acceptLists returns the accept list of each mtls-auth policy.
 func acceptLists(policies []gateway.Policy) (lists [][]acceptEntry) {
 	for _, p := range policies {
-		if p.Name == convert.PolicyMutualTLS {
+		if p.Name == translate.PolicyMutualTLS {
 			lists = append(lists, parseParams(p.Params).accept)
 		}
 	}
@@ -108,7 +108,7 @@ func (e acceptEntry) ca() (name string) {
 
 // isLiteral is false if the CA is an expression or a reference to a Secret, whose value only the gateway knows.
 func (e acceptEntry) isLiteral() bool {
-	return e.ca() != "" && !strings.Contains(e.ca(), convert.ExpressionStart)
+	return e.ca() != "" && !strings.Contains(e.ca(), translate.ExpressionStart)
 }
 
 func (e acceptEntry) withCA(name string) acceptEntry {

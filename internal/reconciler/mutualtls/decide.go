@@ -24,7 +24,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -74,7 +74,7 @@ func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d dep
 	if observed == nil {
 		return d
 	}
-	d.names = convert.ReadInputs(observed.Metadata.Annotations).Objects
+	d.names = translate.ReadInputs(observed.Metadata.Annotations).Objects
 	for _, definition := range observed.Spec.Summary().UpstreamDefinitions {
 		if definition.TLS != nil {
 			d.backends, d.cas = append(d.backends, definition), append(d.cas, definition.TLS.TrustedCAs...)
@@ -82,13 +82,13 @@ func deployedOf[S gateway.ArtifactSpec[S]](observed *gateway.Artifact[S]) (d dep
 	}
 	for _, o := range observed.Spec.Served() {
 		for _, p := range o.Policies {
-			if p.Name != convert.PolicyMutualTLS {
+			if p.Name != translate.PolicyMutualTLS {
 				continue
 			}
 			accept := parseParams(p.Params).accept
 			d.hasPolicy, d.admitsAll = true, d.admitsAll || accept == nil
 			for _, entry := range accept {
-				d.acceptsCertificate = d.acceptsCertificate || convert.BundleOwner(entry.ca()) != ""
+				d.acceptsCertificate = d.acceptsCertificate || translate.BundleOwner(entry.ca()) != ""
 				d.cas = append(d.cas, entry.ca())
 			}
 		}
@@ -126,7 +126,7 @@ func decideKept(r reference, d deployed) []string {
 	case recorded == "":
 		return nil
 	case r.usage == v1alpha1.CertificateUsageDownstream:
-		return strings.Split(recorded, convert.NameSeparator)
+		return strings.Split(recorded, translate.NameSeparator)
 	}
 	return []string{recorded}
 }
@@ -165,6 +165,6 @@ func expiryOf(at v1alpha1.CertificateObservation) *metav1.Time {
 // sameURLs is false for a URL with an expression, whose value can change while its text stays.
 func sameURLs(wanted v1alpha1.UpstreamDefinition, has gateway.UpstreamDefinition) bool {
 	return slices.EqualFunc(wanted.Upstreams, has.Upstreams, func(w v1alpha1.UpstreamTarget, h gateway.UpstreamTarget) bool {
-		return w.URL == h.URL && !strings.Contains(h.URL, convert.ExpressionStart)
+		return w.URL == h.URL && !strings.Contains(h.URL, translate.ExpressionStart)
 	})
 }

@@ -22,7 +22,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -80,8 +80,8 @@ func AcceptedCAs(api *gateway.RestAPI, s Spec, former []string) (names []string)
 	if len(entries) == 0 {
 		return nil
 	}
-	cas := clientCAs{certificates: certificatesIn(convert.ReadInputs(api.Metadata.Annotations))}
-	accepted, _ := convert.AcceptedCAs(s.Policies, s.Operations)
+	cas := clientCAs{certificates: certificatesIn(translate.ReadInputs(api.Metadata.Annotations))}
+	accepted, _ := translate.AcceptedCAs(s.Policies, s.Operations)
 	for _, e := range entries {
 		if name := cas.certificateOf(e.ca()); !e.admitsNobody() && (slices.Contains(accepted, name) || slices.Contains(former, name)) {
 			names = append(names, name)

@@ -28,7 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -116,7 +116,7 @@ func (r *resolver) replaceNames(ctx context.Context, references []reference, set
 		if ref.usage == v1alpha1.CertificateUsageDownstream {
 			clientCA = cmp.Or(clientCA, names[0])
 		}
-		if joined := strings.Join(names, convert.NameSeparator); joined != ref.name {
+		if joined := strings.Join(names, translate.NameSeparator); joined != ref.name {
 			ref.rename(names)
 			set.Input(ref.inputKey(), joined)
 		}
@@ -181,7 +181,7 @@ func (r *resolver) gatewayNames(ctx context.Context, ref reference) ([]string, e
 // isUnmanagedClientCA reports whether a client CA of this name was uploaded without the provider. An API
 // that named a Certificate's upload directly would follow no renewal, and would block the deletion.
 func (r *resolver) isUnmanagedClientCA(ctx context.Context, name string) (bool, error) {
-	if convert.BundleOwner(name) != "" {
+	if translate.BundleOwner(name) != "" {
 		return false, nil
 	}
 	if slices.Contains(r.deployed.cas, name) {

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -136,13 +136,13 @@ func (s Spec) authPolicies() (all []authPolicy) {
 		all = append(all, found)
 	}
 	for i, p := range s.Policies {
-		if p.Name == convert.PolicyMutualTLS {
+		if p.Name == translate.PolicyMutualTLS {
 			add(p, fmt.Sprintf("spec.forProvider.policies[%d]", i))
 		}
 	}
 	for i, o := range s.Operations {
 		for j, p := range o.Policies {
-			if p.Name == convert.PolicyMutualTLS {
+			if p.Name == translate.PolicyMutualTLS {
 				add(p, fmt.Sprintf("spec.forProvider.operations[%d].policies[%d]", i, j))
 			}
 		}

@@ -27,7 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -47,7 +47,7 @@ func AdmitsByCertificate(api *gateway.RestAPI) bool {
 // spec no longer accepts. It changes nothing that the body shares with the cache. since is when
 // the removal was first postponable.
 func WithdrawCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spec, body *gateway.RestAPIWrite, since time.Time) (Removal, error) {
-	inputs := convert.ReadInputs(body.Annotations)
+	inputs := translate.ReadInputs(body.Annotations)
 	cas, err := readClientCAs(ctx, env, mg, s, inputs)
 	if err != nil {
 		return Removal{}, err
@@ -69,7 +69,7 @@ func WithdrawCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spe
 	withdraw := func(policies []gateway.Policy) []gateway.Policy {
 		policies = slices.Clone(policies)
 		for i, policy := range policies {
-			if policy.Name != convert.PolicyMutualTLS {
+			if policy.Name != translate.PolicyMutualTLS {
 				continue
 			}
 			p := parseParams(policy.Params)
@@ -110,9 +110,9 @@ type clientCAs struct {
 	uploadedBy time.Time
 }
 
-func readClientCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spec, inputs convert.Inputs) (clientCAs, error) {
+func readClientCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s Spec, inputs translate.Inputs) (clientCAs, error) {
 	cas := clientCAs{published: map[string][]string{}, certificates: certificatesIn(inputs), uploaders: map[string]string{}}
-	cas.accepted, cas.acceptsOthers = convert.AcceptedCAs(s.Policies, s.Operations)
+	cas.accepted, cas.acceptsOthers = translate.AcceptedCAs(s.Policies, s.Operations)
 	names := slices.AppendSeq(slices.Clone(cas.accepted), maps.Values(cas.certificates))
 	for _, name := range slices.Compact(slices.Sorted(slices.Values(names))) {
 		c, err := getCertificate(ctx, env.Kube, mg.GetNamespace(), name)
@@ -126,7 +126,7 @@ func readClientCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s S
 			}
 			continue
 		}
-		cas.uploaders[convert.BundleOwnerHash(env.OwnerOf(c).String())] = name
+		cas.uploaders[translate.BundleOwnerHash(env.OwnerOf(c).String())] = name
 		if decideUsable(reference{name: name, usage: v1alpha1.CertificateUsageDownstream}, c, env.Target.Endpoint) == nil {
 			cas.published[name] = namesOf(c.Status.AtProvider)
 		}
@@ -141,11 +141,11 @@ func readClientCAs(ctx context.Context, env lifecycle.Env, mg metav1.Object, s S
 }
 
 // certificatesIn returns the Certificate for each of the gateway's names in an API's inputs.
-func certificatesIn(inputs convert.Inputs) map[string]string {
+func certificatesIn(inputs translate.Inputs) map[string]string {
 	certificates := map[string]string{}
 	for _, key := range slices.Sorted(maps.Keys(inputs.Objects)) {
 		if certificate, ok := strings.CutPrefix(key, inputPrefix); ok {
-			for name := range strings.SplitSeq(inputs.Objects[key], convert.NameSeparator) {
+			for name := range strings.SplitSeq(inputs.Objects[key], translate.NameSeparator) {
 				certificates[name] = certificate
 			}
 		}
@@ -155,7 +155,7 @@ func certificatesIn(inputs convert.Inputs) map[string]string {
 
 // certificateOf returns the name by which a spec refers to a client CA of the gateway.
 func (c clientCAs) certificateOf(name string) string {
-	return cmp.Or(c.certificates[name], c.uploaders[convert.BundleOwner(name)], name)
+	return cmp.Or(c.certificates[name], c.uploaders[translate.BundleOwner(name)], name)
 }
 
 // decideAccept returns an accept list of the gateway's API without the CAs whose callers are to be locked out.
@@ -195,16 +195,16 @@ func (c clientCAs) accepts(e acceptEntry) bool {
 	})
 }
 
-// chainOf returns the hash of the certificates in a name of convert.BundleName. Any other name stays as it is.
+// chainOf returns the hash of the certificates in a name of translate.BundleName. Any other name stays as it is.
 func chainOf(name string) string {
-	if convert.BundleOwner(name) == "" {
+	if translate.BundleOwner(name) == "" {
 		return name
 	}
 	return name[strings.LastIndex(name, "-"):]
 }
 
 // replaceInputs returns an API's inputs once its accept lists have other entries.
-func (c clientCAs) replaceInputs(inputs convert.Inputs, before, after []acceptEntry) convert.Inputs {
+func (c clientCAs) replaceInputs(inputs translate.Inputs, before, after []acceptEntry) translate.Inputs {
 	objects, names := map[string]string{}, map[string][]string{}
 	maps.Copy(objects, inputs.Objects)
 	for _, e := range before {
@@ -216,7 +216,7 @@ func (c clientCAs) replaceInputs(inputs convert.Inputs, before, after []acceptEn
 		}
 	}
 	for certificate, all := range names {
-		objects[inputPrefix+certificate] = strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), convert.NameSeparator)
+		objects[inputPrefix+certificate] = strings.Join(slices.Compact(slices.Sorted(slices.Values(all))), translate.NameSeparator)
 	}
 	inputs.Objects = objects
 	return inputs

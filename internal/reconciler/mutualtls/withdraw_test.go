@@ -31,9 +31,9 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
-	"github.com/crossplane-contrib/provider-apiplatform/test/certtest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // An obstacle keeps the spec of the API payments from the gateway.

@@ -26,8 +26,8 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
 // Observed is what a Subscription or ApiKey says, beyond its labels and annotations.

@@ -22,7 +22,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -42,7 +42,7 @@ func (g Guard[S]) NameTaken(ctx context.Context, displayName, version string) *r
 		return gateway.Metadata{}, err
 	}
 	// The gateway compares the values of template expressions, which its list does not show.
-	if !strings.Contains(displayName+version, convert.ExpressionStart) {
+	if !strings.Contains(displayName+version, translate.ExpressionStart) {
 		scheduling.Await(ctx, g.Gateway.Taken(fmt.Sprintf("%s %q %q", artifacts.Kind(), displayName, version), func(ctx context.Context) (bool, error) {
 			holder, err := findHolder(ctx)
 			return holder.Name != "", err

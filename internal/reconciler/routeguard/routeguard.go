@@ -24,11 +24,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/routing"
 )
 
 // A Guard checks the routes of one artifact during one reconcile. S is the gateway's spec.
@@ -48,10 +48,10 @@ func (g Guard[S]) routes() connection.Routes {
 func HideUndeployed[S gateway.ArtifactSpec[S]](env lifecycle.Env, w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) gateway.ArtifactWrite[S] {
 	switch {
 	case w.Spec.Summary().DeploymentState != gateway.StateUndeployed:
-	case observed != nil && convert.IsPrivateHost(observed.Spec.Summary().Vhost):
+	case observed != nil && translate.IsPrivateHost(observed.Spec.Summary().Vhost):
 		w.Spec = w.Spec.WithVhost(observed.Spec.Summary().Vhost)
 	case observed == nil || env.Policies.ShouldUpdate():
-		w.Spec = w.Spec.WithVhost(convert.NewPrivateHost())
+		w.Spec = w.Spec.WithVhost(translate.NewPrivateHost())
 	}
 	return w
 }
@@ -76,7 +76,7 @@ func (g Guard[S]) Write(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S
 		return written, err
 	}
 	if v.Swap {
-		w.Spec = w.Spec.WithVhost(convert.NewPrivateHost())
+		w.Spec = w.Spec.WithVhost(translate.NewPrivateHost())
 		var err error
 		if observed, err = send(w); err != nil {
 			return nil, err
@@ -109,7 +109,7 @@ func (g Guard[S]) refusal(v routing.Verdict, observed *gateway.Artifact[S]) *rul
 		return g.nameTakenBy(v.Conflict.With.Metadata)
 	}
 	effect := "the spec is not applied"
-	if observed != nil && convert.IsPrivateHost(observed.Spec.Summary().Vhost) {
+	if observed != nil && translate.IsPrivateHost(observed.Spec.Summary().Vhost) {
 		effect += " and this object serves no calls"
 	}
 	other, remedy := g.describe(*v.Conflict)

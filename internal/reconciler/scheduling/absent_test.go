@@ -32,7 +32,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // A kind that is not activated has no objects; it is indexed before it has, and watched

@@ -26,7 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // What was created is looked at before its status is written, so that it is written once.

@@ -35,11 +35,11 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
-	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/metricstest"
 )
 
 // What somebody waits for is looked at itself; what is merely looked after need not be.

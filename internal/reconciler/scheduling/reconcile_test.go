@@ -46,8 +46,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
-	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/metricstest"
 )
 
 // A fixture is a reconciler whose runtime does what a test says.

@@ -24,7 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -35,7 +35,7 @@ import (
 // A finding identifies the result of an Observe: its problem, or the writes that it has planned.
 type finding string
 
-func findingOf(p plan.Plan) finding {
+func findingOf(p writeplan.Plan) finding {
 	p.Result = nil // It has the whole resource, with its labels and version.
 	text, err := json.Marshal(p)
 	if err != nil {

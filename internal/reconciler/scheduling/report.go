@@ -30,8 +30,8 @@ import (
 	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 )
 
@@ -45,15 +45,15 @@ func (e environmentBuilder) logFor(mg resource.Managed) logging.Logger {
 	return e.log.WithValues("namespace", mg.GetNamespace(), "name", mg.GetName())
 }
 
-func (n *recordingClient[T]) planOf(mg T) plan.Plan {
-	if planner, ok := n.TypedExternalClient.(plan.Planner[T]); ok {
+func (n *recordingClient[T]) planOf(mg T) writeplan.Plan {
+	if planner, ok := n.TypedExternalClient.(writeplan.Planner[T]); ok {
 		return planner.Plan(mg)
 	}
-	return plan.Plan{}
+	return writeplan.Plan{}
 }
 
 // notePlan records and logs the writes that Observe has decided on, and returns them. It logs no values, which can be secret.
-func (n *recordingClient[T]) notePlan(ctx context.Context, mg T) []plan.Step {
+func (n *recordingClient[T]) notePlan(ctx context.Context, mg T) []writeplan.Step {
 	p := n.planOf(mg)
 	stateFrom(ctx).finding = findingOf(p)
 	for _, s := range p.Steps {
@@ -68,21 +68,21 @@ func (n *recordingClient[T]) notePlan(ctx context.Context, mg T) []plan.Step {
 
 // withShownChanges replaces the planned changes of fields by those that status shows. Only the changes of
 // secrets stay, because status has no secret.
-func withShownChanges(steps []plan.Step, before, after map[string]string) []plan.Step {
+func withShownChanges(steps []writeplan.Step, before, after map[string]string) []writeplan.Step {
 	steps = slices.Clone(steps)
 	for i, s := range steps {
-		steps[i].Changes = slices.DeleteFunc(slices.Clone(s.Changes), func(c plan.Change) bool { return !c.Secret })
+		steps[i].Changes = slices.DeleteFunc(slices.Clone(s.Changes), func(c writeplan.Change) bool { return !c.Secret })
 	}
-	var changes []plan.Change
+	var changes []writeplan.Change
 	for _, name := range slices.Sorted(maps.Keys(after)) {
 		if before[name] != after[name] {
-			changes = append(changes, plan.Field(name, before[name], after[name]))
+			changes = append(changes, writeplan.Field(name, before[name], after[name]))
 		}
 	}
 	if len(changes) == 0 {
 		return steps
 	}
-	return slices.Insert(steps, 0, plan.Step{Action: plan.Update, Reason: plan.Differs, Changes: changes})
+	return slices.Insert(steps, 0, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Changes: changes})
 }
 
 // A runtimeRecorder corrects the events of crossplane-runtime.

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 )
 
 // indexProduct finds the managed resources that accesses to an APIProduct have composed.

@@ -23,7 +23,7 @@ import (
 	"github.com/google/go-cmp/cmp"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // Annotations are made equal to those in memory where they are the provider's own,

@@ -25,7 +25,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // The finalizer is added and removed alone, and status in memory survives that.

@@ -27,7 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // The runtime's update stores what the reconcile changed, and leaves the status in memory alone.

@@ -28,7 +28,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/fakeapi"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // The runtime's publisher of connection details does nothing at all.

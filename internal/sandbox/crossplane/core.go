@@ -30,8 +30,8 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/client-go/rest"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 )
 
 // installChart applies Crossplane's chart without its Deployments: service accounts, RBAC and
@@ -49,7 +49,7 @@ func (c *Crossplane) installChart(ctx context.Context, helm string, webhooks int
 			"type": "ExternalName", "externalName": "localhost", "ports": []any{map[string]any{"port": int64(webhooks)}},
 		}}},
 	}
-	chart, err := manifest.Parse(rendered)
+	chart, err := yamlfile.Parse(rendered)
 	if err != nil {
 		return errors.Wrap(err, "cannot read Crossplane's chart")
 	}

@@ -14,8 +14,8 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package manifest reads the objects in YAML files.
-package manifest
+// Package yamlfile reads the objects in YAML files.
+package yamlfile
 
 import (
 	"bufio"

@@ -61,7 +61,7 @@ func patternsByPackage(t *testing.T) map[string][]string {
 // testsOf returns the names of a package's tests, without compiling the package.
 func testsOf(t *testing.T, pkg string) (names []string) {
 	t.Helper()
-	dir, declaration := os.DirFS(path.Join("../..", pkg)), regexp.MustCompile(`\nfunc (Test\w+)`)
+	dir, declaration := os.DirFS(path.Join("../../..", pkg)), regexp.MustCompile(`\nfunc (Test\w+)`)
 	files, err := fs.Glob(dir, "*_test.go")
 	if err != nil {
 		t.Fatal(err)
@@ -81,7 +81,7 @@ func testsOf(t *testing.T, pkg string) (names []string) {
 // callersByPackage returns the names of the functions that call this package.
 func callersByPackage(t *testing.T) map[string][]string {
 	t.Helper()
-	root, callers := os.DirFS("../.."), map[string][]string{}
+	root, callers := os.DirFS("../../.."), map[string][]string{}
 	call := regexp.MustCompile(`\bnightly\.[A-Z]\w*[(\[]`)
 	for _, dir := range []string{"apis", "cmd", "hack", "internal", "test"} {
 		if err := fs.WalkDir(root, dir, func(file string, _ fs.DirEntry, err error) error {
@@ -90,7 +90,7 @@ func callersByPackage(t *testing.T) map[string][]string {
 			}
 			source, err := fs.ReadFile(root, file)
 			parts := strings.Split(string(source), "\nfunc ")
-			if !strings.Contains(parts[0], `/test/nightly"`) {
+			if !strings.Contains(parts[0], `/test/framework/nightly"`) {
 				return err
 			}
 			for _, part := range parts {

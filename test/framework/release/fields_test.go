@@ -92,7 +92,7 @@ func allowsAll(enum, earlier []string) bool {
 // currentFields are those of all CRDs and XRDs, by a path such as Kind/version/spec/name.
 func currentFields(t *testing.T) map[string]field {
 	t.Helper()
-	root := filepath.Join("..", "..")
+	root := filepath.Join("..", "..", "..")
 	fields := map[string]field{}
 	files, err := filepath.Glob(filepath.Join(root, "package", "crds", "*.yaml"))
 	if err != nil {

@@ -34,7 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/test/metricstest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/metricstest"
 )
 
 // A Harness runs the provider for one kind. Methods that take a managed resource use only its

@@ -23,7 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/secretaccess"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 )
 
 // DenySecrets answers the provider's reads of Secrets and their metadata as if --secret-namespaces lacked their

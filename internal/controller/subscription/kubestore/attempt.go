@@ -25,8 +25,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 // SetAttempt sets the record of a create in memory, for the runtime to store before it calls Create. It

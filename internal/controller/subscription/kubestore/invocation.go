@@ -29,11 +29,11 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
 )
 
 const (
@@ -76,35 +76,35 @@ func WatchInvocations(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Re
 	})
 }
 
-func invocationsOf(o client.Object) convert.Invocations {
+func invocationsOf(o client.Object) translate.Invocations {
 	if api, ok := o.(*v1alpha1.RestApi); ok {
-		return convert.InvocationsOf(api)
+		return translate.InvocationsOf(api)
 	}
-	return convert.Invocations{}
+	return translate.Invocations{}
 }
 
 // Invocation returns the path and header to publish for an API. It reads the cached RestApi, so it costs no
 // request, and returns spec.invocation as it is for an API that has no RestApi.
-func (w Writer) Invocation(ctx context.Context, handle string) convert.ServedInvocation {
+func (w Writer) Invocation(ctx context.Context, handle string) translate.ServedInvocation {
 	asked := w.CR.Spec.Invocation
 	if asked == nil {
-		return convert.ServedInvocation{}
+		return translate.ServedInvocation{}
 	}
 	l := &v1alpha1.RestApiList{}
 	if err := w.Kube.List(ctx, l, client.MatchingFields{indexHandle: handle}, client.UnsafeDisableDeepCopy); err != nil {
 		// A failed read must not hold up a new token.
-		return convert.ServedInvocation{Invocation: *asked, PathUnproven: true, HeaderUnproven: true}
+		return translate.ServedInvocation{Invocation: *asked, PathUnproven: true, HeaderUnproven: true}
 	}
-	result := convert.ServedInvocation{Invocation: *asked}
+	result := translate.ServedInvocation{Invocation: *asked}
 	for i := range l.Items {
 		api := &l.Items[i]
 		at, neighbour := api.Status.AtProvider, api.GetNamespace() == w.CR.GetNamespace()
 		if at.Endpoint == w.Target.Endpoint && (api.Status.Deployed || neighbour) {
-			return convert.InvocationAt(api, *asked)
+			return translate.InvocationAt(api, *asked)
 		}
 		// After a restore or a rebuild, the Subscription may be reconciled before its RestApi has a status.
 		if b, _ := record.ReadBaseline(api); at.ID == "" && (neighbour || b != nil && b.Endpoint == w.Target.Endpoint) {
-			result = convert.InvocationAt(api, *asked)
+			result = translate.InvocationAt(api, *asked)
 		}
 	}
 	return result

@@ -22,7 +22,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -58,5 +58,5 @@ func isPlanClosed(ctx context.Context, c *gateway.Client, handle, planID string)
 	if err != nil {
 		return false, err
 	}
-	return convert.PlanOffer{API: handle, Offered: api.Spec.SubscriptionPlans, PlanName: plan.PlanName, PlanStatus: plan.Status}.WhyClosed() != "", nil
+	return translate.PlanOffer{API: handle, Offered: api.Spec.SubscriptionPlans, PlanName: plan.PlanName, PlanStatus: plan.Status}.WhyClosed() != "", nil
 }

@@ -27,7 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -106,7 +106,7 @@ func whyPlanIsClosed(ctx context.Context, kube client.Reader, cr *v1alpha1.Subsc
 	_ = kube.List(ctx, plans, client.MatchingFields{indexOffer: offerKey(at.Endpoint, at.SubscriptionPlanID)}, client.UnsafeDisableDeepCopy)
 
 	// Several resources can observe one object. Its owner has the latest state.
-	offer := convert.PlanOffer{API: at.APIID, PlanName: at.SubscriptionPlanName}
+	offer := translate.PlanOffer{API: at.APIID, PlanName: at.SubscriptionPlanName}
 	for i := range apis.Items {
 		if s := &apis.Items[i].Status; i == 0 || s.Deployed {
 			offer.Offered = s.AtProvider.SubscriptionPlans
@@ -129,5 +129,5 @@ func (r Resolver) ExplainClosedPlan(ctx context.Context) string {
 	if why == "" {
 		return ""
 	}
-	return why + ", so " + convert.ClosedPlanEffects + "; move to another plan, or have this plan opened again"
+	return why + ", so " + translate.ClosedPlanEffects + "; move to another plan, or have this plan opened again"
 }

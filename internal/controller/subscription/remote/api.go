@@ -26,9 +26,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	obs "github.com/crossplane-contrib/provider-apiplatform/internal/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -78,7 +78,7 @@ func (e *Env) CheckAPI(ctx context.Context, d spec.Desired) error {
 		_, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: d.APIID})
 		if err == nil {
 			e.shared.missing.remove(key)
-			e.Gateway.ReportParent(APIParent(d.APIID), obs.Appeared)
+			e.Gateway.ReportParent(APIParent(d.APIID), gatewaycache.Appeared)
 		}
 		if !gateway.IsAPIMissing(err) {
 			return err

@@ -26,8 +26,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 )
 
@@ -91,16 +91,16 @@ type Step struct {
 func (s *Step) Waits() bool { return s.kind == stepAwaitRouter }
 
 // Describe adds a step to a plan, with the changes that the following steps make.
-func (r *Replacer) Describe(p *plan.Plan, step Step) {
+func (r *Replacer) Describe(p *writeplan.Plan, step Step) {
 	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(r.CR.Status.Replacement.Phase) {
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Delete, Reason: plan.OverlapEnded, Notes: []string{"the overlap ends, so the old token stops working"}})
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.OverlapEnded, Notes: []string{"the overlap ends, so the old token stops working"}})
 	}
 	p.Resumes = step.kind == stepStatus && step.second != nil && step.second.Status != gateway.SubscriptionActive && step.secondStatus == gateway.SubscriptionActive
-	write := plan.Step{Action: plan.Update}
+	write := writeplan.Step{Action: writeplan.Update}
 	if _, planOrToken := step.Changes(); r.Gateway.UpdatesOnlyStatus() && len(planOrToken) > 0 {
-		write = plan.Step{Action: plan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
+		write = writeplan.Step{Action: writeplan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
 	}
-	if overlaps := step.Token.State == token.Changed && r.Wanted() && r.CR.Status.Replacement == nil; overlaps || write.Action == plan.Replace {
+	if overlaps := step.Token.State == token.Changed && r.Wanted() && r.CR.Status.Replacement == nil; overlaps || write.Action == writeplan.Replace {
 		// The gateway checks the plan of a new subscription, even if that is the present plan.
 		p.Subscription.NewPlan = step.Live.SubscriptionPlanID
 	}

@@ -21,56 +21,56 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/plan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
 // Describe adds to p the requests that Apply would send.
-func (u *Updater) Describe(p *plan.Plan, c Change) {
+func (u *Updater) Describe(p *writeplan.Plan, c Change) {
 	status, rest := c.Changes()
 	problem := c.decision.Problem
 	if u.Gateway.UpdatesOnlyStatus() && c.decision.Action == actionFull {
 		problem = CheckIgnored(true, c.changesPlan(), c.Token.State)
 	}
 	if problem == nil {
-		c.Describe(p, plan.Step{Action: plan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Gateway.UpdatesOnlyStatus())
+		c.Describe(p, writeplan.Step{Action: writeplan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Gateway.UpdatesOnlyStatus())
 		return
 	}
-	p.Problem, p.HeldBack = &plan.Problem{Reason: problem.Reason, Message: problem.Message}, rest
+	p.Problem, p.HeldBack = &writeplan.Problem{Reason: problem.Reason, Message: problem.Message}, rest
 	if c.decision.Action == actionNone {
 		p.HeldBack = slices.Concat(status, rest)
 	} else if len(status) > 0 {
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.Differs, Changes: status})
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Changes: status})
 	}
 }
 
 // Describe adds to p a step that makes the whole change. unverified is true if the token is sent because the
 // gateway may have another token.
-func (c Change) Describe(p *plan.Plan, s plan.Step, unverified bool) {
-	s.Reason, s.Changes = plan.Differs, slices.Concat(c.Changes())
+func (c Change) Describe(p *writeplan.Plan, s writeplan.Step, unverified bool) {
+	s.Reason, s.Changes = writeplan.Differs, slices.Concat(c.Changes())
 	if len(s.Changes) == 0 {
-		s.Reason = plan.InProgress
+		s.Reason = writeplan.InProgress
 	}
 	p.Steps = append(p.Steps, s)
 	if c.changesPlan() {
 		p.Subscription.NewPlan = c.Desired.Plan.ID
 	}
 	if unverified && c.Token.State != token.Changed {
-		p.Steps = append(p.Steps, plan.Step{Action: plan.Update, Reason: plan.Unverified, Notes: []string{
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{
 			"the gateway does not show the token, so the provider would send the token in the Secret; calls with any other token would then fail",
 		}})
 	}
 }
 
 // Changes returns any change of the status, and separately the changes of plan and token.
-func (c Change) Changes() (status, rest []plan.Change) {
+func (c Change) Changes() (status, rest []writeplan.Change) {
 	if slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldStatus) {
-		status = append(status, plan.Field(spec.FieldStatus, c.Live.Status, c.Desired.Status))
+		status = append(status, writeplan.Field(spec.FieldStatus, c.Live.Status, c.Desired.Status))
 	}
 	if c.changesPlan() {
-		rest = append(rest, plan.Field(spec.FieldSubscriptionPlanID, c.Live.SubscriptionPlanID, c.Desired.Plan.ID))
+		rest = append(rest, writeplan.Field(spec.FieldSubscriptionPlanID, c.Live.SubscriptionPlanID, c.Desired.Plan.ID))
 	}
 	if c.Token.State == token.Changed {
-		rest = append(rest, plan.Secret(spec.FieldToken))
+		rest = append(rest, writeplan.Secret(spec.FieldToken))
 	}
 	return status, rest
 }

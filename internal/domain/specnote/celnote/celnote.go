@@ -25,9 +25,9 @@ import (
 
 	"github.com/google/cel-go/cel"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/convert"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/specnote"
 )
 
 // engine has the variables of createCELEnv in
@@ -61,7 +61,7 @@ func Notes(spec gateway.AnySpec) (notes []specnote.Note) {
 	for _, o := range spec.Served() {
 		for _, p := range o.Policies {
 			key := [2]string{p.Name, p.ExecutionCondition}
-			if p.ExecutionCondition == "" || seen[key] || convert.HasUnknownValue(p.ExecutionCondition) {
+			if p.ExecutionCondition == "" || seen[key] || translate.HasUnknownValue(p.ExecutionCondition) {
 				continue
 			}
 			seen[key] = true

@@ -33,9 +33,9 @@ import (
 	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/record"
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // A Chaos is a scenario for property tests: users, forgers, faults and restarts act in any order.

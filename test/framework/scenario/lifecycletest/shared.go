@@ -21,11 +21,11 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/test/scenario"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // sharedDir is this package's testdata, seen from internal/controller/<kind>.
-const sharedDir = "../../../test/scenario/lifecycletest/testdata"
+const sharedDir = "../../../test/framework/scenario/lifecycletest/testdata"
 
 var body = regexp.MustCompile(`<body-\d+>.*`)
 
