@@ -109,11 +109,201 @@ linters:
       # golangci-lint's own selection, without the advice to apply De Morgan's law:
       # a condition is written the way it is said.
       checks: [all, -ST1000, -ST1003, -ST1016, -ST1020, -ST1021, -ST1022, -QF1001]
-    # Imports go down only:
-    #   cmd -> sandbox -> controller -> metrics -> connection, observation, emulator -> gateway, apis, ownerindex
-    #   cmd -> function -> apis
     depguard:
       rules:
+        # The layers, from the bottom up. Each folder of internal/ has one list of the project's
+        # packages that it may import. Tests may import more.
+        apis:
+          list-mode: lax
+          files: ["**/apis/**"]
+          deny: &other-layers
+            - pkg: github.com/crossplane-contrib/provider-apiplatform
+              desc: a layer imports only the packages on its list in .golangci.yml; see docs/architecture.md
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+        gateway:
+          list-mode: lax
+          files: ["**/internal/gateway/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+        domain:
+          list-mode: lax
+          files: ["**/internal/domain/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+        connection:
+          list-mode: lax
+          files: ["**/internal/connection/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+        metrics:
+          list-mode: lax
+          files: ["**/internal/metrics/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+            - github.com/crossplane-contrib/provider-apiplatform/internal/metrics
+        reconciler:
+          list-mode: lax
+          files: ["**/internal/reconciler/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+            - github.com/crossplane-contrib/provider-apiplatform/internal/metrics
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
+        controller:
+          list-mode: lax
+          files: ["**/internal/controller/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+            - github.com/crossplane-contrib/provider-apiplatform/internal/metrics
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
+            - github.com/crossplane-contrib/provider-apiplatform/internal/controller
+        provider:
+          list-mode: lax
+          files: ["**/internal/provider/**", "**/cmd/provider/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+            - github.com/crossplane-contrib/provider-apiplatform/internal/metrics
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
+            - github.com/crossplane-contrib/provider-apiplatform/internal/controller
+            - github.com/crossplane-contrib/provider-apiplatform/internal/provider
+            - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
+            - github.com/crossplane-contrib/provider-apiplatform/package
+        function:
+          list-mode: lax
+          files: ["**/internal/function/**", "**/cmd/function-apiplatform/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/function
+            - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
+        # doctor asks reconciler/products which accesses the provider vetoes.
+        cli:
+          list-mode: lax
+          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!**/internal/cli/diff/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products
+            - github.com/crossplane-contrib/provider-apiplatform/internal/cli
+            - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
+            - github.com/crossplane-contrib/provider-apiplatform/package
+        # diff runs the controllers and the function, so that its preview cannot differ from them.
+        cli-diff:
+          list-mode: lax
+          files: ["**/internal/cli/diff/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/connection
+            - github.com/crossplane-contrib/provider-apiplatform/internal/metrics
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
+            - github.com/crossplane-contrib/provider-apiplatform/internal/controller
+            - github.com/crossplane-contrib/provider-apiplatform/internal/function
+            - github.com/crossplane-contrib/provider-apiplatform/internal/cli
+            - github.com/crossplane-contrib/provider-apiplatform/package
+        # An emulator that shared code with the client would agree with the client's mistakes.
+        emulator:
+          list-mode: lax
+          files: ["**/internal/emulator/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/emulator
+        sandbox:
+          list-mode: lax
+          files: ["**/internal/sandbox/**", "!$test"]
+          deny: *other-layers
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/apis
+            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
+            - github.com/crossplane-contrib/provider-apiplatform/internal/domain
+            - github.com/crossplane-contrib/provider-apiplatform/internal/emulator
+            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox
+            - github.com/crossplane-contrib/provider-apiplatform/examples
+            - github.com/crossplane-contrib/provider-apiplatform/package
+        # This rule also covers a new folder, until that folder has a list.
+        buildinfo:
+          list-mode: lax
+          files: ["**/internal/**", "!**/internal/{gateway,domain,connection,metrics,reconciler,controller,provider,function,cli,emulator,sandbox}/**"]
+          deny: *other-layers
+
+        # Rules within a layer.
+        only-the-catalogue-imports-kinds:
+          list-mode: lax
+          files: ["**/internal/controller/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
+              desc: a kind never imports another kind; what two of them need belongs in internal/reconciler
+        subscription-imports-only-its-own-parts:
+          list-mode: lax
+          files: ["**/internal/controller/subscription/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
+              desc: a kind never imports another kind
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/
+        subscription-has-one-writer:
+          list-mode: lax
+          files: ["**/internal/controller/subscription/**", "!**/internal/controller/subscription/kubestore/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist
+              desc: package kubestore knows the order of the writes
+        shims-are-below-scheduling:
+          list-mode: lax
+          files: ["**/internal/reconciler/shims/**", "!$test"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal
+              desc: a shim is about crossplane-runtime, and knows no gateway and no scheduling
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist
+        protocol-buffers-stay-at-the-door:
+          list-mode: lax
+          files: ["**/internal/function/**", "!**/internal/function/function.go", "!**/internal/function/lookup.go", "!$test"]
+          deny:
+            - pkg: google.golang.org/protobuf
+              desc: only function.go and lookup.go use protocol buffers
+            - pkg: github.com/crossplane/function-sdk-go
+              desc: only function.go and lookup.go use protocol buffers
+        the-control-plane-stands-alone:
+          list-mode: lax
+          files: ["**/internal/sandbox/binaries/**", "**/internal/sandbox/controlplane/**", "**/internal/sandbox/process/**"]
+          deny:
+            - pkg: github.com/crossplane-contrib/provider-apiplatform
+              desc: the tests of every layer use the control plane, so it imports no layer
+          allow:
+            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries
+            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process
+
+        # Libraries.
         everywhere:
           list-mode: lax
           files: [$all]
@@ -132,210 +322,22 @@ linters:
               desc: the gateway client knows no Kubernetes
             - pkg: github.com/crossplane/
               desc: the gateway client knows no Crossplane
-        gateway-is-the-ground-floor:
+        domain-does-no-io:
           list-mode: lax
-          files: ["**/internal/gateway/**", "!$test"]
+          files: ["**/internal/domain/**", "!$test"]
           deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: the gateway client imports nothing of ours
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
-        apis-are-types:
-          list-mode: lax
-          files: ["**/apis/**"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: apis holds what a user writes, and imports nothing of ours
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/apis
-        grant-is-pure:
-          list-mode: lax
-          files: ["**/internal/domain/grant/**"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: the function and the provider share it, so it imports nothing of ours
-        ownerindex-is-below:
-          list-mode: lax
-          files: ["**/internal/domain/ownerindex/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/cmd
-              desc: imports go down only
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
-            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex
-        connection-and-cache-are-below-controllers:
-          list-mode: lax
-          files: ["**/internal/connection/**", "**/internal/connection/gatewaycache/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/metrics
-              desc: who is to be told is handed in, and what counts stands above
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/sandbox
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/cmd
-              desc: imports go down only
-        metrics-are-below-controllers:
-          list-mode: lax
-          files: ["**/internal/metrics/**", "**/internal/reconciler/products/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/sandbox
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/cmd
-              desc: imports go down only
-        emulator-is-a-gateway:
-          list-mode: lax
-          files: ["**/internal/emulator/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: the emulator shares nothing with the client it judges, or it would agree with its mistakes
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/internal/emulator
-        controllers-are-below-the-sandbox:
-          list-mode: lax
-          files: ["**/internal/controller/**", "**/internal/provider/manager/**", "**/internal/reconciler/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/sandbox
-              desc: imports go down only
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/cmd
-              desc: imports go down only
-        the-function-knows-the-apis-alone:
-          list-mode: lax
-          files: ["**/internal/function/**", "**/cmd/function-apiplatform/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: the function sees what users see, and shares nothing with the provider but the types and pure rules
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/apis
-            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant
-            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak
-            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress
-            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell
-            - github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal
-            - github.com/crossplane-contrib/provider-apiplatform/internal/function
-            - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
-            - github.com/crossplane-contrib/provider-apiplatform/test/framework/release
-        nothing-imports-the-function:
-          list-mode: lax
-          files: [$all, "!**/internal/function/**", "!**/cmd/function-apiplatform/**", "!**/internal/cli/diff/function.go", "!**/test/life/agree_test.go"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/function
-              desc: the function is a program of its own, which only diff calls as Crossplane does
-        nothing-imports-the-plugin:
-          list-mode: lax
-          files: [$all, "!**/internal/cli/**", "!**/cmd/kubectl-apiplatform/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/cli
-              desc: the plugin is a program of its own
-        the-plugin-has-no-controllers:
-          list-mode: lax
-          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!**/internal/cli/diff/*.go", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: only diff runs controllers; other shared code belongs in internal/domain/translate
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler
-              desc: only diff runs controllers; other shared code belongs in internal/domain/translate
-        the-plugin-needs-no-emulator:
-          list-mode: lax
-          files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/emulator
-              desc: only the sandbox and tests use the emulator
-        protocol-buffers-stay-at-the-door:
-          list-mode: lax
-          files: ["**/internal/function/**", "!**/internal/function/function.go", "!**/internal/function/lookup.go", "!$test"]
-          deny:
-            - pkg: google.golang.org/protobuf
-              desc: only function.go and lookup.go use protocol buffers
-            - pkg: github.com/crossplane/function-sdk-go
-              desc: only function.go and lookup.go use protocol buffers
-        the-product-needs-no-emulator:
-          list-mode: lax
-          files:
-            - "**/apis/**"
-            - "**/cmd/function-apiplatform/**"
-            - "**/cmd/provider/**"
-            - "**/internal/connection/**"
-            - "**/internal/controller/**"
-            - "**/internal/function/**"
-            - "**/internal/provider/manager/**"
-            - "**/internal/metrics/**"
-            - "**/internal/connection/gatewaycache/**"
-            - "**/internal/domain/ownerindex/**"
-            - "**/internal/reconciler/products/**"
-            - "**/internal/provider/**"
-            - "**/internal/reconciler/**"
-            - "!$test"
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/emulator
-              desc: only the sandbox and tests use the emulator
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/sandbox
-              desc: the provider does not contain a control plane
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/test
-              desc: tests are imported by nothing
-        the-control-plane-stands-alone:
-          list-mode: lax
-          files: ["**/internal/sandbox/binaries/**", "**/internal/sandbox/controlplane/**", "**/internal/sandbox/process/**"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform
-              desc: tests of every floor use the control plane, so it stands on none of them
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries
-            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process
+            - pkg: os
+              desc: domain only decides; its callers read and write
+            - pkg: k8s.io/client-go
+              desc: domain only decides; its callers read and write
+            - pkg: sigs.k8s.io/controller-runtime
+              desc: domain only decides; its callers read and write
         only-tests-import-tests:
           list-mode: lax
           files: [$all, "!$test", "!**/test/**"]
           deny:
             - pkg: github.com/crossplane-contrib/provider-apiplatform/test
               desc: it is there to test with
-        nothing-imports-commands:
-          list-mode: lax
-          files: ["**/internal/**"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/cmd
-              desc: imports go down only
-        only-the-catalogue-imports-kinds:
-          list-mode: lax
-          files: ["**/internal/**", "!**/internal/controller/*.go", "!**/internal/controller/subscription/**", "!**/internal/provider/manager/*.go", "!**/internal/cli/diff/*.go", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: a kind never imports another kind; what two of them need belongs in internal/reconciler
-        subscription-imports-only-its-own-parts:
-          list-mode: lax
-          files: ["**/internal/controller/subscription/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/controller
-              desc: a kind never imports another kind
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/
-        subscription-has-one-writer:
-          list-mode: lax
-          files: ["**/internal/controller/subscription/**", "!**/internal/controller/subscription/kubestore/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist
-              desc: package kubestore knows the order of the writes
-        the-manager-is-above-controllers:
-          list-mode: lax
-          files: ["**/internal/**", "!**/internal/provider/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager
-              desc: imports go down only
-        shims-are-below-scheduling:
-          list-mode: lax
-          files: ["**/internal/reconciler/shims/**", "!$test"]
-          deny:
-            - pkg: github.com/crossplane-contrib/provider-apiplatform/internal
-              desc: a shim is about crossplane-runtime, and knows no gateway and no scheduling
-          allow:
-            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist
 
 issues:
   max-issues-per-linter: 0
