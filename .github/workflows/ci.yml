@@ -23,13 +23,13 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
+        # The stage slice is left out, because it can fail for another commit's fault. nightly.yml runs its tests.
         include:
         - {stage: check, tools: lint}
         - {stage: test, tools: ""}
         - {stage: race, tools: ""}
         - {stage: integration, tools: integration}
         - {stage: e2e, tools: e2e}
-        - {stage: slice, tools: e2e, go-cache: e2e}
     steps:
     - uses: actions/checkout@v7
       with:
@@ -39,7 +39,7 @@ jobs:
     - uses: ./.github/actions/setup
       with:
         tools: ${{ matrix.tools }}
-        go-cache: ${{ matrix.go-cache || matrix.stage }}
-        save-go-cache: ${{ !matrix.go-cache }}
+        go-cache: ${{ matrix.stage }}
+        save-go-cache: true
     # Contributors run the same script locally.
     - run: .ci/run ${{ matrix.stage }}
