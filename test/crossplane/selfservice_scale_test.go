@@ -44,6 +44,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // TestManyAccesses measures accesses that are applied at once to one product, for docs/performance.md.
@@ -137,33 +138,27 @@ const approved = 10
 // apart from coreArgs and CORE_ARGS.
 func startAsInProduction(t *testing.T, packages string, coreArgs ...string) *measurement {
 	ctx, dir := t.Context(), t.TempDir()
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	crds, err := crossplane.CRDs(ctx)
-	must(err)
+	framework.Must(t, err)
 	plane, err := controlplane.Start(ctx, controlplane.Options{Dir: filepath.Join(dir, "control-plane"), CRDs: []string{crds}})
-	must(err)
+	framework.Must(t, err)
 	t.Cleanup(plane.Stop)
 	w := &world{t: t, kubeconfig: plane.Kubeconfig()}
 	w.core, err = crossplane.Start(ctx, crossplane.Options{
 		ControlPlane: plane, Dir: filepath.Join(dir, "crossplane"), LogDir: os.Getenv("LOG_DIR"), Quiet: true, CoreArgs: append(coreArgs, strings.Fields(os.Getenv("CORE_ARGS"))...),
 	})
-	must(err)
+	framework.Must(t, err)
 	t.Cleanup(w.core.Stop)
 	w.gw, err = emulator.Start(ctx, emulator.Options{Generation: emulator.InPlace, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
-	must(err)
+	framework.Must(t, err)
 	t.Cleanup(w.gw.Close)
 	kube, err := client.NewWithWatch(plane.RESTConfig(), client.Options{Scheme: newScheme()})
-	must(err)
+	framework.Must(t, err)
 	w.kube = kube
-	must(w.core.PushAll(ctx, packages, "v0.9.0"))
+	framework.Must(t, w.core.PushAll(ctx, packages, "v0.9.0"))
 	// The provider would restart to use these permissions.
 	w.apply(w.example("access/roles.yaml")...)
-	must(w.core.Install(ctx, crossplane.Configuration("v0.9.0")))
+	framework.Must(t, w.core.Install(ctx, crossplane.Configuration("v0.9.0")))
 	return &measurement{world: w, plane: plane, watcher: kube}
 }
 

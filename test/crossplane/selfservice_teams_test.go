@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // realGateway is the variable that points the teams' story at a real gateway with the user
@@ -73,9 +74,7 @@ func (w *world) management() *gateway.Client {
 // create an object, which needs no permission to patch it.
 func (w *world) create(o *unstructured.Unstructured) {
 	w.t.Helper()
-	if err := w.kube.Create(w.t.Context(), o.DeepCopy()); err != nil {
-		w.t.Fatalf("cannot create %s %s: %v", o.GetKind(), o.GetName(), err)
-	}
+	framework.Create(w.t, w.kube, o.DeepCopy())
 }
 
 // granted waits until the gateway has the subscription in an access's Secret with this plan and

@@ -42,6 +42,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // patience is how long something may take that takes seconds; a busy machine must not
@@ -129,29 +130,15 @@ func (w *world) sideBySide(name string, stories map[string]func(*world)) {
 	})
 }
 
-// eventually waits until something holds.
+// wait ends early if Crossplane has exited. A check costs the API server time that Crossplane needs,
+// so a long wait checks less often.
+func (w *world) wait() framework.Wait {
+	return framework.Wait{Timeout: patience, MaxInterval: 500 * time.Millisecond, Invariant: w.core.Failed}
+}
+
 func (w *world) eventually(what string, holds func() error) {
 	w.t.Helper()
-	deadline := time.NewTimer(patience)
-	defer deadline.Stop()
-	began := time.Now()
-	for {
-		err := holds()
-		if err == nil {
-			return
-		}
-		if failed := w.core.Failed(); failed != nil {
-			w.t.Fatal(failed)
-		}
-		select {
-		case <-deadline.C:
-			w.t.Fatalf("waited %s in vain until %s: %v", patience, what, err)
-		case <-w.t.Context().Done():
-			w.t.Fatalf("the test ended while it waited until %s: %v", what, err)
-		// A check costs the API server time that Crossplane needs, so a long wait checks less often.
-		case <-time.After(min(max(time.Since(began)/10, 50*time.Millisecond), 500*time.Millisecond)):
-		}
-	}
+	framework.Eventually(w.t, w.wait(), what, holds)
 }
 
 // apply objects as a person does.
@@ -168,29 +155,22 @@ func (w *world) apply(objects ...*unstructured.Unstructured) {
 // delete objects, and do not wait until they are gone.
 func (w *world) delete(objects ...*unstructured.Unstructured) {
 	w.t.Helper()
-	for _, o := range objects {
-		if err := w.kube.Delete(w.t.Context(), o.DeepCopy()); client.IgnoreNotFound(err) != nil {
-			w.t.Fatalf("cannot delete %s %s: %v", o.GetKind(), o.GetName(), err)
-		}
-	}
+	framework.DeleteIfExists(w.t, w.kube, copiesOf(objects)...)
 }
 
 // gone waits until objects are.
 func (w *world) gone(objects ...*unstructured.Unstructured) {
 	w.t.Helper()
-	for _, o := range objects {
-		w.eventually(fmt.Sprintf("%s %s is gone", o.GetKind(), o.GetName()), func() error {
-			got := o.DeepCopy()
-			err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), got)
-			if client.IgnoreNotFound(err) != nil {
-				return err
-			}
-			if err == nil {
-				return fmt.Errorf("it is there, with finalizers %v", got.GetFinalizers())
-			}
-			return nil
-		})
+	framework.Gone(w.t, w.kube, w.wait(), copiesOf(objects)...)
+}
+
+// copiesOf keeps the API server's answers out of manifests that a test applies again.
+func copiesOf(objects []*unstructured.Unstructured) []client.Object {
+	copies := make([]client.Object, len(objects))
+	for i, o := range objects {
+		copies[i] = o.DeepCopy()
 	}
+	return copies
 }
 
 // has waits until objects have a condition, for what has to be said about it.
