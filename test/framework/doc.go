@@ -20,6 +20,6 @@ limitations under the License.
 // A helper that takes a T ends the test when it fails. Wait.Until, TryEdit and Provider.Start
 // return the error instead, for goroutines, TestMain and programs.
 //
-// Nothing in or below this folder may import internal/sandbox/controlplane. A suite imports that
-// package itself, which tells the Makefile that the suite needs more than Go.
+// Nothing in or below this folder may import internal/sandbox/controlplane, because make test leaves
+// out every package whose tests depend on it.
 package framework
