@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // played is what a user adds to the quickstart: objects in another namespace, one that is paused
@@ -167,38 +168,31 @@ func startVisit(t *testing.T) visit {
 	v := visit{t: t}
 	var err error
 	v.gw, err = emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy})
-	v.must(err)
+	framework.Must(v.t, err)
 	v.gw.AddAPI("theirs")
 	v.gw.AddLLMProvider("model", "openai")
 	box, err := sandbox.Start(t.Context(), sandbox.Options{Gateway: sandbox.Gateway{URL: v.gw.URL(), Username: "admin", Password: "admin"}, NoControllers: true, LogDir: t.TempDir()})
-	v.must(err)
+	framework.Must(v.t, err)
 	t.Cleanup(box.Stop)
 	v.scenario, err = newScenario(box)
-	v.must(err)
+	framework.Must(v.t, err)
 	v.eventPoll = 100 * time.Millisecond
 	return v
 }
 
-func (v visit) must(err error) {
-	v.t.Helper()
-	if err != nil {
-		v.t.Fatal(err)
-	}
-}
-
 func (v visit) await(condition func(context.Context) error) {
 	v.t.Helper()
-	v.must((&runner{failed: v.box.Failed}).wait(v.t.Context(), step{until: condition, within: 4 * stepTimeout}))
+	framework.Must(v.t, (&runner{failed: v.box.Failed}).wait(v.t.Context(), step{until: condition, within: 4 * stepTimeout}))
 }
 
 // play applies the quickstart, and then the user's manifests.
 func (v visit) play(manifests string) []*unstructured.Unstructured {
 	v.t.Helper()
-	v.must((&runner{out: io.Discard, failed: v.box.Failed}).run(v.t.Context(), v.steps()[:1]))
+	framework.Must(v.t, (&runner{out: io.Discard, failed: v.box.Failed}).run(v.t.Context(), v.steps()[:1]))
 	objects, err := yamlfile.Parse([]byte(manifests))
-	v.must(err)
+	framework.Must(v.t, err)
 	for _, o := range objects {
-		if v.must(v.kube.Create(v.t.Context(), o)); o.GetAPIVersion() != "v1" {
+		if framework.Must(v.t, v.kube.Create(v.t.Context(), o)); o.GetAPIVersion() != "v1" {
 			v.await(func(ctx context.Context) error { return v.ready(ctx, o) })
 		}
 	}
@@ -207,7 +201,7 @@ func (v visit) play(manifests string) []*unstructured.Unstructured {
 
 func (v visit) merge(o client.Object, patch string) {
 	v.t.Helper()
-	v.must(v.kube.Patch(v.t.Context(), o, client.RawPatch(types.MergePatchType, []byte(patch))))
+	framework.Must(v.t, v.kube.Patch(v.t.Context(), o, client.RawPatch(types.MergePatchType, []byte(patch))))
 }
 
 func (v visit) awaitKey(value string, want bool) {
@@ -270,7 +264,7 @@ func TestCleanUpAfterTakeover(t *testing.T) {
 	v.awaitKey(rotated, true)
 
 	v.merge(proxy, `{"spec":{"managementPolicies":["Observe"]}}`)
-	v.must(v.kube.Delete(t.Context(), proxy, client.PropagationPolicy(metav1.DeletePropagationOrphan)))
+	framework.Must(v.t, v.kube.Delete(t.Context(), proxy, client.PropagationPolicy(metav1.DeletePropagationOrphan)))
 	v.await(func(ctx context.Context) error {
 		if err := v.kube.Get(ctx, client.ObjectKeyFromObject(proxy), proxy); !kerrors.IsNotFound(err) {
 			return errors.Join(err, errors.Errorf("the LlmProxy waits for the finalizers %v", proxy.GetFinalizers()))

@@ -47,6 +47,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
@@ -109,36 +110,12 @@ func examples(t *testing.T, gw *emulator.Server, patterns ...string) []*unstruct
 	return all
 }
 
-func create[T client.Object](t *testing.T, objects ...T) {
-	t.Helper()
-	for _, o := range objects {
-		if err := shared.kube.Create(t.Context(), o); err != nil {
-			t.Fatalf("cannot create %T %s: %v", o, o.GetName(), err)
-		}
+func asObjects(manifests []*unstructured.Unstructured) []client.Object {
+	objects := make([]client.Object, len(manifests))
+	for i, o := range manifests {
+		objects[i] = o
 	}
-}
-
-func remove[T client.Object](t *testing.T, objects ...T) {
-	t.Helper()
-	for _, o := range objects {
-		if err := shared.kube.Delete(t.Context(), o); client.IgnoreNotFound(err) != nil {
-			t.Fatalf("cannot delete %T %s: %v", o, o.GetName(), err)
-		}
-	}
-}
-
-// gone waits until objects are gone.
-func gone[T client.Object](t *testing.T, objects ...T) {
-	t.Helper()
-	for _, o := range objects {
-		eventually(t, fmt.Sprintf("%T %s is gone", o, o.GetName()), func() error {
-			err := shared.kube.Get(t.Context(), client.ObjectKeyFromObject(o), o)
-			if kerrors.IsNotFound(err) {
-				return nil
-			}
-			return errors.Errorf("it is there (%v)", err)
-		})
-	}
+	return objects
 }
 
 // namespaceOf creates a namespace.
@@ -176,7 +153,7 @@ func managed(t *testing.T, in string) []resource.ModernManaged {
 func ready(t *testing.T, in string, number int) []resource.ModernManaged {
 	t.Helper()
 	var all []resource.ModernManaged
-	eventually(t, fmt.Sprintf("%d managed resources in %s are ready", number, in), func() error {
+	framework.Eventually(t, patience, fmt.Sprintf("%d managed resources in %s are ready", number, in), func() error {
 		all = managed(t, in)
 		if len(all) != number {
 			return errors.Errorf("there are %d", len(all))
@@ -206,7 +183,7 @@ func secret(t *testing.T, in, name string) *corev1.Secret {
 // letThrough waits until the gateway lets a token through, or no longer does.
 func letThrough(t *testing.T, gw *emulator.Server, token string, want bool) {
 	t.Helper()
-	eventually(t, fmt.Sprintf("a call with token %s is let through: %t", token, want), func() error {
+	framework.Eventually(t, patience, fmt.Sprintf("a call with token %s is let through: %t", token, want), func() error {
 		if gw.LetThrough("books-v1", token) != want {
 			return errors.New("it is not so")
 		}
@@ -232,8 +209,8 @@ func definitions(t *testing.T) map[string]apiextensionsv1.CustomResourceDefiniti
 func none(t *testing.T) {
 	t.Helper()
 	for _, d := range definitions(t) {
-		remove(t, &d)
-		gone(t, &d)
+		framework.DeleteIfExists(t, shared.kube, &d)
+		framework.Gone(t, shared.kube, patience, &d)
 	}
 }
 
@@ -325,9 +302,9 @@ func TestInstall(t *testing.T) {
 	// What people are told to start with, tokens that the provider generates, and a
 	// configuration of a namespace with a CA of its own.
 	namespaceOf(t, "team", nil)
-	create(t, examples(t, gw, "quickstart/*.yaml", "subscription/generated-token.yaml")...)
+	framework.Create(t, shared.kube, asObjects(examples(t, gw, "quickstart/*.yaml", "subscription/generated-token.yaml"))...)
 	named := func(name string) metav1.ObjectMeta { return metav1.ObjectMeta{Namespace: "team", Name: name} }
-	create[client.Object](t, &corev1.Secret{ObjectMeta: named("gateway"), StringData: map[string]string{"password": password}},
+	framework.Create(t, shared.kube, &corev1.Secret{ObjectMeta: named("gateway"), StringData: map[string]string{"password": password}},
 		&corev1.ConfigMap{ObjectMeta: named("ca"), Data: map[string]string{"ca.crt": string(secured.CA())}},
 		&v1alpha1.ProviderConfig{ObjectMeta: named("secured"), Spec: v1alpha1.ProviderConfigSpec{
 			ConnectionSettings: v1alpha1.ConnectionSettings{Endpoint: secured.URL()},
@@ -353,16 +330,16 @@ func TestInstall(t *testing.T) {
 
 	// Rotate both tokens, and move one subscription to another plan.
 	own := secret(t, "default", "web-shop-token")
-	edit(t, own, func() { own.Data["token"] = []byte("another-one-that-is-long-and-random") })
+	framework.Edit(t, shared.kube, own, func(own *corev1.Secret) { own.Data["token"] = []byte("another-one-that-is-long-and-random") })
 	letThrough(t, gw, "another-one-that-is-long-and-random", true)
 	letThrough(t, gw, "replace-me-with-something-long-and-random", false)
 	reports := &gatewayv1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "reports"}}
-	edit(t, reports, func() {
+	framework.Edit(t, shared.kube, reports, func(reports *gatewayv1alpha1.Subscription) {
 		meta.AddAnnotations(reports, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "once"})
 		reports.Spec.ForProvider.SubscriptionPlanIDRef.Name = "gold"
 	})
 	letThrough(t, gw, generated, false)
-	eventually(t, "the new token is in the connection Secret", func() error {
+	framework.Eventually(t, patience, "the new token is in the connection Secret", func() error {
 		if !gw.LetThrough("books-v1", string(secret(t, "default", "reports-connection").Data["token"])) {
 			return errors.New("what is there is not let through")
 		}
@@ -375,9 +352,9 @@ func TestInstall(t *testing.T) {
 		t.Fatal(err)
 	}
 	other.ObjectMeta = metav1.ObjectMeta{Name: "other"}
-	create(t, other)
+	framework.Create(t, shared.kube, other)
 	gold := &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "gold"}}
-	edit(t, gold, func() {
+	framework.Edit(t, shared.kube, gold, func(gold *gatewayv1alpha1.SubscriptionPlan) {
 		gold.Spec.ProviderConfigReference = &xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: "other"}
 	})
 	ready(t, "default", 5)
@@ -422,30 +399,30 @@ func TestInstall(t *testing.T) {
 	letThrough(t, gw, "another-one-that-is-long-and-random", true)
 
 	template := examples(t, gw, "llmprovidertemplate/custom.yaml")
-	create(t, template...)
-	eventually(t, "the template is ready", func() error {
+	framework.Create(t, shared.kube, asObjects(template)...)
+	framework.Eventually(t, patience, "the template is ready", func() error {
 		got := &gatewayv1alpha1.LlmProviderTemplate{}
 		if err := shared.kube.Get(t.Context(), client.ObjectKeyFromObject(template[0]), got); err != nil || got.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
 			return errors.Errorf("%v: %+v", err, got.Status.Conditions)
 		}
 		return nil
 	})
-	remove(t, template...)
-	gone(t, template...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(template)...)
+	framework.Gone(t, shared.kube, patience, asObjects(template)...)
 
 	// Delete all of it.
 	everything := examples(t, gw, "quickstart/*.yaml", "subscription/generated-token.yaml")
-	remove(t, everything...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(everything)...)
 	left := []client.Object{
 		other, &v1alpha1.ProviderConfig{ObjectMeta: named("secured")}, &gatewayv1alpha1.SubscriptionPlan{ObjectMeta: named("silver")},
 		&corev1.Secret{ObjectMeta: named("gateway")}, &corev1.ConfigMap{ObjectMeta: named("ca")},
 	}
-	remove(t, left...)
-	gone(t, everything...)
-	gone(t, left...)
-	gone(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "reports-connection"}})
+	framework.DeleteIfExists(t, shared.kube, left...)
+	framework.Gone(t, shared.kube, patience, asObjects(everything)...)
+	framework.Gone(t, shared.kube, patience, left...)
+	framework.Gone(t, shared.kube, patience, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "reports-connection"}})
 	usages := &v1alpha1.ProviderConfigUsageList{}
-	eventually(t, "no record of use is left", func() error {
+	framework.Eventually(t, patience, "no record of use is left", func() error {
 		if err := shared.kube.List(t.Context(), usages); err != nil || len(usages.Items) > 0 {
 			return errors.Errorf("%d are: %v", len(usages.Items), err)
 		}
@@ -465,30 +442,12 @@ func looked(t *testing.T, gw *emulator.Server) {
 	for _, kind := range []emulator.Kind{emulator.RestAPIs, emulator.SubscriptionPlans, emulator.Subscriptions} {
 		match := emulator.Match{Method: http.MethodGet, Kind: kind}
 		seen := gw.Count(match)
-		eventually(t, fmt.Sprintf("%s are looked at thrice", kind), func() error {
+		framework.Eventually(t, patience, fmt.Sprintf("%s are looked at thrice", kind), func() error {
 			if k := gw.Count(match) - seen; k < 3 {
 				return errors.Errorf("they were %d times", k)
 			}
 			return nil
 		})
-	}
-}
-
-// edit an object until the API server accepts it.
-func edit(t *testing.T, o client.Object, change func()) {
-	t.Helper()
-	for {
-		if err := shared.kube.Get(t.Context(), client.ObjectKeyFromObject(o), o); err != nil {
-			t.Fatal(err)
-		}
-		change()
-		err := shared.kube.Update(t.Context(), o)
-		if err == nil {
-			return
-		}
-		if !kerrors.IsConflict(err) {
-			t.Fatalf("cannot edit %T %s: %v", o, o.GetName(), err)
-		}
 	}
 }
 
@@ -576,7 +535,7 @@ func TestOwnerReferences(t *testing.T) {
 	install(t, shared.chart)
 	p := start(t)
 	writer := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: release + "-writer"}}
-	edit(t, writer, func() {
+	framework.Edit(t, shared.kube, writer, func(writer *rbacv1.ClusterRole) {
 		before := len(writer.Rules)
 		writer.Rules = slices.DeleteFunc(writer.Rules, func(r rbacv1.PolicyRule) bool { return strings.HasSuffix(r.Resources[0], "/finalizers") })
 		if len(writer.Rules) != before-1 {
@@ -584,8 +543,8 @@ func TestOwnerReferences(t *testing.T) {
 		}
 	})
 	objects := examples(t, gw, "quickstart/*.yaml")
-	create(t, objects...)
-	eventually(t, "nothing works for want of rights to finalizers", func() error {
+	framework.Create(t, shared.kube, asObjects(objects)...)
+	framework.Eventually(t, patience, "nothing works for want of rights to finalizers", func() error {
 		all := managed(t, "default")
 		if len(all) != 4 {
 			return errors.Errorf("there are %d managed resources", len(all))
@@ -600,8 +559,8 @@ func TestOwnerReferences(t *testing.T) {
 	// Helm gives back what was taken away.
 	mustHelm(t, "upgrade", release, shared.chart, "--namespace", namespace, "--reset-then-reuse-values", "--force-conflicts")
 	ready(t, "default", 4)
-	remove(t, objects...)
-	gone(t, objects...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(objects)...)
+	framework.Gone(t, shared.kube, patience, asObjects(objects)...)
 	p.stop()
 }
 
@@ -623,20 +582,20 @@ func TestWatchedNamespaces(t *testing.T) {
 	}
 	site := examples(t, gw, "quickstart/1*.yaml")
 	watched, unwatched := in("watched"), in("unwatched")
-	create(t, site...)
-	create(t, unwatched...)
-	create(t, watched...)
+	framework.Create(t, shared.kube, asObjects(site)...)
+	framework.Create(t, shared.kube, asObjects(unwatched)...)
+	framework.Create(t, shared.kube, asObjects(watched)...)
 	ready(t, "watched", 5)
 	if len(secret(t, "watched", "reports-connection").Data["token"]) == 0 {
 		t.Error("there is no connection Secret")
 	}
-	edit(t, secret(t, "watched", "web-shop-token"), func() {})
-	remove(t, watched...)
-	gone(t, watched...)
-	remove(t, unwatched...)
-	gone(t, unwatched...)
-	remove(t, site...)
-	gone(t, site...)
+	framework.Edit(t, shared.kube, secret(t, "watched", "web-shop-token"), func(*corev1.Secret) {})
+	framework.DeleteIfExists(t, shared.kube, asObjects(watched)...)
+	framework.Gone(t, shared.kube, patience, asObjects(watched)...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(unwatched)...)
+	framework.Gone(t, shared.kube, patience, asObjects(unwatched)...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(site)...)
+	framework.Gone(t, shared.kube, patience, asObjects(site)...)
 	p.stop()
 
 	for _, r := range requests(t)[began:] {
@@ -657,7 +616,7 @@ func TestWatchedNamespaces(t *testing.T) {
 				User:               "system:serviceaccount:" + namespace + ":" + release,
 				ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: ns, Verb: r.Verb, Group: r.Group, Resource: resource, Subresource: subresource},
 			}}
-			create(t, review)
+			framework.Create(t, shared.kube, review)
 			// Leader election has events of its own.
 			if review.Status.Allowed != want && (ns != namespace || resource != "events") {
 				t.Errorf("it may %s in %s: %t", r, ns, review.Status.Allowed)

@@ -38,19 +38,17 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
 	// release and namespace that the chart is installed as and in.
 	release   = "provider-apiplatform"
 	namespace = "crossplane-system"
-
-	// patience is how long a test waits for what must come true. The garbage collector
-	// looks for new kinds twice a minute.
-	patience = 90 * time.Second
-	// tick is how often it looks.
-	tick = 50 * time.Millisecond
 )
+
+// patience allows for the garbage collector, which looks for new kinds twice a minute.
+var patience = framework.Wait{Timeout: 90 * time.Second}
 
 // update writes the table of values into the chart's README, instead of comparing it.
 var update = flag.Bool("update", false, "write the table of values into the chart's README")
@@ -188,26 +186,4 @@ func valuesFile(t *testing.T, values string) string {
 		t.Fatal(err)
 	}
 	return path
-}
-
-// eventually waits until a condition holds.
-func eventually(t *testing.T, what string, holds func() error) {
-	t.Helper()
-	deadline := time.NewTimer(patience)
-	defer deadline.Stop()
-	ticker := time.NewTicker(tick)
-	defer ticker.Stop()
-	for {
-		err := holds()
-		if err == nil {
-			return
-		}
-		select {
-		case <-deadline.C:
-			t.Fatalf("waited %s in vain until %s: %v", patience, what, err)
-		case <-t.Context().Done():
-			t.Fatalf("the test ended while it waited until %s: %v", what, err)
-		case <-ticker.C:
-		}
-	}
 }

@@ -46,6 +46,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // stopGrace is how long the provider may take to end.
@@ -88,24 +89,19 @@ func start(t *testing.T) *pod {
 	t.Helper()
 	d := deployed(t)
 	c := d.Spec.Template.Spec.Containers[0]
-	env := []string{"KUBECONFIG=" + kubeconfig(t, d.Spec.Template.Spec.ServiceAccountName)}
+	provider := framework.Provider{Binary: shared.provider, Kubeconfig: kubeconfig(t, d.Spec.Template.Spec.ServiceAccountName), Dir: t.TempDir(), Args: c.Args}
 	for _, e := range c.Env {
 		if e.ValueFrom != nil {
 			t.Fatalf("environment variable %s is from somewhere that this test does not know", e.Name)
 		}
-		env = append(env, e.Name+"="+e.Value)
+		provider.Env = append(provider.Env, e.Name+"="+e.Value)
 	}
-	p := &pod{t: t}
-	var err error
-	if p.process, err = process.Start(t.Context(), process.Options{
-		Name: "the provider", Path: shared.provider, Args: c.Args, Env: env, Dir: t.TempDir(),
-		LogPath: filepath.Join(t.TempDir(), "provider.log"),
-	}); err != nil {
-		t.Fatal(err)
-	}
+	running, err := provider.Start(t.Context())
+	framework.Must(t, err)
+	p := &pod{t: t, process: running}
 	t.Cleanup(p.stop)
 	for _, probe := range []*corev1.Probe{c.StartupProbe, c.LivenessProbe, c.ReadinessProbe} {
-		eventually(t, "the provider answers at "+probe.HTTPGet.Path, func() error {
+		framework.Eventually(t, patience, "the provider answers at "+probe.HTTPGet.Path, func() error {
 			if err := p.process.Err(); err != nil {
 				t.Fatal(err)
 			}

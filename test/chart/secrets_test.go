@@ -40,6 +40,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -97,8 +98,8 @@ func (m team) objects() []*unstructured.Unstructured { return slices.Collect(map
 // delete removes the team's objects, and waits until they are gone.
 func (m team) delete(t *testing.T) {
 	t.Helper()
-	remove(t, m.objects()...)
-	gone(t, m.objects()...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(m.objects())...)
+	framework.Gone(t, shared.kube, patience, asObjects(m.objects())...)
 }
 
 func parsed(t *testing.T, yaml string) []*unstructured.Unstructured {
@@ -139,7 +140,7 @@ spec:
 func shows(t *testing.T, of xpv2.ConditionType, status corev1.ConditionStatus, text string, objects ...*unstructured.Unstructured) {
 	t.Helper()
 	for _, o := range objects {
-		eventually(t, fmt.Sprintf("%s %s/%s has %s=%s with %q", o.GetKind(), o.GetNamespace(), o.GetName(), of, status, text), func() error {
+		framework.Eventually(t, patience, fmt.Sprintf("%s %s/%s has %s=%s with %q", o.GetKind(), o.GetNamespace(), o.GetName(), of, status, text), func() error {
 			if err := shared.kube.Get(t.Context(), client.ObjectKeyFromObject(o), o); err != nil {
 				return err
 			}
@@ -177,7 +178,7 @@ func (c credentials) pass(t *testing.T, gw *emulator.Server, want bool) {
 		t.Fatal("a credential is not published")
 	}
 	letThrough(t, gw, c.token, want)
-	eventually(t, fmt.Sprintf("a call with the key is let through: %t", want), func() error {
+	framework.Eventually(t, patience, fmt.Sprintf("a call with the key is let through: %t", want), func() error {
 		if answer := gw.CallWith(emulator.RestAPIs, "weather-v1", c.key); (answer.UpstreamURL != "") != want {
 			return errors.Errorf("the router answers %+v", answer)
 		}
@@ -187,7 +188,7 @@ func (c credentials) pass(t *testing.T, gw *emulator.Server, want bool) {
 
 func setField[T string | bool](t *testing.T, o *unstructured.Unstructured, path string, value T) {
 	t.Helper()
-	edit(t, o, func() {
+	framework.Edit(t, shared.kube, o, func(o *unstructured.Unstructured) {
 		if err := fieldpath.Pave(o.Object).SetValue(path, value); err != nil {
 			t.Fatal(err)
 		}
@@ -205,12 +206,12 @@ func limitSecrets(t *testing.T, namespaces ...string) string {
 func mayUse(t *testing.T, in string, want bool) {
 	t.Helper()
 	for _, resource := range []string{"secrets", "configmaps"} {
-		eventually(t, fmt.Sprintf("the provider may get %s in %q: %t", resource, in, want), func() error {
+		framework.Eventually(t, patience, fmt.Sprintf("the provider may get %s in %q: %t", resource, in, want), func() error {
 			review := &authorizationv1.SubjectAccessReview{Spec: authorizationv1.SubjectAccessReviewSpec{
 				User:               "system:serviceaccount:" + namespace + ":" + release,
 				ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: in, Verb: "get", Resource: resource},
 			}}
-			if create(t, review); review.Status.Allowed != want {
+			if framework.Create(t, shared.kube, review); review.Status.Allowed != want {
 				return errors.New("it is not so")
 			}
 			return nil
@@ -240,7 +241,7 @@ func TestSecretNamespaces(t *testing.T) {
 	}
 	home := teamOf(listed, examples(t, gw, "quickstart/[234]*.yaml", "apikey/generated.yaml", "certificate/configmap.yaml")...)
 	old := consumers(t, dropped, "kept", "revoked", "expired", "deleted")
-	create(t, slices.Concat(site, home.objects(), old.objects())...)
+	framework.Create(t, shared.kube, asObjects(slices.Concat(site, home.objects(), old.objects()))...)
 	shows(t, xpv2.TypeReady, corev1.ConditionTrue, "", old.objects()...)
 	before := map[string]credentials{}
 	for _, name := range []string{"kept", "revoked", "expired", "deleted"} {
@@ -260,11 +261,11 @@ func TestSecretNamespaces(t *testing.T) {
 
 	t.Log("A listed namespace works, although another does not exist.")
 	fresh := consumers(t, listed, "fresh")
-	create(t, fresh.objects()...)
+	framework.Create(t, shared.kube, asObjects(fresh.objects())...)
 	shows(t, xpv2.TypeReady, corev1.ConditionTrue, "", append(fresh.objects(), home["Certificate internal-ca"])...)
 	published(t, listed, "fresh").pass(t, gw, true)
 	own := secret(t, listed, "web-shop-token")
-	edit(t, own, func() { own.Data["token"] = []byte("another-one-that-is-long-and-random") })
+	framework.Edit(t, shared.kube, own, func(own *corev1.Secret) { own.Data["token"] = []byte("another-one-that-is-long-and-random") })
 	letThrough(t, gw, "another-one-that-is-long-and-random", true)
 	ca := home["ConfigMap internal-ca"]
 	setField(t, ca, "data[ca.crt]", "no certificate")
@@ -288,7 +289,7 @@ func TestSecretNamespaces(t *testing.T) {
 	t.Log("A namespace starts to work when its Role appears, without a restart.")
 	namespaceOf(t, late, nil)
 	waiting := consumers(t, late, "waiting")
-	create(t, waiting.objects()...)
+	framework.Create(t, shared.kube, asObjects(waiting.objects())...)
 	denied(t, noRole, waiting.objects()...)
 	limitSecrets(t, namespace, listed, late)
 	shows(t, xpv2.TypeReady, corev1.ConditionTrue, "", waiting.objects()...)
@@ -296,11 +297,11 @@ func TestSecretNamespaces(t *testing.T) {
 	lateOnes.pass(t, gw, true)
 
 	t.Log("The loss of the Role costs no credential, and blocks no revocation.")
-	remove(t, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: late, Name: secretsRole}})
+	framework.DeleteIfExists(t, shared.kube, &rbacv1.RoleBinding{ObjectMeta: metav1.ObjectMeta{Namespace: late, Name: secretsRole}})
 	mayUse(t, late, false)
 	for _, name := range []string{"waiting-token", "waiting-key"} {
 		s := secret(t, late, name)
-		edit(t, s, func() { s.Labels = map[string]string{"edited": "true"} })
+		framework.Edit(t, shared.kube, s, func(s *corev1.Secret) { s.Labels = map[string]string{"edited": "true"} })
 	}
 	denied(t, noRole, waiting.objects()...)
 	lateOnes.pass(t, gw, true)
@@ -330,8 +331,8 @@ func TestSecretNamespaces(t *testing.T) {
 	for _, m := range []team{waiting, fresh, old, home} {
 		m.delete(t)
 	}
-	remove(t, site...)
-	gone(t, site...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(site)...)
+	framework.Gone(t, shared.kube, patience, asObjects(site)...)
 	p.stop()
 }
 
@@ -369,7 +370,7 @@ spec: {forProvider: {usage: identity, tlsSecretRef: {name: it}}}
 	// This key needs its parent, which is never created.
 	delete(all, "ApiKey planner-travel")
 	gw.AddLLMProvider("other", "openai")
-	create(t, all.objects()...)
+	framework.Create(t, shared.kube, asObjects(all.objects())...)
 	for _, o := range all {
 		if o.GetKind() != "Secret" {
 			denied(t, notListed, o)
@@ -398,7 +399,7 @@ kind: SubscriptionPlan
 metadata: {name: plan}
 spec: {providerConfigRef: {kind: ProviderConfig, name: password}, forProvider: {planName: Denied}}
 `, gw.URL(), gw.Address(), in))...)
-	create(t, configs.objects()...)
+	framework.Create(t, shared.kube, asObjects(configs.objects())...)
 	for _, o := range configs {
 		of := xpv2.TypeSynced
 		if o.GroupVersionKind().Group == v1alpha1.Group {

@@ -42,13 +42,14 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
 // bind a user to a ClusterRole in a namespace.
 func bind(t *testing.T, user, role, in string) {
 	t.Helper()
-	create(t, &rbacv1.RoleBinding{
+	framework.Create(t, shared.kube, &rbacv1.RoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Namespace: in, GenerateName: "tenant-"},
 		RoleRef:    rbacv1.RoleRef{APIGroup: rbacv1.GroupName, Kind: "ClusterRole", Name: role},
 		Subjects:   []rbacv1.Subject{{APIGroup: rbacv1.GroupName, Kind: "User", Name: user}},
@@ -119,7 +120,7 @@ func try(t *testing.T, user, verb string, gvr schema.GroupVersionResource, in, n
 func kindOf(t *testing.T, gvr schema.GroupVersionResource) string {
 	t.Helper()
 	var gvk schema.GroupVersionKind
-	eventually(t, "the API server serves "+gvr.Resource, func() (err error) {
+	framework.Eventually(t, patience, "the API server serves "+gvr.Resource, func() (err error) {
 		gvk, err = shared.kube.RESTMapper().KindFor(gvr)
 		return err
 	})
@@ -177,7 +178,7 @@ func TestTenantRoles(t *testing.T) {
 			t.Run(of+role, func(t *testing.T) {
 				user := of + role
 				// Kubernetes makes its own of the chart's a moment later.
-				eventually(t, "the role is there", func() error {
+				framework.Eventually(t, patience, "the role is there", func() error {
 					return try(t, user, "list", gatewayKinds.WithResource("subscriptions"), "roles-mine", "")
 				})
 				for _, gvr := range resources {
@@ -270,8 +271,8 @@ func TestTenants(t *testing.T) {
 		return objects
 	}
 	victims := in(theirs, through(v1alpha1.ClusterProviderConfigKind, "for-gold", examples(t, gw, "quickstart/[234]*.yaml")...))
-	create(t, site...)
-	create(t, victims...)
+	framework.Create(t, shared.kube, asObjects(site)...)
+	framework.Create(t, shared.kube, asObjects(victims)...)
 	ready(t, theirs, 4)
 	looked(t, gw)
 	held := ready(t, theirs, 4)
@@ -337,7 +338,7 @@ func TestTenants(t *testing.T) {
 	}
 	refused := func(when string, number int, because string) {
 		t.Helper()
-		eventually(t, when+", all is refused", func() error {
+		framework.Eventually(t, patience, when+", all is refused", func() error {
 			all := managed(t, mine)
 			if len(all) != number {
 				return errors.Errorf("there are %d", len(all))
@@ -366,7 +367,7 @@ func TestTenants(t *testing.T) {
 				t.Fatal(err)
 			}
 		}
-		gone(t, objects...)
+		framework.Gone(t, shared.kube, patience, asObjects(objects)...)
 		untouched(t, when, held, versions, before, gatewayIs())
 	}
 
@@ -378,7 +379,7 @@ func TestTenants(t *testing.T) {
 
 	// A way to the same gateway of the namespace's own, which the thief may use and not
 	// write, and all that can be known of what others hold: names, handles and IDs.
-	create[client.Object](t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mine, Name: "gateway"}, StringData: map[string]string{"password": password}},
+	framework.Create(t, shared.kube, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: mine, Name: "gateway"}, StringData: map[string]string{"password": password}},
 		&v1alpha1.ProviderConfig{ObjectMeta: metav1.ObjectMeta{Namespace: mine, Name: "own"}, Spec: v1alpha1.ProviderConfigSpec{
 			ConnectionSettings: v1alpha1.ConnectionSettings{Endpoint: gw.URL()},
 			Credentials: v1alpha1.Credentials{Source: v1alpha1.CredentialsBasic, Basic: &v1alpha1.BasicCredentials{
@@ -421,13 +422,13 @@ func TestTenants(t *testing.T) {
 	if !gw.LetThrough("books-v1", "replace-me-with-something-long-and-random") {
 		t.Error("their token is not let through any more")
 	}
-	remove(t, victims...)
-	gone(t, victims...)
-	remove(t, site...)
-	gone(t, site...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(victims)...)
+	framework.Gone(t, shared.kube, patience, asObjects(victims)...)
+	framework.DeleteIfExists(t, shared.kube, asObjects(site)...)
+	framework.Gone(t, shared.kube, patience, asObjects(site)...)
 	own := &v1alpha1.ProviderConfig{ObjectMeta: metav1.ObjectMeta{Namespace: mine, Name: "own"}}
-	remove(t, own)
-	gone(t, own)
+	framework.DeleteIfExists(t, shared.kube, own)
+	framework.Gone(t, shared.kube, patience, own)
 	p.stop()
 	p.forbidden()
 	if k := gw.Count(emulator.Match{Writes: true}); k == 0 {

@@ -28,6 +28,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // outage is long enough for every back-off of client-go to reach its limit.
@@ -44,7 +46,7 @@ func (w *world) suspendAndResume(ctx context.Context, c caller) (longest time.Du
 		want   int
 	}{{"INACTIVE", http.StatusForbidden}, {"ACTIVE", http.StatusOK}} {
 		began := time.Now()
-		if err := eventually(ctx, func(ctx context.Context) error {
+		if err := patience.Until(ctx, func() error {
 			return w.kube.CoreV1().RESTClient().Patch(types.MergePatchType).
 				AbsPath("/apis/gateway.apiplatform.crossplane.io/v1alpha1/namespaces/default/subscriptions/web-shop").
 				Body(fmt.Appendf(nil, `{"spec":{"forProvider":{"status":%q}}}`, change.status)).Do(ctx).Error()
@@ -63,7 +65,7 @@ func (w *world) suspendAndResume(ctx context.Context, c caller) (longest time.Du
 func (w *world) reconciles() {
 	w.t.Helper()
 	_, err := w.suspendAndResume(w.t.Context(), w.webShop())
-	w.must(err)
+	framework.Must(w.t, err)
 }
 
 // measure suspends and resumes a Subscription all through an event and once after it, and prints
@@ -90,7 +92,7 @@ func (w *world) measure(c caller, event func()) {
 	}()
 	event()
 	close(over)
-	w.must(<-ended)
+	framework.Must(w.t, <-ended)
 	w.t.Logf("MEASURED: an edit waited %.1f s at most", longest.Seconds())
 }
 
@@ -112,8 +114,8 @@ func isReady(p corev1.Pod) bool {
 // runs waits until the provider has exactly this many Pods, all ready and of one version.
 func (w *world) runs(replicas int, version string) (pods []corev1.Pod) {
 	w.t.Helper()
-	w.must(eventually(w.t.Context(), func(ctx context.Context) (err error) {
-		if pods, err = w.providers(ctx); err != nil {
+	framework.Eventually(w.t, patience, "the provider's Pods are ready", func() (err error) {
+		if pods, err = w.providers(w.t.Context()); err != nil {
 			return err
 		}
 		if len(pods) != replicas {
@@ -125,7 +127,7 @@ func (w *world) runs(replicas int, version string) (pods []corev1.Pod) {
 			}
 		}
 		return nil
-	}))
+	})
 	return pods
 }
 
@@ -133,7 +135,7 @@ func (w *world) runs(replicas int, version string) (pods []corev1.Pod) {
 func (w *world) restarts() (n int32) {
 	w.t.Helper()
 	pods, err := w.providers(w.t.Context())
-	w.must(err)
+	framework.Must(w.t, err)
 	for _, p := range pods {
 		for _, c := range p.Status.ContainerStatuses {
 			n += c.RestartCount

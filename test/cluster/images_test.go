@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // podImage is the image of test/cluster/pod, in a shell script.
@@ -52,12 +53,12 @@ func (w *world) registry() []string {
 
 	// crane's registry has no login, so a proxy asks for one.
 	port, err := controlplane.FreePort(w.t.Context())
-	w.must(err)
+	framework.Must(w.t, err)
 	open := &url.URL{Scheme: "http", Host: "127.0.0.1:" + strconv.Itoa(port)}
 	crane, err := process.Start(w.t.Context(), process.Options{
 		Name: "registry", Path: w.tool("crane"), Args: []string{"registry", "serve", "--address=" + open.Host}, LogPath: filepath.Join(w.t.TempDir(), "registry.log"),
 	})
-	w.must(err)
+	framework.Must(w.t, err)
 	w.t.Cleanup(func() { crane.Stop(0) })
 	proxy, password := httputil.NewSingleHostReverseProxy(open), rand.Text()
 	private := httptest.NewUnstartedServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
@@ -68,9 +69,9 @@ func (w *world) registry() []string {
 		}
 		proxy.ServeHTTP(rw, r)
 	}))
-	w.must(private.Listener.Close())
+	framework.Must(w.t, private.Listener.Close())
 	private.Listener, err = (&net.ListenConfig{}).Listen(w.t.Context(), "tcp", address)
-	w.must(err)
+	framework.Must(w.t, err)
 	private.Start()
 	w.t.Cleanup(private.Close)
 	return []string{run, "REGISTRY=" + address + "/platform", "REGISTRY_USER=somebody", "REGISTRY_PASSWORD=" + password}

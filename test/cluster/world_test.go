@@ -39,13 +39,11 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
 const (
-	// patience is how long a step may take that takes seconds on an idle machine.
-	patience = 5 * time.Minute
-
 	// system is the provider's namespace in the manual, and ours the namespace of the test's Pods.
 	system = "crossplane-system"
 	ours   = "apiplatform-test"
@@ -53,6 +51,9 @@ const (
 	// gatewayInCluster is the URL at which the provider reaches the management API.
 	gatewayInCluster = "http://gateway." + ours + ".svc:9090"
 )
+
+// patience is how long a step may take that takes seconds on an idle machine.
+var patience = framework.Wait{Timeout: 5 * time.Minute, Interval: 200 * time.Millisecond}
 
 // A world is a cluster, and a terminal in a clone of the repository.
 type world struct {
@@ -72,22 +73,22 @@ func newWorld(t *testing.T) *world {
 	}
 	w := &world{t: t}
 	cfg, err := clientcmd.BuildConfigFromFlags("", kubeconfig)
-	w.must(err)
+	framework.Must(w.t, err)
 	cfg.QPS = -1
 	w.kube, err = kubernetes.NewForConfig(cfg)
-	w.must(err)
+	framework.Must(w.t, err)
 	w.refuseUsedCluster()
 	w.router = w.proxyRouter(cfg)
 
 	root, err := controlplane.FindRoot()
-	w.must(err)
+	framework.Must(w.t, err)
 	w.pages, err = page.All(root)
-	w.must(err)
+	framework.Must(w.t, err)
 	clone, home := t.TempDir(), t.TempDir()
-	w.must(page.Clone(root, clone))
+	framework.Must(w.t, page.Clone(root, clone))
 
 	plugin, err := controlplane.BuildProgram(t.Context(), "kubectl-apiplatform")
-	w.must(err)
+	framework.Must(w.t, err)
 	path := filepath.Dir(plugin) + string(os.PathListSeparator) + os.Getenv("PATH")
 	for _, tool := range []string{"kubectl", "helm", "crane"} {
 		path = filepath.Dir(w.tool(tool)) + string(os.PathListSeparator) + path
@@ -97,7 +98,7 @@ func newWorld(t *testing.T) *world {
 	for _, name := range []string{"KUBECACHEDIR", "HELM_CACHE_HOME", "HELM_CONFIG_HOME", "HELM_DATA_HOME", "DOCKER_CONFIG"} {
 		env = append(env, name+"="+filepath.Join(home, name))
 	}
-	w.reader = page.Reader{Dir: clone, Env: append(env, w.registry()...), Patience: patience, Longest: 20 * time.Minute}
+	w.reader = page.Reader{Dir: clone, Env: append(env, w.registry()...), Patience: patience.Timeout, Longest: 20 * time.Minute}
 	return w
 }
 
@@ -106,14 +107,14 @@ func newWorld(t *testing.T) *world {
 func (w *world) refuseUsedCluster() {
 	w.t.Helper()
 	groups, err := w.kube.Discovery().ServerGroups()
-	w.must(err)
+	framework.Must(w.t, err)
 	for _, g := range groups.Groups {
 		if strings.HasSuffix(g.Name, ".crossplane.io") {
 			w.t.Fatalf("the cluster has the API group %s; set CLUSTER_KUBECONFIG to a cluster without the provider and Crossplane", g.Name)
 		}
 	}
 	namespaces, err := w.kube.CoreV1().Namespaces().List(w.t.Context(), metav1.ListOptions{})
-	w.must(err)
+	framework.Must(w.t, err)
 	for _, n := range namespaces.Items {
 		if slices.Contains(createdNamespaces, n.Name) {
 			w.t.Fatalf("the cluster has the namespace %s, which the test would delete; set CLUSTER_KUBECONFIG to a cluster without it", n.Name)
@@ -125,29 +126,22 @@ func (w *world) refuseUsedCluster() {
 func (w *world) proxyRouter(cfg *rest.Config) string {
 	w.t.Helper()
 	target, err := url.Parse(fmt.Sprintf("%s/api/v1/namespaces/%s/services/gateway:router/proxy", cfg.Host, ours))
-	w.must(err)
+	framework.Must(w.t, err)
 	proxy := &httputil.ReverseProxy{
 		Rewrite:      func(r *httputil.ProxyRequest) { r.SetURL(target) },
 		ErrorHandler: func(rw http.ResponseWriter, _ *http.Request, _ error) { rw.WriteHeader(http.StatusBadGateway) },
 	}
 	proxy.Transport, err = rest.TransportFor(cfg)
-	w.must(err)
+	framework.Must(w.t, err)
 	server := httptest.NewServer(proxy)
 	w.t.Cleanup(server.Close)
 	return server.URL
 }
 
-func (w *world) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-}
-
 func (w *world) tool(name string) string {
 	w.t.Helper()
 	path, err := controlplane.FindBinary(w.t.Context(), name)
-	w.must(err)
+	framework.Must(w.t, err)
 	return path
 }
 
@@ -214,35 +208,18 @@ func (w *world) try(ctx context.Context, script string, args ...string) (string,
 func (w *world) sh(script string, args ...string) string {
 	w.t.Helper()
 	out, err := w.try(w.t.Context(), script, args...)
-	w.must(err)
+	framework.Must(w.t, err)
 	return out
 }
 
 // succeeds repeats a shell script until it succeeds.
 func (w *world) succeeds(script string, args ...string) (out string) {
 	w.t.Helper()
-	w.must(eventually(w.t.Context(), func(ctx context.Context) (err error) {
-		out, err = w.try(ctx, script, args...)
+	framework.Eventually(w.t, patience, "the script succeeds", func() (err error) {
+		out, err = w.try(w.t.Context(), script, args...)
 		return err
-	}))
+	})
 	return out
-}
-
-func eventually(ctx context.Context, check func(context.Context) error) error {
-	giveUp := time.After(patience)
-	for {
-		err := check(ctx)
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return err
-		case <-giveUp:
-			return fmt.Errorf("after %s: %w", patience, err)
-		case <-time.After(200 * time.Millisecond):
-		}
-	}
 }
 
 // A caller is an application with a token.
@@ -256,7 +233,7 @@ func (w *world) caller(path, namespace, secret string) caller {
 
 // gets waits until the router answers the caller with a status code.
 func (c caller) gets(ctx context.Context, status int) error {
-	return eventually(ctx, func(ctx context.Context) error {
+	return patience.Until(ctx, func() error {
 		req, err := http.NewRequestWithContext(ctx, http.MethodGet, c.url, http.NoBody)
 		if err != nil {
 			return err
@@ -276,10 +253,10 @@ func (c caller) gets(ctx context.Context, status int) error {
 
 func (w *world) passes(c caller) {
 	w.t.Helper()
-	w.must(c.gets(w.t.Context(), http.StatusOK))
+	framework.Must(w.t, c.gets(w.t.Context(), http.StatusOK))
 }
 
 func (w *world) isRefused(c caller) {
 	w.t.Helper()
-	w.must(c.gets(w.t.Context(), http.StatusForbidden))
+	framework.Must(w.t, c.gets(w.t.Context(), http.StatusForbidden))
 }

@@ -43,6 +43,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
@@ -60,9 +61,9 @@ type build struct {
 func today(t *testing.T) build {
 	t.Helper()
 	provider, err := controlplane.BuildProgram(t.Context(), "provider")
-	must(t, err)
+	framework.Must(t, err)
 	plugin, err := controlplane.BuildProgram(t.Context(), "kubectl-apiplatform")
-	must(t, err)
+	framework.Must(t, err)
 	return build{source: repository, provider: provider, plugin: plugin}
 }
 
@@ -102,10 +103,10 @@ func newCluster(t *testing.T, crds ...string) *cluster {
 	t.Helper()
 	log.SetLogger(logr.Discard())
 	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: crds})
-	must(t, err)
+	framework.Must(t, err)
 	t.Cleanup(plane.Stop)
 	kube, err := client.New(plane.RESTConfig(), client.Options{})
-	must(t, err)
+	framework.Must(t, err)
 	c := &cluster{owner: t, plane: plane, kube: kube, path: os.Getenv("PATH"), latest: map[types.UID]*unstructured.Unstructured{}, failures: map[types.UID]string{}}
 	t.Cleanup(func() { c.provider.Stop(0) })
 	return c
@@ -115,11 +116,8 @@ func newCluster(t *testing.T, crds ...string) *cluster {
 func (c *cluster) start(b build) {
 	c.owner.Helper()
 	c.provider.Stop(10 * time.Second)
-	provider, err := process.Start(c.owner.Context(), process.Options{
-		Name: "provider", Path: b.provider, Args: []string{"--metrics-bind-address=0", "--health-probe-bind-address=0"},
-		Env: []string{"KUBECONFIG=" + c.plane.Kubeconfig()}, LogPath: filepath.Join(c.plane.Dir(), "provider.log"),
-	})
-	must(c.owner, err)
+	provider, err := framework.Provider{Binary: b.provider, Kubeconfig: c.plane.Kubeconfig(), Dir: c.plane.Dir()}.Start(c.owner.Context())
+	framework.Must(c.owner, err)
 	c.build, c.provider = b, provider
 }
 
@@ -141,7 +139,7 @@ func (c *cluster) watch() {
 		_, err := informers.ForResource(r).Informer().AddEventHandler(cache.ResourceEventHandlerFuncs{
 			AddFunc: c.record, UpdateFunc: func(_, o any) { c.record(o) },
 		})
-		must(c.owner, err)
+		framework.Must(c.owner, err)
 	}
 	informers.Start(c.owner.Context().Done())
 	informers.WaitForCacheSync(c.owner.Context().Done())
@@ -192,7 +190,7 @@ func (c *cluster) run(t *testing.T, stdin, program string, args ...string) (int,
 	cmd.Stdin = strings.NewReader(stdin)
 	out, err := cmd.CombinedOutput()
 	if exit := (*exec.ExitError)(nil); !errors.As(err, &exit) {
-		must(t, err)
+		framework.Must(t, err)
 	}
 	return cmd.ProcessState.ExitCode(), string(out)
 }
@@ -202,19 +200,6 @@ const patience = 90 * time.Second
 
 // await returns nil once check does, or else the last error of check.
 func (c *cluster) await(ctx context.Context, check func() error) error {
-	for deadline := time.Now().Add(patience); ; time.Sleep(250 * time.Millisecond) {
-		if err := errors.Join(ctx.Err(), c.plane.Failed(), c.provider.Err()); err != nil {
-			return err
-		}
-		if err := check(); err == nil || time.Now().After(deadline) {
-			return err
-		}
-	}
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
+	running := func() error { return errors.Join(c.plane.Failed(), c.provider.Err()) }
+	return framework.Wait{Timeout: patience, Interval: 250 * time.Millisecond, Invariant: running}.Until(ctx, check)
 }

@@ -32,6 +32,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -90,7 +91,7 @@ func examples(t *testing.T) map[string]commit {
 	t.Helper()
 	commits, known := map[string]commit{}, prerequisites(t)
 	isSelfService := func(o *unstructured.Unstructured) bool { return o.GroupVersionKind().Group == grant.Group }
-	must(t, fs.WalkDir(os.DirFS(filepath.Join(repository, "examples")), ".", func(file string, entry fs.DirEntry, err error) error {
+	framework.Must(t, fs.WalkDir(os.DirFS(filepath.Join(repository, "examples")), ".", func(file string, entry fs.DirEntry, err error) error {
 		name := "Example-" + strings.ReplaceAll(strings.TrimSuffix(file, ".yaml"), "/", "-")
 		switch {
 		case err != nil:
@@ -123,9 +124,9 @@ func examples(t *testing.T) map[string]commit {
 func kustomize(t *testing.T, dir string) manifests {
 	t.Helper()
 	built, err := krusty.MakeKustomizer(krusty.MakeDefaultOptions()).Run(filesys.MakeFsOnDisk(), filepath.Join(repository, "examples", dir))
-	must(t, err)
+	framework.Must(t, err)
 	content, err := built.AsYaml()
-	must(t, err)
+	framework.Must(t, err)
 	return parse(t, string(content))
 }
 

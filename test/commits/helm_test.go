@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
@@ -109,7 +110,7 @@ func newHelmSite(t *testing.T, crds ...string) *site {
 	c := newCluster(t, crds...)
 	for _, tool := range []string{"kubectl", "helm"} {
 		binary, err := controlplane.FindBinary(t.Context(), tool)
-		must(t, err)
+		framework.Must(t, err)
 		c.path = filepath.Dir(binary) + string(os.PathListSeparator) + c.path
 	}
 	return c.newSite(t, "team")
@@ -126,13 +127,13 @@ func (s *site) shell(script string) {
 func (s *site) follow(file, anchor string) {
 	s.t.Helper()
 	pages, err := page.All(repository)
-	must(s.t, err)
+	framework.Must(s.t, err)
 	blocks := pages[file].Blocks
 	i := slices.IndexFunc(blocks, func(b page.Block) bool { return b.Anchor == anchor })
 	if i < 0 {
 		s.t.Fatalf("%s#%s has no commands", file, anchor)
 	}
-	must(s.t, s.await(s.t.Context(), func() error {
+	framework.Must(s.t, s.await(s.t.Context(), func() error {
 		code, out := s.run(s.t, "", "bash", "-euo", "pipefail", "-c", strings.Join(blocks[i].Lines, "\n"))
 		if code == 0 {
 			return nil
@@ -150,9 +151,9 @@ func (s *site) follow(file, anchor string) {
 func (s *site) helmUpgrade(m manifests, timeout string) string {
 	s.t.Helper()
 	chart := s.t.TempDir()
-	must(s.t, os.Mkdir(filepath.Join(chart, "templates"), 0o700))
-	must(s.t, os.WriteFile(filepath.Join(chart, "Chart.yaml"), []byte("{apiVersion: v2, name: team, version: 1.0.0}"), 0o600))
-	must(s.t, os.WriteFile(filepath.Join(chart, "templates", "all.yaml"), []byte(s.localize(m).yaml(s.t)), 0o600))
+	framework.Must(s.t, os.Mkdir(filepath.Join(chart, "templates"), 0o700))
+	framework.Must(s.t, os.WriteFile(filepath.Join(chart, "Chart.yaml"), []byte("{apiVersion: v2, name: team, version: 1.0.0}"), 0o600))
+	framework.Must(s.t, os.WriteFile(filepath.Join(chart, "templates", "all.yaml"), []byte(s.localize(m).yaml(s.t)), 0o600))
 	return fmt.Sprintf("helm upgrade --install team '%s' --namespace %s --wait --timeout %s", chart, s.namespace, timeout)
 }
 
@@ -184,7 +185,7 @@ func (s *site) credentials(m manifests) map[string]credential {
 
 func (s *site) admits(all map[string]credential) {
 	s.t.Helper()
-	must(s.t, s.await(s.t.Context(), func() error {
+	framework.Must(s.t, s.await(s.t.Context(), func() error {
 		for name, c := range all {
 			if c.gateway.RouterBehind() || c.call() == refused {
 				return fmt.Errorf("the router does not admit %s", name)
@@ -196,7 +197,7 @@ func (s *site) admits(all map[string]credential) {
 
 func (s *site) refuses(c credential) {
 	s.t.Helper()
-	must(s.t, s.await(s.t.Context(), func() error {
+	framework.Must(s.t, s.await(s.t.Context(), func() error {
 		if handle := c.call(); handle != refused {
 			return fmt.Errorf("%s admits a revoked token", handle)
 		}

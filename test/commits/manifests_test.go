@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -39,14 +40,14 @@ type manifests []*unstructured.Unstructured
 func parse(t *testing.T, content string) manifests {
 	t.Helper()
 	all, err := yamlfile.Parse([]byte(content))
-	must(t, err)
+	framework.Must(t, err)
 	return all
 }
 
 func read(t *testing.T, path string) string {
 	t.Helper()
 	content, err := os.ReadFile(filepath.Join(repository, path))
-	must(t, err)
+	framework.Must(t, err)
 	return string(content)
 }
 
@@ -55,7 +56,7 @@ func (m manifests) yaml(t *testing.T) string {
 	var out strings.Builder
 	for _, o := range m {
 		content, err := yaml.Marshal(o.Object)
-		must(t, err)
+		framework.Must(t, err)
 		out.WriteString("---\n" + string(content))
 	}
 	return out.String()
@@ -146,7 +147,7 @@ func field(o *unstructured.Unstructured, path string) string {
 
 func setField(t *testing.T, o *unstructured.Unstructured, path, value string) {
 	t.Helper()
-	must(t, unstructured.SetNestedField(o.Object, value, strings.Split(path, ".")...))
+	framework.Must(t, unstructured.SetNestedField(o.Object, value, strings.Split(path, ".")...))
 }
 
 // source returns a Secret or ConfigMap.

@@ -43,6 +43,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -200,7 +201,7 @@ func (p *pipeline) sync(c commit) manifests {
 		if err != nil && p.build.release != "" {
 			p.t.Skipf("%s does not accept %s: %v", p.build.release, idOf(o), err)
 		}
-		must(p.t, err)
+		framework.Must(p.t, err)
 		if c.oneByOne {
 			p.awaitReconciled(manifests{o})
 		}
@@ -210,7 +211,7 @@ func (p *pipeline) sync(c commit) manifests {
 		p.awaitReconciled(next)
 	}
 	for _, o := range pruned {
-		must(p.t, p.kube.Delete(p.t.Context(), o.DeepCopy(), client.PropagationPolicy(metav1.DeletePropagationBackground)))
+		framework.Must(p.t, p.kube.Delete(p.t.Context(), o.DeepCopy(), client.PropagationPolicy(metav1.DeletePropagationBackground)))
 	}
 	p.applied = next
 	return pruned
@@ -319,7 +320,7 @@ var uuid = regexp.MustCompile(`[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}`)
 // secrets returns each entry of the connection Secrets, without the values that are random.
 func (p *pipeline) secrets() outcome {
 	got, all := outcome{}, &corev1.SecretList{}
-	must(p.t, p.kube.List(p.t.Context(), all, client.InNamespace(p.namespace)))
+	framework.Must(p.t, p.kube.List(p.t.Context(), all, client.InNamespace(p.namespace)))
 	for _, s := range all.Items {
 		for key, value := range s.Data {
 			text := uuid.ReplaceAllString(string(value), "an ID")

@@ -24,6 +24,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 func (p *pipeline) plugin(stdin string, args ...string) (code int, output string) {
@@ -55,7 +57,7 @@ func (p *pipeline) diff(c commit) outcome {
 	}
 	// Warnings can stand before the JSON.
 	if start := strings.Index(output, "{\n"); start >= 0 {
-		must(p.t, json.NewDecoder(strings.NewReader(output[start:])).Decode(&report))
+		framework.Must(p.t, json.NewDecoder(strings.NewReader(output[start:])).Decode(&report))
 	}
 	for _, r := range report.Resources {
 		if r.Opens {

@@ -35,6 +35,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A site is one test's part of a cluster: a namespace, and a gateway for each provider config.
@@ -54,7 +55,7 @@ func (c *cluster) newSite(t *testing.T, name string) *site {
 	s := &site{cluster: c, t: t, namespace: strings.ToLower(name), gateways: map[string]*emulator.Server{}}
 	// The example allowed-namespaces.yaml asks for this label.
 	labels := map[string]string{"gateway.example.org/tier": "production"}
-	must(t, c.kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.namespace, Labels: labels}}))
+	framework.Must(t, c.kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: s.namespace, Labels: labels}}))
 	return s
 }
 
@@ -97,12 +98,12 @@ func (s *site) connect(config *unstructured.Unstructured) (sources manifests) {
 	t := s.t
 	t.Helper()
 	endpoint, err := url.Parse(field(config, "spec.endpoint"))
-	must(t, err)
+	framework.Must(t, err)
 	clientSecret := field(config, "spec.tls.clientCertSecretRef.name")
 	gw := s.gateways[config.GetName()]
 	if gw == nil {
 		gw, err = emulator.New(s.optionsFor(config)).Serve(s.owner.Context(), emulator.Listen{TLS: endpoint.Scheme == "https", ClientCertificates: clientSecret != ""})
-		must(t, err)
+		framework.Must(t, err)
 		s.gateways[config.GetName()] = gw
 	}
 	setField(t, config, "spec.endpoint", gw.URL()+endpoint.Path)
@@ -119,7 +120,7 @@ func (s *site) connect(config *unstructured.Unstructured) (sources manifests) {
 	}
 	if clientSecret != "" {
 		cert, key, err := gw.ClientCertificate()
-		must(t, err)
+		framework.Must(t, err)
 		sources = sources.with(source(t, "Secret", clientSecret, map[string]string{"tls.crt": string(cert), "tls.key": string(key)}))
 	}
 	if field(config, "spec.credentials.oauth2.tokenURL") != "" {
@@ -174,7 +175,7 @@ func (s *site) credentialOf(o *unstructured.Unstructured) (credential, bool) {
 		return credential{}, false
 	}
 	secret := &corev1.Secret{}
-	must(s.t, client.IgnoreNotFound(s.kube.Get(s.t.Context(), client.ObjectKey{Namespace: s.namespace, Name: name}, secret)))
+	framework.Must(s.t, client.IgnoreNotFound(s.kube.Get(s.t.Context(), client.ObjectKey{Namespace: s.namespace, Name: name}, secret)))
 	return credential{s.gateways[field(o, "spec.providerConfigRef.name")], string(secret.Data[key])}, true
 }
 

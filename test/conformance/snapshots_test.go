@@ -17,11 +17,13 @@ limitations under the License.
 package conformance
 
 import (
+	"fmt"
 	"net/http"
 	"testing"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
@@ -45,17 +47,13 @@ func (g *gatewayUnderTest) settledSnapshots(t *testing.T) *xds.Snapshots {
 }
 
 // awaitPassage returns the first snapshots that let a call pass.
-func (g *gatewayUnderTest) awaitPassage(t *testing.T, c emulator.Call) *xds.Snapshots {
+func (g *gatewayUnderTest) awaitPassage(t *testing.T, c emulator.Call) (s *xds.Snapshots) {
 	t.Helper()
-	tick, deadline := time.Tick(50*time.Millisecond), time.After(time.Minute)
-	for {
-		if s := g.readSnapshots(t); s.Call(c).Status == http.StatusOK {
-			return s
+	framework.Eventually(t, framework.Wait{Timeout: time.Minute}, "a call passes", func() error {
+		if s = g.readSnapshots(t); s.Call(c).Status != http.StatusOK {
+			return fmt.Errorf("the snapshots at %s never got the API %s; are they those of this gateway?", g.xds, c.Path)
 		}
-		select {
-		case <-tick:
-		case <-deadline:
-			t.Fatalf("the snapshots at %s never got the API %s; are they those of this gateway?", g.xds, c.Path)
-		}
-	}
+		return nil
+	})
+	return s
 }

@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -51,7 +52,7 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 				clock := &steppedClock{}
 				w.reconfigure(func(o *manager.Options) { o.Clock = clock })
 				p, a := w.plan("gold", "Gold"), w.api("books")
-				w.create(p, a)
+				framework.Create(w.t, w.kube, p, a)
 				s := w.subscribed("one")
 				all := []resource.Managed{s, p, a}
 				w.ready(all...)
@@ -68,7 +69,7 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 					all = []resource.Managed{s, p}
 				}
 				for _, o := range all {
-					w.eventually(fmt.Sprintf("%T says so", o), func() error {
+					framework.Eventually(w.t, patience, fmt.Sprintf("%T says so", o), func() error {
 						if err := w.get(o); err != nil {
 							return err
 						}
@@ -81,7 +82,7 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 						t.Errorf("Ready should keep its last value: %s", conditionsOf(o))
 					}
 				}
-				w.delete(s, p, a)
+				framework.Delete(w.t, w.kube, s, p, a)
 				for _, o := range all {
 					if name != "TimeOut" && name != "Cut" {
 						// A gateway that is down is tried less and less often.
@@ -101,7 +102,7 @@ func TestNothingOfAnyKindIsGone(t *testing.T) {
 				failing.Store(false)
 				clock.step(61 * time.Second)
 				w.prodded(s, p, a)
-				w.gone(s, p, a)
+				framework.Gone(w.t, w.kube, patience, s, p, a)
 				if n := len(w.gw.Subscriptions()) + len(w.gw.Plans()); n != 0 || len(w.gw.APIs()) != 1 {
 					t.Errorf("left behind: %+v, %+v, %+v", w.gw.Subscriptions(), w.gw.Plans(), w.gw.APIs())
 				}
@@ -138,20 +139,20 @@ func TestDeletedDuringCreateOfOtherKinds(t *testing.T) {
 					}
 					w.gw.Inject(emulator.FailOnce(post, fault))
 					o := k.object(w)
-					w.create(o)
-					w.eventually("the gateway is asked", func() error {
+					framework.Create(w.t, w.kube, o)
+					framework.Eventually(w.t, patience, "the gateway is asked", func() error {
 						if w.gw.Count(post) == 0 {
 							return errNotYet
 						}
 						return nil
 					})
-					w.delete(o)
+					framework.Delete(w.t, w.kube, o)
 					if late {
 						w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "waiting for an earlier create: its response was lost")
 					}
 					w.stop()
 					close(release)
-					w.eventually("the gateway has created it", func() error {
+					framework.Eventually(w.t, patience, "the gateway has created it", func() error {
 						if k.count(w) != 1 {
 							return errNotYet
 						}
@@ -160,7 +161,7 @@ func TestDeletedDuringCreateOfOtherKinds(t *testing.T) {
 					w.start(w.ns)
 					clock.step(time.Minute)
 					w.prodded(o)
-					w.gone(o)
+					framework.Gone(w.t, w.kube, patience, o)
 					if n := k.count(w); n != 0 || w.gw.Count(post) != 1 {
 						t.Errorf("%d left behind after %d POSTs", n, w.gw.Count(post))
 					}

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The API server refuses an invalid Subscription, with a message that names the field.
@@ -118,29 +119,29 @@ func TestSubscriptionAdmission(t *testing.T) {
 func TestValueBecomesReference(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		books, other := w.api("books"), w.api("other")
-		w.create(books, other)
+		framework.Create(w.t, w.kube, books, other)
 		w.ready(books, other)
 		s := w.subscription("one", "books")
-		w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 		w.ready(s)
 		before, writes := w.only(), w.writes()
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.APIID, s.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "books"}
 		})
 		w.ready(s)
 		if w.inPlace {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr(externalName(s)) })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr(externalName(s)) })
 			w.ready(s)
 		}
 		if n := w.writes(); n != writes || w.only() != before {
 			t.Errorf("%d writes; it was %+v and is %+v", n-writes, before, w.only())
 		}
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIIDRef.Name = "other" })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIIDRef.Name = "other" })
 		if message := w.refused(s, gatewayv1alpha1.ReasonImmutableField); !strings.Contains(message, `apiIdRef now leads to the API "other", but the subscription exists on the API "books"`) {
 			t.Errorf("want both named, got: %s", message)
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.revoked(s)
@@ -148,7 +149,7 @@ func TestValueBecomesReference(t *testing.T) {
 			t.Errorf("want the status sent alone, got %+v after %d writes", at, w.writes()-writes)
 		}
 		// The API that is referred to may go: that is no change of the API.
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIIDRef.Name = "nowhere" })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIIDRef.Name = "nowhere" })
 		w.ready(s)
 		want := 1
 		if w.inPlace {

@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // Every set of management policies that the API server admits takes effect, and none blocks a
@@ -46,13 +47,13 @@ func TestUnusualManagementPolicies(t *testing.T) {
 				a, p := w.api("books"), w.plan("gold", "Gold")
 				w.createReady(a, p)
 				s := w.subscribed("one")
-				edit(w, a, func(a *gatewayv1alpha1.RestApi) {
+				framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) {
 					a.Spec.ManagementPolicies, a.Spec.ForProvider.Version = policies, "v2.0"
 				})
-				edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+				framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 					p.Spec.ManagementPolicies, p.Spec.ForProvider.BillingPlan = policies, ptr("FREE")
 				})
-				edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+				framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ManagementPolicies, s.Spec.ForProvider.Status = policies, ptr(gatewayv1alpha1.SubscriptionRevoked)
 				})
 				w.ready(a, p, s)
@@ -60,8 +61,8 @@ func TestUnusualManagementPolicies(t *testing.T) {
 					t.Errorf("at the gateway: %s, %+v, %+v", api.Version, w.gw.Plans(), w.only())
 				}
 
-				w.delete(a, p, s)
-				w.gone(a, p, s)
+				framework.Delete(w.t, w.kube, a, p, s)
+				framework.Gone(w.t, w.kube, patience, a, p, s)
 				if _, there := w.gw.API("books"); there || len(w.gw.Plans())+len(w.gw.Subscriptions()) > 0 {
 					t.Errorf("left behind: %+v, %+v, %+v", w.gw.APIs(), w.gw.Plans(), w.gw.Subscriptions())
 				}
@@ -89,7 +90,7 @@ func TestDefaultVirtualHosts(t *testing.T) {
 				a.Spec.ForProvider.Vhosts = &vhosts
 				w.createReady(a)
 				w.polled("shop", 3)
-				edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/store" })
+				framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/store" })
 				w.ready(a)
 				w.polled("shop", 3)
 				api, _ := w.gw.API("shop")
@@ -119,7 +120,7 @@ func TestAcceptedAndNotServed(t *testing.T) {
 		w.createReady(a)
 
 		// It would take a list of hosts for one host name.
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) {
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) {
 			a.Spec.ForProvider.Vhosts = &gatewayv1alpha1.VirtualHosts{Main: "a.example.org;b.example.org"}
 		})
 		w.says(a, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "spec.forProvider.vhosts.main", "name one host")
@@ -149,8 +150,8 @@ func TestAcceptedAndNotServed(t *testing.T) {
 				fresh, edited := w.api("fresh"), w.api("edited")
 				w.createReady(edited)
 				tc.change(&fresh.Spec.ForProvider)
-				w.create(fresh)
-				edit(w, edited, func(a *gatewayv1alpha1.RestApi) { tc.change(&a.Spec.ForProvider) })
+				framework.Create(w.t, w.kube, fresh)
+				framework.Edit(w.t, w.kube, edited, func(a *gatewayv1alpha1.RestApi) { tc.change(&a.Spec.ForProvider) })
 				for _, a := range []*gatewayv1alpha1.RestApi{fresh, edited} {
 					w.refused(a, gatewayv1alpha1.ReasonRefused)
 					w.says(a, xpv2.TypeReady, corev1.ConditionFalse, tc.says...)
@@ -160,7 +161,7 @@ func TestAcceptedAndNotServed(t *testing.T) {
 				}
 
 				// Taking an API off the router always gets through.
-				edit(w, edited, func(a *gatewayv1alpha1.RestApi) {
+				framework.Edit(w.t, w.kube, edited, func(a *gatewayv1alpha1.RestApi) {
 					a.Spec.ForProvider.DeploymentState = ptr(gatewayv1alpha1.DeploymentStateUndeployed)
 				})
 				w.ready(edited)

@@ -24,6 +24,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The Subscription names its API by apiId, so no watch of a reference tells it that the advice was followed.
@@ -32,15 +33,15 @@ func TestRevocationOnAnUnprotectedAPI(t *testing.T) {
 		a := w.api("api")
 		w.createReady(a)
 		s := w.subscribed("one")
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, `calls to API "api" still pass`)
 
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) {
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) {
 			a.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "subscription-validation", Version: ptr("v1")}}
 		})
-		w.eventually("the warning is gone", func() error {
+		framework.Eventually(w.t, patience, "the warning is gone", func() error {
 			if message := w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue); message != "" {
 				return errors.New(message)
 			}

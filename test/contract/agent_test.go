@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const planner = `---
@@ -74,7 +75,7 @@ func awaitsUpgrade(t *testing.T, manifests string, since emulator.Version, path 
 		t.Helper()
 		w.sync(all...)
 		for _, o := range all {
-			w.eventually(o.GetName()+" says that the gateway lacks the kind", func() error {
+			framework.Eventually(w.t, patience, o.GetName()+" says that the gateway lacks the kind", func() error {
 				mg := w.typed(o)
 				if err := w.get(mg); err != nil {
 					return err
@@ -88,8 +89,8 @@ func awaitsUpgrade(t *testing.T, manifests string, since emulator.Version, path 
 	}
 	unsupported()
 	for _, o := range all {
-		w.delete(w.typed(o))
-		w.gone(w.typed(o))
+		framework.Delete(w.t, w.kube, w.typed(o))
+		framework.Gone(w.t, w.kube, patience, w.typed(o))
 	}
 	unsupported()
 	config := w.itsConfig()
@@ -108,8 +109,8 @@ func awaitsUpgrade(t *testing.T, manifests string, since emulator.Version, path 
 		if a := w.gw.Call(call); a.Status != http.StatusOK {
 			t.Errorf("a call as Secret %s describes it gets %+v", s.Name, a)
 		}
-		w.delete(w.typed(key))
-		w.gone(w.typed(key))
+		framework.Delete(w.t, w.kube, w.typed(key))
+		framework.Gone(w.t, w.kube, patience, w.typed(key))
 		if a := w.gw.Call(call); a.Status != http.StatusUnauthorized {
 			t.Errorf("a call with a deleted key gets %+v", a)
 		}

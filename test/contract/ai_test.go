@@ -32,6 +32,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 func artifactNamed(name string) gatewayv1alpha1.ArtifactParameters {
@@ -53,7 +54,7 @@ func (w *world) updatesAfter(change func(), want map[emulator.Kind]int) {
 	w.t.Helper()
 	w.gw.ResetJournal()
 	change()
-	w.eventually(fmt.Sprintf("the updates are %v", want), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("the updates are %v", want), func() error {
 		got := map[emulator.Kind]int{}
 		for _, kind := range aiCollections {
 			for _, r := range w.gw.Requests(emulator.Match{Method: http.MethodPut, Kind: kind}) {
@@ -97,24 +98,24 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 				Auth: gatewayv1alpha1.Auth{Header: "X-API-Key"}, APIKeyRef: &gatewayv1alpha1.Reference{Name: "chat"},
 			}},
 		}}}
-		w.create(proxy, key, provider, mcp, secret)
+		framework.Create(w.t, w.kube, proxy, key, provider, mcp, secret)
 		w.refused(proxy, gatewayv1alpha1.ReasonProviderMissing)
 		w.refused(provider, gatewayv1alpha1.ReasonTemplateMissing)
-		w.create(template)
+		framework.Create(w.t, w.kube, template)
 		w.ready(template, provider, key, proxy, mcp)
 
 		chain := map[emulator.Kind]int{emulator.LLMProviders: 1, emulator.LLMProxies: 1}
 		w.updatesAfter(func() {
-			edit(w, template, func(mg *llmTemplate) {
+			framework.Edit(w.t, w.kube, template, func(mg *llmTemplate) {
 				mg.Spec.ForProvider.TotalTokens = &gatewayv1alpha1.ExtractionIdentifier{Location: "payload", Identifier: "$.all"}
 			})
 		}, chain)
 		w.updatesAfter(func() {
-			edit(w, provider, func(mg *gatewayv1alpha1.LlmProvider) { mg.Spec.ForProvider.Context = new("/moved") })
+			framework.Edit(w.t, w.kube, provider, func(mg *gatewayv1alpha1.LlmProvider) { mg.Spec.ForProvider.Context = new("/moved") })
 		}, chain)
 		for _, token := range []string{"first", "second"} {
 			w.updatesAfter(func() {
-				edit(w, key, func(mg *gatewayv1alpha1.ApiKey) {
+				framework.Edit(w.t, w.kube, key, func(mg *gatewayv1alpha1.ApiKey) {
 					metav1.SetMetaDataAnnotation(&mg.ObjectMeta, gatewayv1alpha1.AnnotationRotateToken, token)
 				})
 			}, map[emulator.Kind]int{emulator.LLMProxies: 1})
@@ -125,7 +126,7 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 			t.Errorf("the proxy has a key of %q, and is stored as %v", held.Parent, built.Stored)
 		}
 		w.updatesAfter(func() {
-			edit(w, secret, func(s *corev1.Secret) { s.Data["key"] = []byte("second-vendor-key") })
+			framework.Edit(w.t, w.kube, secret, func(s *corev1.Secret) { s.Data["key"] = []byte("second-vendor-key") })
 		}, map[emulator.Kind]int{emulator.LLMProviders: 1, emulator.MCPProxies: 1})
 		for kind, handle := range map[emulator.Kind]string{emulator.LLMProxies: "chat", emulator.MCPProxies: "tools"} {
 			if a := w.gw.CallWith(kind, handle, ""); a.Status != http.StatusOK || !strings.Contains(fmt.Sprint(a.UpstreamHeader), "second-vendor-key") {
@@ -137,7 +138,7 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 		w.ready(template, provider, key, proxy, mcp)
 		w.gw.ResetJournal()
 		w.reconfigure(nil)
-		w.eventually("the gateway is polled", func() error {
+		framework.Eventually(w.t, patience, "the gateway is polled", func() error {
 			for _, kind := range aiCollections {
 				if w.gw.Count(emulator.Match{Kind: kind, Lists: true}) < 3 {
 					return errNotYet
@@ -150,11 +151,11 @@ func TestAIGatewayLifeCycle(t *testing.T) {
 		}
 
 		w.reconfigure(func(o *manager.Options) { o.Poll = time.Hour })
-		w.delete(secret, template, provider)
+		framework.Delete(w.t, w.kube, secret, template, provider)
 		w.says(template, xpv2.TypeSynced, corev1.ConditionFalse, `in use by LLM providers at the gateway: "vendor"`)
 		w.says(provider, xpv2.TypeSynced, corev1.ConditionFalse, `in use by LLM proxies at the gateway: "chat"`)
-		w.delete(mcp, proxy, key)
-		w.gone(mcp, proxy, key, provider, template)
+		framework.Delete(w.t, w.kube, mcp, proxy, key)
+		framework.Gone(w.t, w.kube, patience, mcp, proxy, key, provider, template)
 		if left := len(w.gw.Secrets()) + len(w.gw.Templates()) + len(w.gw.Artifacts(emulator.MCPProxies)); left > 0 {
 			t.Errorf("%d objects are left at the gateway", left)
 		}
@@ -176,11 +177,11 @@ func TestSecretPrecedesRefusedEdit(t *testing.T) {
 		}
 		users := []*gatewayv1alpha1.Mcp{mcp("own"), mcp("managed")}
 		users[1].Spec.ForProvider.Upstream.Auth = &gatewayv1alpha1.Auth{Header: "Authorization", ValueManagedSecretRef: &gatewayv1alpha1.Reference{Name: "shared"}}
-		w.create(secret, shared, users[0], users[1])
+		framework.Create(w.t, w.kube, secret, shared, users[0], users[1])
 		w.ready(shared, users[0], users[1])
 		editAll := func(policies ...gatewayv1alpha1.Policy) {
 			for _, user := range users {
-				edit(w, user, func(mg *gatewayv1alpha1.Mcp) {
+				framework.Edit(w.t, w.kube, user, func(mg *gatewayv1alpha1.Mcp) {
 					mg.Spec.ForProvider.Upstream.URL, mg.Spec.ForProvider.Policies = new("https://vendor-b.example.org"), policies
 				})
 			}
@@ -188,7 +189,7 @@ func TestSecretPrecedesRefusedEdit(t *testing.T) {
 		wantCalls := func(url, key string) {
 			t.Helper()
 			for _, user := range users {
-				w.eventually(user.Name+" sends "+key+" to "+url, func() error {
+				framework.Eventually(w.t, patience, user.Name+" sends "+key+" to "+url, func() error {
 					if a := w.gw.CallWith(emulator.MCPProxies, user.Name, ""); !strings.HasPrefix(a.UpstreamURL, url) || a.UpstreamHeader.Get("Authorization") != key {
 						return fmt.Errorf("got %+v", a)
 					}
@@ -197,7 +198,7 @@ func TestSecretPrecedesRefusedEdit(t *testing.T) {
 			}
 		}
 
-		edit(w, secret, func(s *corev1.Secret) { s.Data["key"] = []byte("key-of-vendor-b") })
+		framework.Edit(w.t, w.kube, secret, func(s *corev1.Secret) { s.Data["key"] = []byte("key-of-vendor-b") })
 		editAll(gatewayv1alpha1.Policy{Name: "basic-ratelimit", Version: new("v9")})
 		for _, o := range []resource.Managed{users[0], users[1], shared} {
 			w.refused(o, gatewayv1alpha1.ReasonRefused)

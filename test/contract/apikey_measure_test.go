@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // keySnapshot is the part of the output of hack/tools/xds that decides whether a key is accepted.
@@ -98,8 +99,8 @@ func TestMeasureKeyRotations(t *testing.T) {
 	}
 	w := newWorld(t, emulator.Options{})
 	w.reconfigure(func(o *manager.Options) { o.Poll = time.Minute })
-	edit(w, w.secret("gateway", nil), func(s *corev1.Secret) { s.Data["password"] = []byte(os.Getenv("GATEWAY_PASSWORD")) })
-	edit(w, w.itsConfig(), func(c *v1alpha1.ProviderConfig) {
+	framework.Edit(w.t, w.kube, w.secret("gateway", nil), func(s *corev1.Secret) { s.Data["password"] = []byte(os.Getenv("GATEWAY_PASSWORD")) })
+	framework.Edit(w.t, w.kube, w.itsConfig(), func(c *v1alpha1.ProviderConfig) {
 		c.Spec.Endpoint, c.Spec.Credentials.Basic.Username, c.Spec.Timeout = os.Getenv("GATEWAY_URL"), os.Getenv("GATEWAY_USER"), nil
 	})
 	w.setEventPoll(eventPoll)
@@ -144,7 +145,7 @@ func TestMeasureKeyRotations(t *testing.T) {
 		}
 		return nil
 	}
-	w.eventually("all calls pass", settled)
+	framework.Eventually(w.t, patience, "all calls pass", settled)
 
 	measure := func(label string, rounds int) (refused int) {
 		var snapshots, refusedTeams, refusedProxies int
@@ -164,7 +165,7 @@ func TestMeasureKeyRotations(t *testing.T) {
 				w.keyRotated(k, fmt.Sprint(label, round))
 			}
 		}
-		w.eventually("the router has only the published keys", settled)
+		framework.Eventually(w.t, patience, "the router has only the published keys", settled)
 		stop()
 		t.Logf("%s: %d rotations of each sort, %d snapshots in %s; refused: %d calls with a team's key, %d with a proxy's key",
 			label, chains*rounds, snapshots, time.Since(began).Round(time.Second), refusedTeams, refusedProxies)
@@ -174,7 +175,7 @@ func TestMeasureKeyRotations(t *testing.T) {
 		t.Error("calls were refused")
 	}
 	for _, k := range keys {
-		edit(w, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Rotation = nil })
+		framework.Edit(w.t, w.kube, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Rotation = nil })
 	}
 	if measure("without", 1) == 0 {
 		t.Error("no call was refused without spec.rotation, so the snapshots may not show a refusal")
@@ -197,7 +198,7 @@ func TestMeasureIdleKeys(t *testing.T) {
 		w.gw.AddAPI(handle)
 		for i := range each {
 			k := w.apiKey(fmt.Sprint(handle, "-key", i), gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: &handle})
-			w.create(k)
+			framework.Create(w.t, w.kube, k)
 			keys = append(keys, k)
 		}
 	}

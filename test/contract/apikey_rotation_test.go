@@ -28,6 +28,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // guardedLLMProvider returns an LLM provider that asks for a key.
@@ -58,7 +59,7 @@ func (w *world) rotatingKey(name, parentKind, parent string) *gatewayv1alpha1.Ap
 
 func (w *world) rotateKey(k *gatewayv1alpha1.ApiKey, request string) {
 	w.t.Helper()
-	edit(w, k, func(k *gatewayv1alpha1.ApiKey) {
+	framework.Edit(w.t, w.kube, k, func(k *gatewayv1alpha1.ApiKey) {
 		meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: request})
 	})
 }
@@ -66,7 +67,7 @@ func (w *world) rotateKey(k *gatewayv1alpha1.ApiKey, request string) {
 // keyRotated waits for the end of a rotation and of its overlap.
 func (w *world) keyRotated(k *gatewayv1alpha1.ApiKey, request string) {
 	w.t.Helper()
-	w.eventually("the rotation of "+k.Name+" has ended", func() error {
+	framework.Eventually(w.t, patience, "the rotation of "+k.Name+" has ended", func() error {
 		now := &gatewayv1alpha1.ApiKey{ObjectMeta: w.named(k.Name)}
 		err := w.get(now)
 		if at := now.Status.AtProvider; at.HandledRotation != request || at.Retiring != nil {
@@ -97,7 +98,7 @@ func TestOldKeyStaysForProxy(t *testing.T) {
 		}
 	})
 	setPolicies := func(policies ...gatewayv1alpha1.Policy) {
-		edit(w, stuck, func(p *gatewayv1alpha1.LlmProxy) { p.Spec.ForProvider.GlobalPolicies = policies })
+		framework.Edit(w.t, w.kube, stuck, func(p *gatewayv1alpha1.LlmProxy) { p.Spec.ForProvider.GlobalPolicies = policies })
 	}
 
 	setPolicies(gatewayv1alpha1.Policy{Name: "basic-ratelimit", Version: new("v9")})
@@ -127,7 +128,7 @@ func TestProxyFollowsLeakedKey(t *testing.T) {
 	old := w.workingValue("key", "")
 	w.answers(emulator.LLMProxies, "proxy", http.StatusOK, "")
 
-	edit(w, key, func(k *gatewayv1alpha1.ApiKey) {
+	framework.Edit(w.t, w.kube, key, func(k *gatewayv1alpha1.ApiKey) {
 		k.Annotations[gatewayv1alpha1.AnnotationLeaked] = leak.Fingerprint(old)
 	})
 	w.answers(emulator.LLMProviders, "vendor", http.StatusUnauthorized, old)

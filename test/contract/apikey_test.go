@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // apiKey returns an ApiKey with a generated value, which goes into a Secret of the same name.
@@ -54,7 +55,7 @@ var needsKey = gatewayv1alpha1.Policy{Name: "api-key-auth", Params: &runtime.Raw
 func (w *world) workingValue(secret, old string) string {
 	w.t.Helper()
 	s := &corev1.Secret{ObjectMeta: w.named(secret)}
-	w.eventually("the gateway has the value in Secret "+secret, func() error {
+	framework.Eventually(w.t, patience, "the gateway has the value in Secret "+secret, func() error {
 		err := w.get(s)
 		if _, ok := w.gw.APIKeyWithValue(string(s.Data["apiKey"])); !ok || string(s.Data["apiKey"]) == old {
 			return errors.Join(err, errNotYet)
@@ -68,7 +69,7 @@ func (w *world) workingValue(secret, old string) string {
 func (w *world) answers(kind emulator.Kind, handle string, status int, keys ...string) {
 	w.t.Helper()
 	for _, key := range keys {
-		w.eventually(fmt.Sprintf("a call to %s gets %d", handle, status), func() error {
+		framework.Eventually(w.t, patience, fmt.Sprintf("a call to %s gets %d", handle, status), func() error {
 			if got := w.gw.CallWith(kind, handle, key).Status; got != status {
 				return fmt.Errorf("it gets %d", got)
 			}
@@ -84,11 +85,11 @@ func TestAPIKeyLifecycle(t *testing.T) {
 		parent := gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, IDRef: &gatewayv1alpha1.Reference{Name: "books"}}
 		generated, own, source := w.apiKey("generated", parent), w.apiKey("own", parent), w.secret("source", map[string]string{"apiKey": first})
 		own.Spec.ForProvider.APIKeySecretRef = &gatewayv1alpha1.APIKeySecretReference{Name: "source"}
-		w.create(generated, own, source)
+		framework.Create(w.t, w.kube, generated, own, source)
 		w.refused(generated, gatewayv1alpha1.ReasonParentMissing)
 		api := w.api("books")
 		api.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{needsKey}
-		w.create(api)
+		framework.Create(w.t, w.kube, api)
 		w.ready(generated, own)
 		value := w.workingValue("generated", "")
 		w.answers(emulator.RestAPIs, "books", http.StatusOK, value, first)
@@ -98,7 +99,7 @@ func TestAPIKeyLifecycle(t *testing.T) {
 			t.Helper()
 			lists := emulator.Match{Kind: emulator.APIKeys, Lists: true}
 			before := w.gw.Count(lists)
-			w.eventually("the keys are listed three more times", func() error {
+			framework.Eventually(w.t, patience, "the keys are listed three more times", func() error {
 				if w.gw.Count(lists) < before+3 {
 					return errNotYet
 				}
@@ -108,11 +109,11 @@ func TestAPIKeyLifecycle(t *testing.T) {
 				t.Fatalf("%d POSTs of keys, want %d", got, want)
 			}
 		}
-		edit(w, source, func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
+		framework.Edit(w.t, w.kube, source, func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
 		w.restart()
 		wantPosts(2)
-		edit(w, source, func(s *corev1.Secret) { s.Data["apiKey"] = []byte(second) })
-		edit(w, generated, func(k *gatewayv1alpha1.ApiKey) {
+		framework.Edit(w.t, w.kube, source, func(s *corev1.Secret) { s.Data["apiKey"] = []byte(second) })
+		framework.Edit(w.t, w.kube, generated, func(k *gatewayv1alpha1.ApiKey) {
 			meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "1"})
 		})
 		w.workingValue("own", first)
@@ -128,13 +129,13 @@ func TestAPIKeyLifecycle(t *testing.T) {
 		}
 		w.answers(emulator.RestAPIs, "books", http.StatusOK, value, second)
 
-		edit(w, own, func(k *gatewayv1alpha1.ApiKey) {
+		framework.Edit(w.t, w.kube, own, func(k *gatewayv1alpha1.ApiKey) {
 			k.Spec.ForProvider.ExpiresAt = &metav1.Time{Time: time.Now().Add(2 * time.Second)}
 		})
 		w.refused(own, gatewayv1alpha1.ReasonExpired)
 		w.answers(emulator.RestAPIs, "books", http.StatusUnauthorized, second)
-		w.delete(generated, own)
-		w.gone(generated, own)
+		framework.Delete(w.t, w.kube, generated, own)
+		framework.Gone(w.t, w.kube, patience, generated, own)
 		w.answers(emulator.RestAPIs, "books", http.StatusUnauthorized, value)
 		if left := w.gw.APIKeys(); len(left) > 0 {
 			t.Errorf("left at the gateway: %+v", left)
@@ -169,7 +170,7 @@ func TestAPIKeyWithoutParentKinds(t *testing.T) {
 		{APIGroups: []string{gatewayv1alpha1.Group}, Resources: []string{"restapis", "subscriptionplans", "subscriptions", "apikeys", "llmproxies", "*/status"}, Verbs: all},
 		{APIGroups: []string{"", v1alpha1.Group}, Resources: all, Verbs: all},
 	}}
-	w.create(role, &rbacv1.ClusterRoleBinding{
+	framework.Create(w.t, w.kube, role, &rbacv1.ClusterRoleBinding{
 		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
 		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
 		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: role.Name}},
@@ -184,11 +185,11 @@ func TestAPIKeyWithoutParentKinds(t *testing.T) {
 	f := &chat.Spec.ForProvider
 	f.DisplayName, f.Version, f.Template, f.AccessControl.Mode = "Chat", "v1.0", "openai", gatewayv1alpha1.AccessModeAllowAll
 	f.Upstream.URL = ptr("https://vendor.example.org")
-	w.create(byID, byRef, chat)
+	framework.Create(w.t, w.kube, byID, byRef, chat)
 	w.ready(byID)
 	w.says(byRef, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "does not find")
 
-	edit(w, role, func(r *rbacv1.ClusterRole) { r.Rules[0].Resources = all })
+	framework.Edit(w.t, w.kube, role, func(r *rbacv1.ClusterRole) { r.Rules[0].Resources = all })
 	w.ready(byRef)
 }
 

@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // burstSize is large enough for most resources to wait in the queue.
@@ -55,7 +56,7 @@ func (w *world) burst(of emulator.Kind, change, wait func()) (reads int) {
 // patient gives the gateway its default timeout, since requests wait for each other in a burst.
 func (w *world) patient(maxConcurrent *int32) {
 	w.t.Helper()
-	edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) {
+	framework.Edit(w.t, w.kube, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) {
 		c.Spec.Timeout, c.Spec.MaxConcurrentRequests = nil, maxConcurrent
 	})
 }
@@ -84,14 +85,14 @@ func TestBurstSharesReads(t *testing.T) {
 		ready := each(func(s *gatewayv1alpha1.Subscription) { w.ready(s) })
 		reads := map[string]int{
 			"create": w.burst(emulator.Subscriptions, each(func(s *gatewayv1alpha1.Subscription) {
-				w.create(w.secret(s.GetName(), map[string]string{"token": "token-of-" + s.GetName()}), s)
+				framework.Create(w.t, w.kube, w.secret(s.GetName(), map[string]string{"token": "token-of-" + s.GetName()}), s)
 			}), ready),
 			"revocation": w.burst(emulator.Subscriptions, each(func(s *gatewayv1alpha1.Subscription) {
-				edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+				framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 				})
 			}), ready),
-			"deletion": w.burst(emulator.Subscriptions, each(func(s *gatewayv1alpha1.Subscription) { w.delete(s) }), each(func(s *gatewayv1alpha1.Subscription) { w.gone(s) })),
+			"deletion": w.burst(emulator.Subscriptions, each(func(s *gatewayv1alpha1.Subscription) { framework.Delete(w.t, w.kube, s) }), each(func(s *gatewayv1alpha1.Subscription) { framework.Gone(w.t, w.kube, patience, s) })),
 		}
 		for change, n := range reads {
 			// The first reconciles do not know of the burst yet.
@@ -119,7 +120,7 @@ func TestBurstKnowsExistingSubscriptions(t *testing.T) {
 			for i := range burstSize / 2 {
 				s := w.subscription(fmt.Sprint("s-", i), "api")
 				w.gw.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "api", "applicationId": *s.Spec.ForProvider.ApplicationID, "subscriptionToken": fmt.Sprint("stranger-", i)})
-				w.create(w.secret(s.GetName(), map[string]string{"token": "token-of-" + s.GetName()}), s)
+				framework.Create(w.t, w.kube, w.secret(s.GetName(), map[string]string{"token": "token-of-" + s.GetName()}), s)
 				all = append(all, s)
 			}
 		}, func() { w.ready(all...) })
@@ -144,7 +145,7 @@ func TestBurstOfAPIs(t *testing.T) {
 		w.burst(emulator.RestAPIs, func() {
 			for i := range burstSize {
 				all = append(all, w.api(fmt.Sprint("api-", i)))
-				w.create(all[i])
+				framework.Create(w.t, w.kube, all[i])
 			}
 		}, func() { w.ready(all...) })
 		if n := w.gw.Count(emulator.Match{Kind: emulator.RestAPIs, Lists: true}); n > burstSize/2 {
@@ -171,10 +172,10 @@ func TestMaxConcurrentRequests(t *testing.T) {
 		var all []resource.Managed
 		for i := range 3 {
 			s := w.subscription(fmt.Sprint("s-", i), "api")
-			w.create(w.secret(s.GetName(), map[string]string{"token": "token-of-" + s.GetName()}), s)
+			framework.Create(w.t, w.kube, w.secret(s.GetName(), map[string]string{"token": "token-of-" + s.GetName()}), s)
 			all = append(all, s)
 		}
-		w.eventually("all creates are about to be sent, and two are", func() error {
+		framework.Eventually(w.t, patience, "all creates are about to be sent, and two are", func() error {
 			for _, o := range all {
 				if s, _ := o.(*gatewayv1alpha1.Subscription); w.get(s) != nil || s.Status.CreateAttempt == nil {
 					return fmt.Errorf("%s is not about to be created", o.GetName())
@@ -185,7 +186,7 @@ func TestMaxConcurrentRequests(t *testing.T) {
 			}
 			return nil
 		})
-		edit(w, revoked, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, revoked, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.ready(revoked)
@@ -204,8 +205,8 @@ func TestWithoutUsages(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		w.reconfigure(func(o *manager.Options) { o.NoUsages = true })
 		s, config := w.subscribed("s"), &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}
-		w.delete(config)
-		w.eventually("the deleted provider config reports its user", func() error {
+		framework.Delete(w.t, w.kube, config)
+		framework.Eventually(w.t, patience, "the deleted provider config reports its user", func() error {
 			if err := w.get(config); err != nil || config.GetUsers() != 1 || config.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
 				return fmt.Errorf("%d users: %w", config.GetUsers(), err)
 			}
@@ -215,7 +216,7 @@ func TestWithoutUsages(t *testing.T) {
 		if err := w.kube.List(t.Context(), usages, client.InNamespace(w.ns)); err != nil || len(usages.Items) > 0 {
 			t.Errorf("%d usages: %v", len(usages.Items), err)
 		}
-		w.delete(s)
-		w.gone(s, config)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s, config)
 	})
 }

@@ -27,6 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // locksOut returns an error unless the router refuses the token of a Subscription made by
@@ -45,7 +46,7 @@ func (w *world) locksOut(s *gatewayv1alpha1.Subscription) error {
 // revoked waits until locksOut holds.
 func (w *world) revoked(s *gatewayv1alpha1.Subscription) {
 	w.t.Helper()
-	w.eventually("calls of "+s.GetName()+" are refused", func() error { return w.locksOut(s) })
+	framework.Eventually(w.t, patience, "calls of "+s.GetName()+" are refused", func() error { return w.locksOut(s) })
 }
 
 // refusesAsReported returns an error if a Subscription reports that it is not active, and the
@@ -88,14 +89,14 @@ func TestRevocationPassesUnansweredWrite(t *testing.T) {
 		put, answer := emulator.Match{Method: http.MethodPut, Kind: emulator.RestAPIs}, make(chan struct{})
 		defer close(answer)
 		w.gw.Inject(emulator.Always(put, emulator.Delay(answer)))
-		edit(w, api, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "Novels" })
-		w.eventually("the update is under way", func() error {
+		framework.Edit(w.t, w.kube, api, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "Novels" })
+		framework.Eventually(w.t, patience, "the update is under way", func() error {
 			if w.gw.Count(put) == 0 {
 				return errNotYet
 			}
 			return nil
 		})
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.revoked(s)

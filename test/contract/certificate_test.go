@@ -35,12 +35,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 func (w *world) allowCertificates() {
 	w.t.Helper()
-	edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.Certificates = v1alpha1.CertificatesAllow })
+	framework.Edit(w.t, w.kube, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.Certificates = v1alpha1.CertificatesAllow })
 }
 
 func (w *world) certificate(name string, p gatewayv1alpha1.CertificateParameters) *gatewayv1alpha1.Certificate {
@@ -50,7 +51,7 @@ func (w *world) certificate(name string, p gatewayv1alpha1.CertificateParameters
 // storesOnly waits until the gateway has exactly these different bundles.
 func (w *world) storesOnly(bundles ...string) {
 	w.t.Helper()
-	w.eventually("the gateway has the bundles", func() error {
+	framework.Eventually(w.t, patience, "the gateway has the bundles", func() error {
 		stored := w.gw.Certificates()
 		for _, b := range bundles {
 			if !w.gw.Trusts(b) || len(stored) != len(bundles) {
@@ -74,7 +75,7 @@ func TestCertificateLifeCycle(t *testing.T) {
 		ref := &gatewayv1alpha1.CertificateKeyReference{Name: "source"}
 		fromSecret := w.certificate("from-secret", gatewayv1alpha1.CertificateParameters{CertificateSecretRef: ref})
 		fromConfigMap := w.certificate("from-config-map", gatewayv1alpha1.CertificateParameters{CertificateConfigMapRef: ref})
-		w.create(fromSecret, fromConfigMap)
+		framework.Create(w.t, w.kube, fromSecret, fromConfigMap)
 		w.refused(fromSecret, gatewayv1alpha1.ReasonRefused)
 		w.allowCertificates()
 		w.refused(fromSecret, gatewayv1alpha1.ReasonCertificateSourceMissing)
@@ -82,20 +83,20 @@ func TestCertificateLifeCycle(t *testing.T) {
 
 		secret := w.secret("source", map[string]string{"ca.crt": certtest.CA("a"), "tls.crt": certtest.CA("leaf"), "tls.key": certtest.Key("leaf")})
 		configMap := &corev1.ConfigMap{ObjectMeta: w.named("source"), Data: map[string]string{"ca.crt": certtest.CA("b")}}
-		w.create(secret, configMap)
+		framework.Create(w.t, w.kube, secret, configMap)
 		w.ready(fromSecret, fromConfigMap)
 		w.storesOnly(certtest.CA("a"), certtest.CA("b"))
 
-		edit(w, secret, func(s *corev1.Secret) { s.Data["ca.crt"] = []byte(certtest.CA("c")) })
+		framework.Edit(w.t, w.kube, secret, func(s *corev1.Secret) { s.Data["ca.crt"] = []byte(certtest.CA("c")) })
 		expiry := time.Now().Add(5 * time.Second).Truncate(time.Second)
 		brief := certtest.Until("brief", expiry)
-		edit(w, configMap, func(c *corev1.ConfigMap) { c.Data["ca.crt"] = brief + certtest.CA("d") })
+		framework.Edit(w.t, w.kube, configMap, func(c *corev1.ConfigMap) { c.Data["ca.crt"] = brief + certtest.CA("d") })
 		w.storesOnly(certtest.CA("c"), brief)
 		w.says(fromConfigMap, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "1 expired certificate")
 		if n := w.writes(); n != 6 {
 			t.Errorf("%d writes for two uploads and two rotations", n)
 		}
-		w.eventually("the metric has the expiry of both", func() error {
+		framework.Eventually(w.t, patience, "the metric has the expiry of both", func() error {
 			families, err := registry.Gather()
 			for _, f := range families {
 				if m := f.GetMetric(); f.GetName() == "apiplatform_certificate_expiry_timestamp_seconds" && len(m) == 2 &&
@@ -109,7 +110,7 @@ func TestCertificateLifeCycle(t *testing.T) {
 		w.reconfigure(nil)
 		lists := emulator.Match{Kind: emulator.Certificates, Lists: true}
 		before := w.gw.Count(lists)
-		w.eventually("the gateway is polled", func() error {
+		framework.Eventually(w.t, patience, "the gateway is polled", func() error {
 			if w.gw.Count(lists) < before+3 {
 				return errNotYet
 			}
@@ -118,8 +119,8 @@ func TestCertificateLifeCycle(t *testing.T) {
 		w.gw.Do(http.MethodDelete, "/certificates/"+w.gw.Certificates()[0].ID, nil)
 		w.storesOnly(certtest.CA("c"), brief)
 
-		w.delete(secret, fromSecret, fromConfigMap)
-		w.gone(fromSecret, fromConfigMap)
+		framework.Delete(w.t, w.kube, secret, fromSecret, fromConfigMap)
+		framework.Gone(w.t, w.kube, patience, fromSecret, fromConfigMap)
 		if left := w.gw.Certificates(); len(left) > 0 || w.writes() != 9 {
 			t.Errorf("%d writes, left %+v", w.writes(), left)
 		}
@@ -154,7 +155,7 @@ func TestCertificateUsages(t *testing.T) {
 	callers := w.certificate("callers", gatewayv1alpha1.CertificateParameters{
 		Usage: gatewayv1alpha1.CertificateUsageDownstream, CertificateSecretRef: &gatewayv1alpha1.CertificateKeyReference{Name: "source"},
 	})
-	w.create(secret, identity, callers)
+	framework.Create(w.t, w.kube, secret, identity, callers)
 	w.ready(identity, callers)
 	withoutUsage := callers.DeepCopy()
 	withoutUsage.Spec.ForProvider.Usage = ""
@@ -163,18 +164,18 @@ func TestCertificateUsages(t *testing.T) {
 	}
 
 	w.gw.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.EchoRequest(http.StatusInternalServerError)))
-	edit(w, secret, func(s *corev1.Secret) {
+	framework.Edit(w.t, w.kube, secret, func(s *corev1.Secret) {
 		s.Data = map[string][]byte{"ca.crt": []byte(certtest.CA("b")), "tls.crt": []byte(certtest.CA("two")), "tls.key": []byte(certtest.Key("two"))}
 	})
-	w.eventually("the router has only the renewed certificates", func() error {
+	framework.Eventually(w.t, patience, "the router has only the renewed certificates", func() error {
 		if w.gw.Presents(identity.Status.AtProvider.Name) != certtest.CA("two") || !w.gw.TrustsClients(certtest.CA("b")) || w.gw.TrustsClients(text) {
 			return errNotYet
 		}
 		return nil
 	})
 	h.look("after a renewal", map[string][]string{"source": {"key"}})
-	w.delete(identity, callers)
-	w.gone(identity, callers)
+	framework.Delete(w.t, w.kube, identity, callers)
+	framework.Gone(w.t, w.kube, patience, identity, callers)
 }
 
 // contract: M2
@@ -190,10 +191,10 @@ func TestAPIReportsExpiredCAWithoutPoll(t *testing.T) {
 	ca := w.certificate("callers", gatewayv1alpha1.CertificateParameters{Usage: gatewayv1alpha1.CertificateUsageDownstream, Certificate: &brief})
 	w.createReady(ca)
 	// A paused Certificate reports nothing at its expiry, so only the API's own timer is left.
-	edit(w, ca, func(c *gatewayv1alpha1.Certificate) {
+	framework.Edit(w.t, w.kube, ca, func(c *gatewayv1alpha1.Certificate) {
 		meta.AddAnnotations(c, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 	})
-	edit(w, api, func(a *gatewayv1alpha1.RestApi) {
+	framework.Edit(w.t, w.kube, api, func(a *gatewayv1alpha1.RestApi) {
 		a.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "mtls-auth", Params: &runtime.RawExtension{Raw: []byte(`{"accept":[{"ca":"callers"}]}`)}}}
 	})
 	w.says(api, xpv2.TypeReady, corev1.ConditionFalse, `Certificate "callers" has expired`)

@@ -31,6 +31,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // No resource adopts or imports a subscription that an observe-only resource owns, until that
@@ -58,16 +59,16 @@ func TestObserverHolds(t *testing.T) {
 		if w.only() != there {
 			t.Errorf("it was %+v and is %+v", there, w.only())
 		}
-		w.delete(adopter, observer)
-		w.gone(adopter, observer)
-		w.eventually("the freed subscription is owned", func() error {
+		framework.Delete(w.t, w.kube, adopter, observer)
+		framework.Gone(w.t, w.kube, patience, adopter, observer)
+		framework.Eventually(w.t, patience, "the freed subscription is owned", func() error {
 			if err := w.get(importer); err != nil || !importer.Status.Deployed {
 				return errNotYet
 			}
 			return nil
 		})
-		w.delete(importer)
-		w.gone(importer)
+		framework.Delete(w.t, w.kube, importer)
+		framework.Gone(w.t, w.kube, patience, importer)
 		if n := len(w.gw.Subscriptions()); n != 0 {
 			t.Errorf("%d left behind by its owner", n)
 		}
@@ -85,7 +86,7 @@ func TestAmbiguousAttempt(t *testing.T) {
 		release := make(chan struct{})
 		w.gw.Inject(emulator.FailOnce(post, emulator.Cut().Before().Held(release)))
 		s := w.asked("one")
-		w.eventually("the gateway is asked", func() error {
+		framework.Eventually(w.t, patience, "the gateway is asked", func() error {
 			if w.gw.Count(post) == 0 {
 				return errNotYet
 			}
@@ -111,15 +112,15 @@ func TestAmbiguousAttempt(t *testing.T) {
 		if n := w.gw.Count(post); n != posts || posts != 1 {
 			t.Errorf("%d POSTs", n)
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "second") })
-		w.eventually("the named subscription is owned", func() error {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "second") })
+		framework.Eventually(w.t, patience, "the named subscription is owned", func() error {
 			if err := w.get(s); err != nil || !s.Status.Deployed || s.Status.AtProvider.ID != "second" {
 				return errNotYet
 			}
 			return nil
 		})
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if w.only() != all[0] {
 			t.Errorf("want the other one as it was, got %+v", w.only())
 		}
@@ -137,7 +138,7 @@ func TestAmbiguousAttemptDeleted(t *testing.T) {
 		release := make(chan struct{})
 		w.gw.Inject(emulator.FailOnce(post, emulator.Cut().Before().Held(release)))
 		s := w.asked("one")
-		w.eventually("the gateway is asked", func() error {
+		framework.Eventually(w.t, patience, "the gateway is asked", func() error {
 			if w.gw.Count(post) == 0 {
 				return errNotYet
 			}
@@ -149,8 +150,8 @@ func TestAmbiguousAttemptDeleted(t *testing.T) {
 		before := w.gw.Subscriptions()
 		close(release)
 		w.refused(s, gatewayv1alpha1.ReasonAmbiguousAttempt)
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		w.tells(s, "LeftBehind")
 		if n := w.told(s, "LeftBehind"); n != 1 {
 			t.Errorf("recorded %d times", n)
@@ -174,7 +175,7 @@ func TestImportWaitsAndTells(t *testing.T) {
 			meta.SetExternalName(s, "there")
 			s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate}
 		})
-		w.eventually("it waits for its API", func() error {
+		framework.Eventually(w.t, patience, "it waits for its API", func() error {
 			if err := w.get(s); err != nil || s.GetCondition(gatewayv1alpha1.TypeApplied).Reason != gatewayv1alpha1.ReasonAPIMissing {
 				return errNotYet
 			}
@@ -207,18 +208,18 @@ func (w *world) leftAlone(clock *steppedClock, o resource.Managed, told string, 
 	w.t.Helper()
 	for range 6 {
 		before := w.told(o, told)
-		w.eventually("it is tried again", func() error {
+		framework.Eventually(w.t, patience, "it is tried again", func() error {
 			// Also while it is being refused, from when on it is left alone.
 			clock.step(601 * time.Second)
 			if w.told(o, told) == before {
 				// The work queue is on the real clock. A label enqueues the object, and does not reset its back-off.
-				edit(w, o, func(o resource.Managed) { o.SetLabels(map[string]string{"try": o.GetResourceVersion()}) })
+				framework.Edit(w.t, w.kube, o, func(o resource.Managed) { o.SetLabels(map[string]string{"try": o.GetResourceVersion()}) })
 				return errNotYet
 			}
 			return nil
 		})
 	}
-	w.eventually("it is left alone", func() error {
+	framework.Eventually(w.t, patience, "it is left alone", func() error {
 		before := w.told(o, told)
 		w.polled(externalName(other), 8)
 		if n := w.told(o, told) - before; n != 0 {
@@ -236,10 +237,10 @@ func TestConflictIsCured(t *testing.T) {
 	t.Parallel()
 	for name, cure := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
 		"OtherID": func(w *world, s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("other") })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("other") })
 		},
 		"NoID": func(w *world, s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = nil })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = nil })
 		},
 		"Free": func(w *world, _ *gatewayv1alpha1.Subscription) {
 			w.gw.DeleteSubscription("taken")
@@ -260,7 +261,7 @@ func TestConflictIsCured(t *testing.T) {
 				w.refused(s, gatewayv1alpha1.ReasonConflict)
 				polls, alone := looks(w.gw, externalName(known)), emulator.Match{Method: http.MethodGet, ID: "taken"}
 				polled, looked := w.gw.Count(polls), w.gw.Count(alone)
-				w.eventually("the conflicting subscription is read six times", func() error {
+				framework.Eventually(w.t, patience, "the conflicting subscription is read six times", func() error {
 					if w.gw.Count(alone)-looked < 6 {
 						return errNotYet
 					}

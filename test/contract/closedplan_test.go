@@ -24,6 +24,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The Subscription has no reference, so only the watch of offers tells it that its plan has closed or opened.
@@ -33,7 +34,7 @@ func TestWarningOfAClosedPlan(t *testing.T) {
 		w.createReady(api, plan)
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanName = ptr("Gold") })
 		offer := func(name gatewayv1alpha1.PlanName) {
-			edit(w, api, func(a *gatewayv1alpha1.RestApi) {
+			framework.Edit(w.t, w.kube, api, func(a *gatewayv1alpha1.RestApi) {
 				a.Spec.ForProvider.SubscriptionPlans = []gatewayv1alpha1.PlanName{name}
 			})
 		}
@@ -41,14 +42,14 @@ func TestWarningOfAClosedPlan(t *testing.T) {
 		offer("Silver")
 		w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, `the API "api" does not offer the plan "Gold"`)
 		offer("Gold")
-		w.eventually("the warning is gone", func() error {
+		framework.Eventually(w.t, patience, "the warning is gone", func() error {
 			if message := w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue); message != "" {
 				return errors.New(message)
 			}
 			return nil
 		})
 
-		edit(w, plan, func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, plan, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionPlanInactive)
 		})
 		w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, `the plan "Gold" is INACTIVE`)

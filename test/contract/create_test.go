@@ -28,6 +28,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A failed create causes no second subscription, and needs no action from the user. The scenario
@@ -71,7 +72,7 @@ func TestRestartDuringCreate(t *testing.T) {
 	for name, change := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
 		"Unchanged": func(*world, *gatewayv1alpha1.Subscription) {},
 		"Token": func(w *world, _ *gatewayv1alpha1.Subscription) {
-			edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("edited")} })
+			framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("edited")} })
 		},
 	} {
 		t.Run(name, func(t *testing.T) {
@@ -80,8 +81,8 @@ func TestRestartDuringCreate(t *testing.T) {
 				held := make(chan struct{})
 				w.gw.Inject(emulator.FailOnce(emulator.Match{Method: "POST", Kind: emulator.Subscriptions}, emulator.Cut().After().Held(held)))
 				s := w.subscription("one", "api")
-				w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
-				w.eventually("the gateway has it", func() error {
+				framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
+				framework.Eventually(w.t, patience, "the gateway has it", func() error {
 					if n := len(w.gw.Subscriptions()); n != 1 {
 						return fmt.Errorf("there are %d", n)
 					}
@@ -126,9 +127,9 @@ func TestTwoForOneID(t *testing.T) {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "shared"
 		}
 		a, b := w.subscription("a", "api", same), w.subscription("b", "api", same)
-		w.create(w.secret("shared", map[string]string{"token": "shared"}), a, b)
+		framework.Create(w.t, w.kube, w.secret("shared", map[string]string{"token": "shared"}), a, b)
 		winner, loser := a, b
-		w.eventually("one of the two is ready", func() error {
+		framework.Eventually(w.t, patience, "one of the two is ready", func() error {
 			for _, s := range []*gatewayv1alpha1.Subscription{a, b} {
 				if err := w.get(s); err != nil {
 					return err
@@ -146,8 +147,8 @@ func TestTwoForOneID(t *testing.T) {
 		w.restart()
 		w.ready(winner)
 		w.refused(loser, gatewayv1alpha1.ReasonConflict)
-		w.delete(loser)
-		w.gone(loser)
+		framework.Delete(w.t, w.kube, loser)
+		framework.Gone(w.t, w.kube, patience, loser)
 		if at := w.only(); at.ID != "ref" {
 			t.Errorf("want ref, got %q", at.ID)
 		}
@@ -169,7 +170,7 @@ func TestMany(t *testing.T) {
 					s.Spec.ForProvider.ApplicationID = ptr("one application")
 				}
 			})
-			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 			all = append(all, s)
 		}
 		for _, s := range all {
@@ -191,16 +192,16 @@ func TestMany(t *testing.T) {
 func TestRefusedWithReferencesIsHeld(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		plan, api := w.plan("gold", "Gold"), w.api("api", "Bronze")
-		w.create(plan, api, w.secret("one", map[string]string{"token": "token-of-one"}))
+		framework.Create(w.t, w.kube, plan, api, w.secret("one", map[string]string{"token": "token-of-one"}))
 		s := w.subscription("one", "", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.APIID = nil
 			s.Spec.ForProvider.APIIDRef = &gatewayv1alpha1.Reference{Name: "api"}
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 		})
-		w.create(s)
+		framework.Create(w.t, w.kube, s)
 		w.refused(s, gatewayv1alpha1.ReasonPlanMissing)
 		post := emulator.Match{Method: "POST", Kind: emulator.Subscriptions}
-		w.eventually("it was tried three times", func() error {
+		framework.Eventually(w.t, patience, "it was tried three times", func() error {
 			if n := w.gw.Count(post); n < 3 {
 				return fmt.Errorf("%d times", n)
 			}
@@ -212,7 +213,7 @@ func TestRefusedWithReferencesIsHeld(t *testing.T) {
 		if n := w.gw.Count(post) - before; n > 1 {
 			t.Errorf("want it left alone for longer and longer, got %d more requests", n)
 		}
-		edit(w, api, func(a *gatewayv1alpha1.RestApi) {
+		framework.Edit(w.t, w.kube, api, func(a *gatewayv1alpha1.RestApi) {
 			a.Spec.ForProvider.SubscriptionPlans = []gatewayv1alpha1.PlanName{"Bronze", "Gold"}
 		})
 		w.ready(s)
@@ -229,20 +230,20 @@ func TestWaitsAPollAtMost(t *testing.T) {
 		// A plan object that is not at the gateway, since the name is somebody else's.
 		w.gw.AddPlan("Gold")
 		p := w.plan("gold", "Gold")
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.refused(p, gatewayv1alpha1.ReasonConflict)
 		s := w.asked("one", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 		})
 		w.refused(s, gatewayv1alpha1.ReasonPlanPending)
 		// What only a change can cure would be tried five times within a minute.
-		w.eventually("it is tried eight times", func() error {
+		framework.Eventually(w.t, patience, "it is tried eight times", func() error {
 			if n := w.told(s, "Waiting"); n < 8 {
 				return fmt.Errorf("%d times", n)
 			}
 			return nil
 		})
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
 		})
 		w.ready(s)
@@ -258,7 +259,7 @@ func TestWaitsAPollAtMostForARestApi(t *testing.T) {
 			s.Spec.ForProvider.APIID, s.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "books"}
 		})
 		w.refused(s, gatewayv1alpha1.ReasonAPIMissing)
-		w.eventually("it is tried eight times", func() error {
+		framework.Eventually(w.t, patience, "it is tried eight times", func() error {
 			if n := w.told(s, "Waiting"); n < 8 {
 				return fmt.Errorf("%d times", n)
 			}
@@ -351,7 +352,7 @@ func TestMissingAtGateway(t *testing.T) {
 					plan = tc.plan(w)
 					s.Spec.ForProvider.SubscriptionPlanID = &plan
 				}
-				w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+				framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 				if message := w.refused(s, tc.reason); !strings.Contains(message, tc.words) {
 					t.Errorf("want the gateway's words %q, got: %s", tc.words, message)
 				}
@@ -375,19 +376,19 @@ func TestRefusedIsHeld(t *testing.T) {
 		post := emulator.Match{Method: "POST", Kind: emulator.Subscriptions}
 		w.gw.Inject(emulator.While(refusing.Load, post, emulator.Status(400, "the gateway does not like it").Before()))
 		s := w.subscription("one", "api")
-		w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 		message := w.refused(s, gatewayv1alpha1.ReasonRefused)
 		if !strings.Contains(message, "the gateway does not like it") {
 			t.Errorf("want the gateway's words, got: %s", message)
 		}
-		w.eventually("it was tried twice", func() error {
+		framework.Eventually(w.t, patience, "it was tried twice", func() error {
 			if n := w.gw.Count(post); n < 2 {
 				return fmt.Errorf("%d times", n)
 			}
 			return nil
 		})
 		refusing.Store(false)
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{"crossplane.io/reconcile-requested-at": "now"})
 		})
 		w.ready(s)

@@ -27,6 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // While its database is down, the gateway answers its own 404 for an API. The provider does not
@@ -38,17 +39,17 @@ func TestDatabaseDown(t *testing.T) {
 		edited, deleted, observed := w.api("edited"), w.api("deleted"), w.api("observed")
 		w.gw.AddAPI("observed")
 		observed.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
-		w.create(observed)
+		framework.Create(w.t, w.kube, observed)
 		w.createReady(edited, deleted)
 		w.says(observed, xpv2.TypeReady, corev1.ConditionTrue)
 		writes := w.writes()
 
 		w.gw.SetDatabaseDown(true)
-		edit(w, edited, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v2.0" })
-		edit(w, observed, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v2.0" })
-		w.delete(deleted)
+		framework.Edit(w.t, w.kube, edited, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v2.0" })
+		framework.Edit(w.t, w.kube, observed, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v2.0" })
+		framework.Delete(w.t, w.kube, deleted)
 		for _, a := range []*gatewayv1alpha1.RestApi{edited, deleted, observed} {
-			w.eventually(a.GetName()+" says that the gateway fails", func() error {
+			framework.Eventually(w.t, patience, a.GetName()+" says that the gateway fails", func() error {
 				if err := w.get(a); err != nil {
 					return err
 				}
@@ -66,7 +67,7 @@ func TestDatabaseDown(t *testing.T) {
 		}
 
 		w.gw.SetDatabaseDown(false)
-		w.gone(deleted)
+		framework.Gone(w.t, w.kube, patience, deleted)
 		w.ready(edited)
 		if _, there := w.gw.API("deleted"); there {
 			t.Error("the deleted API is still at the gateway")
@@ -86,8 +87,8 @@ func TestFalse404ForAnAPI(t *testing.T) {
 				w.createReady(a)
 				one := emulator.Match{Method: method, Where: func(r emulator.Request) bool { return r.ID == "books" }}
 				w.gw.Inject(emulator.FailNext(2, one, emulator.Status(http.StatusNotFound, "RestAPI with handle 'books' not found")))
-				w.delete(a)
-				w.gone(a)
+				framework.Delete(w.t, w.kube, a)
+				framework.Gone(w.t, w.kube, patience, a)
 				if all := w.gw.APIs(); len(all) != 0 {
 					t.Errorf("left behind: %+v", all)
 				}
@@ -108,10 +109,10 @@ func TestDeletedAPIAtAnotherGateway(t *testing.T) {
 		w.gw.DeleteAPI("books")
 		w.gw.SetGatewayID("another")
 		// Only the API is left to notice that the gateway's ID has changed.
-		edit(w, w.plan("gold", "Gold"), func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, w.plan("gold", "Gold"), func(p *gatewayv1alpha1.SubscriptionPlan) {
 			meta.AddAnnotations(p, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 		})
-		w.delete(a)
+		framework.Delete(w.t, w.kube, a)
 		w.start(w.ns)
 		w.refusedWhileDeleted(a, gatewayv1alpha1.ReasonGatewayChanged)
 	})
@@ -126,7 +127,7 @@ func TestMissingAPIsShareAList(t *testing.T) {
 		for i := range missing {
 			missing[i] = w.api(fmt.Sprint("missing-", i))
 			missing[i].Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
-			w.create(missing[i])
+			framework.Create(w.t, w.kube, missing[i])
 		}
 		p := w.plan("clock", "Clock")
 		w.createReady(p)

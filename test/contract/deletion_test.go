@@ -31,6 +31,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 var errNotYet = errors.New("not yet")
@@ -83,16 +84,16 @@ func TestDeletedDuringCreate(t *testing.T) {
 				release := make(chan struct{})
 				w.gw.Inject(emulator.FailOnce(post, tc.fault(release)))
 				s := w.asked("one")
-				w.eventually("the gateway is asked", func() error {
+				framework.Eventually(w.t, patience, "the gateway is asked", func() error {
 					if w.gw.Count(post) == 0 {
 						return errNotYet
 					}
 					return nil
 				})
-				w.delete(s)
+				framework.Delete(w.t, w.kube, s)
 				if tc.late {
 					// What is not there at the time-out may come yet.
-					w.eventually("the create timed out and the deletion was reconciled", func() error {
+					framework.Eventually(w.t, patience, "the create timed out and the deletion was reconciled", func() error {
 						if err := w.get(s); err != nil {
 							return err
 						}
@@ -108,7 +109,7 @@ func TestDeletedDuringCreate(t *testing.T) {
 				}
 				close(release)
 				if tc.created {
-					w.eventually("the gateway has created it", func() error {
+					framework.Eventually(w.t, patience, "the gateway has created it", func() error {
 						if len(w.gw.Subscriptions()) < 2 && w.gw.Count(emulator.Match{Method: http.MethodDelete}) == 0 {
 							return errNotYet
 						}
@@ -121,7 +122,7 @@ func TestDeletedDuringCreate(t *testing.T) {
 				// Once the create must be over it is looked at again.
 				clock.step(time.Minute)
 				w.prodded(s)
-				w.gone(s)
+				framework.Gone(w.t, w.kube, patience, s)
 				if all := w.gw.Subscriptions(); len(all) != 1 || all[0] != stranger {
 					t.Errorf("%s\nwant the stranger's alone, got %+v", tc.reason, all)
 				}
@@ -137,7 +138,7 @@ func TestDeletedDuringCreate(t *testing.T) {
 func (w *world) prodded(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
-		err := tryEdit(w, o, func(o resource.Managed) {
+		err := framework.TryEdit(w.t.Context(), w.kube, o, func(o resource.Managed) {
 			meta.AddAnnotations(o, map[string]string{meta.AnnotationKeyReconcileRequestedAt: time.Now().Format(time.RFC3339Nano)})
 		})
 		if resource.IgnoreNotFound(err) != nil {
@@ -178,8 +179,8 @@ func TestSlowDelete(t *testing.T) {
 				id := externalName(s)
 				release := make(chan struct{})
 				w.gw.Inject(tc.faults(deletions(id), release))
-				w.delete(s)
-				w.eventually("the gateway is asked to delete it", func() error {
+				framework.Delete(w.t, w.kube, s)
+				framework.Eventually(w.t, patience, "the gateway is asked to delete it", func() error {
 					if w.gw.Count(deletions(id)) == 0 {
 						return errNotYet
 					}
@@ -189,7 +190,7 @@ func TestSlowDelete(t *testing.T) {
 					w.stays(s)
 					close(release)
 				}
-				w.gone(s)
+				framework.Gone(w.t, w.kube, patience, s)
 				if name == "Failing" {
 					w.tells(s, "CannotDeleteExternalResource")
 				}

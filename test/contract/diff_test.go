@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/diff"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
 )
@@ -237,7 +238,7 @@ func TestDiffAgreesWithTheProvider(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) {
+		framework.Edit(w.t, w.kube, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.Certificates, c.Spec.TemplateExpressions = v1alpha1.CertificatesAllow, v1alpha1.TemplateExpressionsDeny
 		})
 		firstCA := strconv.Quote(certtest.CA("first"))
@@ -245,7 +246,7 @@ func TestDiffAgreesWithTheProvider(t *testing.T) {
 		settle := func() {
 			t.Helper()
 			w.applyAll(manifests)
-			w.eventually("diff finds no difference", func() error {
+			framework.Eventually(w.t, patience, "diff finds no difference", func() error {
 				if left := w.predict(cluster, manifests); len(left) > 0 {
 					return fmt.Errorf("it predicts %v", left)
 				}

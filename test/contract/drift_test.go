@@ -33,6 +33,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -52,7 +53,7 @@ func TestDrift(t *testing.T) {
 		} {
 			before := w.only()
 			w.gw.EditSubscription(id, change)
-			w.eventually(what+" is corrected", func() error {
+			framework.Eventually(w.t, patience, what+" is corrected", func() error {
 				at := w.only()
 				if at.Status != before.Status || at.SubscriptionPlanID != before.SubscriptionPlanID {
 					return fmt.Errorf("it is %+v", at)
@@ -65,7 +66,7 @@ func TestDrift(t *testing.T) {
 		// The token cannot be read, so somebody else's write may have changed it.
 		w.polled(id, 2)
 		w.gw.SetSubscriptionToken(id, "stolen")
-		w.eventually("our token is applied again", func() error {
+		framework.Eventually(w.t, patience, "our token is applied again", func() error {
 			if !w.gw.LetThrough("api", "token-of-one") || w.gw.LetThrough("api", "stolen") {
 				return fmt.Errorf("it is not")
 			}
@@ -75,7 +76,7 @@ func TestDrift(t *testing.T) {
 		w.polled(id, 3)
 		puts := w.gw.Count(emulator.Match{Method: "PUT"})
 		w.gw.SetSubscriptionToken(id, "stolen again")
-		w.eventually("it is contested", func() error {
+		framework.Eventually(w.t, patience, "it is contested", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -101,13 +102,13 @@ func TestVanished(t *testing.T) {
 		id := externalName(s)
 		back := func(what string) {
 			t.Helper()
-			w.eventually("it is back after "+what, func() error {
+			framework.Eventually(w.t, patience, "it is back after "+what, func() error {
 				if !w.gw.LetThrough("api", "token-of-one") {
 					return fmt.Errorf("the token is not let through")
 				}
 				return nil
 			})
-			w.eventually("the new ID is recorded", func() error {
+			framework.Eventually(w.t, patience, "the new ID is recorded", func() error {
 				if err := w.get(s); err != nil || externalName(s) != w.only().ID {
 					return fmt.Errorf("external-name is %q: %w", externalName(s), err)
 				}
@@ -138,23 +139,23 @@ func TestStatusFirst(t *testing.T) {
 		spoil  func(w *world, s *gatewayv1alpha1.Subscription)
 		reason xpv2.ConditionReason
 	}{
-		"TokenSecretMissing": {func(w *world, _ *gatewayv1alpha1.Subscription) { w.delete(w.secret("one", nil)) }, gatewayv1alpha1.ReasonTokenSecretMissing},
+		"TokenSecretMissing": {func(w *world, _ *gatewayv1alpha1.Subscription) { framework.Delete(w.t, w.kube, w.secret("one", nil)) }, gatewayv1alpha1.ReasonTokenSecretMissing},
 		"TokenTaken": {func(w *world, _ *gatewayv1alpha1.Subscription) {
 			w.gw.AddSubscription(emulator.Subscription{APIHandle: "api", ApplicationID: "x"}, "taken")
-			edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("taken")} })
+			framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("taken")} })
 		}, gatewayv1alpha1.ReasonConflict},
 		"PlanInactive": {func(w *world, s *gatewayv1alpha1.Subscription) {
 			p, _ := w.gw.AddPlan("Off")
 			w.gw.SetPlanStatus(p.ID, "INACTIVE")
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = &p.ID })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = &p.ID })
 		}, gatewayv1alpha1.ReasonPlanMissing},
 		"PlanObjectMissing": {func(w *world, s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "nowhere"}
 			})
 		}, gatewayv1alpha1.ReasonPlanMissing},
 		"IllegalEdit": {func(w *world, s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = nil })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = nil })
 		}, gatewayv1alpha1.ReasonImmutableField},
 	}
 	for name, tc := range nightly.AllOr(cases, "TokenSecretMissing", "IllegalEdit") {
@@ -163,7 +164,7 @@ func TestStatusFirst(t *testing.T) {
 				s := w.subscribed("one")
 				tc.spoil(w, s)
 				w.refused(s, tc.reason)
-				edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+				framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 				})
 				w.revoked(s)
@@ -171,8 +172,8 @@ func TestStatusFirst(t *testing.T) {
 				// Also while the rest is held back, nobody can give access again.
 				w.gw.SetSubscriptionStatus(externalName(s), "ACTIVE")
 				w.revoked(s)
-				w.delete(s)
-				w.gone(s)
+				framework.Delete(w.t, w.kube, s)
+				framework.Gone(w.t, w.kube, patience, s)
 				if _, ok := w.gw.Subscription(externalName(s)); ok {
 					t.Error("it is still at the gateway")
 				}
@@ -188,7 +189,7 @@ func TestStatusFirst(t *testing.T) {
 func TestLegacyGateway(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		gold := w.plan("gold", "Gold")
-		w.create(gold)
+		framework.Create(w.t, w.kube, gold)
 		w.ready(gold)
 		s := w.subscribed("one")
 		put := emulator.Match{Method: "PUT", Kind: emulator.Subscriptions}
@@ -198,20 +199,20 @@ func TestLegacyGateway(t *testing.T) {
 		}{
 			"plan": {
 				func() {
-					edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+					framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 						s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 					})
 				},
 				func() {
-					edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef = nil })
+					framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef = nil })
 				},
 			},
 			"token": {
 				func() {
-					edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+					framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
 				},
 				func() {
-					edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("token-of-one")} })
+					framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("token-of-one")} })
 				},
 			},
 		} {
@@ -228,7 +229,7 @@ func TestLegacyGateway(t *testing.T) {
 			change.back()
 			w.ready(s)
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.ready(s)
@@ -247,7 +248,7 @@ func TestGeneratedToken(t *testing.T) {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef = nil
 			s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "connection"}
 		})
-		w.create(s)
+		framework.Create(w.t, w.kube, s)
 		w.ready(s)
 		connection := w.secret("connection", nil)
 		token := func() string {
@@ -273,10 +274,10 @@ func TestGeneratedToken(t *testing.T) {
 			t.Errorf("a restart changed the token or wrote %d times", w.writes()-writes)
 		}
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "1"})
 		})
-		w.eventually("the token is rotated", func() error {
+		framework.Eventually(w.t, patience, "the token is rotated", func() error {
 			if is := token(); is == first || !w.gw.LetThrough("api", is) || w.gw.LetThrough("api", first) {
 				return fmt.Errorf("it is not")
 			}
@@ -287,8 +288,8 @@ func TestGeneratedToken(t *testing.T) {
 		if token() != second {
 			t.Error("one request for a rotation rotated twice")
 		}
-		edit(w, connection, func(c *corev1.Secret) { delete(c.Data, "token") })
-		w.eventually("a deleted token is replaced", func() error {
+		framework.Edit(w.t, w.kube, connection, func(c *corev1.Secret) { delete(c.Data, "token") })
+		framework.Eventually(w.t, patience, "a deleted token is replaced", func() error {
 			if is := token(); is == "" || is == second || !w.gw.LetThrough("api", is) {
 				return fmt.Errorf("it is not")
 			}
@@ -298,8 +299,8 @@ func TestGeneratedToken(t *testing.T) {
 
 		// One that cannot be written keeps its token in force.
 		third := token()
-		edit(w, connection, func(c *corev1.Secret) { c.Immutable = ptr(true) })
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, connection, func(c *corev1.Secret) { c.Immutable = ptr(true) })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "2"})
 		})
 		w.refused(s, gatewayv1alpha1.ReasonRefused)
@@ -313,8 +314,8 @@ func TestGeneratedToken(t *testing.T) {
 		if is := token(); is == third || !w.gw.LetThrough("api", is) {
 			t.Error("the token was not rotated once it could be handed out")
 		}
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 	})
 }
 
@@ -339,22 +340,22 @@ func TestConnectionSecret(t *testing.T) {
 				return nil
 			}
 		}
-		w.eventually("it is there", holds("token-of-one"))
+		framework.Eventually(w.t, patience, "it is there", holds("token-of-one"))
 		writes := w.writes()
-		w.delete(connection)
+		framework.Delete(w.t, w.kube, connection)
 		connection = w.secret("connection", nil)
-		w.eventually("it is published again", holds("token-of-one"))
+		framework.Eventually(w.t, patience, "it is published again", holds("token-of-one"))
 		if n := w.writes(); n != writes {
 			t.Errorf("want no write at the gateway, got %d", n-writes)
 		}
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
-		w.eventually("the rotated token is published", holds("rotated"))
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+		framework.Eventually(w.t, patience, "the rotated token is published", holds("rotated"))
 
-		w.create(w.secret("foreign", map[string]string{"mine": "mine"}), w.secret("two", map[string]string{"token": "two"}))
+		framework.Create(w.t, w.kube, w.secret("foreign", map[string]string{"mine": "mine"}), w.secret("two", map[string]string{"token": "two"}))
 		two := w.subscription("two", "api", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "foreign"}
 		})
-		w.create(two)
+		framework.Create(w.t, w.kube, two)
 		if message := w.refused(two, gatewayv1alpha1.ReasonRefused); !strings.Contains(message, `"foreign"`) {
 			t.Errorf("want the Secret named, got: %s", message)
 		}
@@ -374,16 +375,16 @@ func TestReferences(t *testing.T) {
 			s.Spec.ForProvider.APIIDSelector = &gatewayv1alpha1.Selector{MatchLabels: map[string]string{"team": "a"}}
 			s.Spec.ForProvider.SubscriptionPlanIDSelector = &gatewayv1alpha1.Selector{MatchLabels: map[string]string{"team": "a"}}
 		})
-		w.create(s, w.secret("one", map[string]string{"token": "token-of-one"}))
+		framework.Create(w.t, w.kube, s, w.secret("one", map[string]string{"token": "token-of-one"}))
 		w.refused(s, gatewayv1alpha1.ReasonAPIMissing)
 		labelled := map[string]string{"team": "a"}
 		api := w.api("api-m", "M", "A", "Z")
 		api.Labels = labelled
-		w.create(api)
+		framework.Create(w.t, w.kube, api)
 		w.refused(s, gatewayv1alpha1.ReasonPlanMissing)
 		plan := w.plan("m", "M")
 		plan.Labels = labelled
-		w.create(plan)
+		framework.Create(w.t, w.kube, plan)
 		w.ready(s, api, plan)
 		if at := w.only(); at.SubscriptionPlanID != externalName(plan) || at.APIHandle != "api-m" {
 			t.Errorf("want the plan and API that match, got %+v", at)
@@ -394,7 +395,7 @@ func TestReferences(t *testing.T) {
 		firstAPI := w.api("api-a")
 		firstAPI.Labels = labelled
 		writes := w.gw.Count(emulator.Match{Kind: emulator.Subscriptions, Writes: true})
-		w.create(first, firstAPI)
+		framework.Create(w.t, w.kube, first, firstAPI)
 		w.ready(first, firstAPI)
 		w.polled(externalName(s), 3)
 		if n := w.gw.Count(emulator.Match{Kind: emulator.Subscriptions, Writes: true}); n != writes {
@@ -403,8 +404,8 @@ func TestReferences(t *testing.T) {
 		w.ready(s)
 
 		// A deleted plan never blocks deletion.
-		w.delete(s, plan, api)
-		w.gone(s, plan, api)
+		framework.Delete(w.t, w.kube, s, plan, api)
+		framework.Gone(w.t, w.kube, patience, s, plan, api)
 	})
 }
 
@@ -427,7 +428,7 @@ func TestAnyOrder(t *testing.T) {
 				// The later ones are what the earlier ones need.
 				all := []client.Object{s, a, p, w.secret("one", map[string]string{"token": "token-of-one"}), w.config("later", w.gw.URL())}
 				for i := range all {
-					w.create(all[(first+i)%len(all)])
+					framework.Create(w.t, w.kube, all[(first+i)%len(all)])
 				}
 				w.ready(p, a, s)
 				if at := w.only(); at.SubscriptionPlanID != externalName(p) || at.APIHandle != "books" || !w.gw.LetThrough("books", "token-of-one") {
@@ -452,7 +453,7 @@ func TestImport(t *testing.T) {
 			t.Fatal("cannot make it by hand")
 		}
 		s := w.subscription("one", "api", func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, there.ID) })
-		w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 		w.ready(s)
 		p := s.Spec.ForProvider
 		if p.Status == nil || *p.Status != "INACTIVE" || p.SubscriptionPlanID == nil || *p.SubscriptionPlanID != plan.ID || p.BillingCustomerID == nil || *p.BillingCustomerID != "customer" {
@@ -470,7 +471,7 @@ func TestImport(t *testing.T) {
 		if !w.inPlace {
 			return
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = nil })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = nil })
 		w.ready(s)
 		if at := w.only(); at.SubscriptionPlanID != "" {
 			t.Errorf("want no plan, got %q", at.SubscriptionPlanID)
@@ -496,7 +497,7 @@ func TestImportOfAStranger(t *testing.T) {
 		}
 		for name, id := range map[string]string{"a": theirs.ID, "b": elsewhere.ID} {
 			s := observe(name, id)
-			w.create(w.secret(name, map[string]string{"token": name}), s)
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": name}), s)
 			message := w.refused(s, gatewayv1alpha1.ReasonImmutableField)
 			if strings.Contains(message, "somebody") {
 				t.Errorf("the message reveals too much: %s", message)
@@ -504,8 +505,8 @@ func TestImportOfAStranger(t *testing.T) {
 			if s.Status.AtProvider.ID != "" || s.Status.Deployed {
 				t.Errorf("status reveals too much: %+v", s.Status.AtProvider)
 			}
-			w.delete(s)
-			w.gone(s)
+			framework.Delete(w.t, w.kube, s)
+			framework.Gone(w.t, w.kube, patience, s)
 		}
 		for _, s := range []emulator.Subscription{theirs, elsewhere} {
 			if is, _ := w.gw.Subscription(s.ID); is != s {
@@ -528,8 +529,8 @@ func TestObserveOnly(t *testing.T) {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef = nil
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionActive)
 		})
-		w.create(s)
-		w.eventually("it says that the status differs", func() error {
+		framework.Create(w.t, w.kube, s)
+		framework.Eventually(w.t, patience, "it says that the status differs", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -538,16 +539,16 @@ func TestObserveOnly(t *testing.T) {
 			}
 			return nil
 		})
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if n := w.writes(); n != 0 {
 			t.Errorf("want no write, got %d", n)
 		}
 		absent := w.subscription("two", "api", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate}
 		})
-		w.create(absent, w.secret("two", map[string]string{"token": "two"}))
-		w.eventually("it says that it may not create", func() error {
+		framework.Create(w.t, w.kube, absent, w.secret("two", map[string]string{"token": "two"}))
+		framework.Eventually(w.t, patience, "it says that it may not create", func() error {
 			if err := w.get(absent); err != nil {
 				return err
 			}
@@ -578,7 +579,7 @@ func TestObserveAnother(t *testing.T) {
 		})
 		shows := func(id, status string) {
 			t.Helper()
-			w.eventually("it shows "+id+" as "+status, func() error {
+			framework.Eventually(w.t, patience, "it shows "+id+" as "+status, func() error {
 				if err := w.get(s); err != nil {
 					return err
 				}
@@ -588,10 +589,10 @@ func TestObserveAnother(t *testing.T) {
 				return nil
 			})
 		}
-		w.create(s)
+		framework.Create(w.t, w.kube, s)
 		shows("first", "ACTIVE")
 		w.polled("first", 2)
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "second") })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "second") })
 		shows("second", "ACTIVE")
 		w.gw.Do(http.MethodPut, "/subscriptions/second", map[string]any{"status": "REVOKED"})
 		shows("second", "REVOKED")
@@ -613,19 +614,19 @@ func TestRevocationIsOvertaken(t *testing.T) {
 
 		put, late := emulator.Match{Method: http.MethodPut}, make(chan struct{})
 		w.gw.Inject(emulator.FailOnce(put, emulator.Delay(late)))
-		edit(w, s, ask(gatewayv1alpha1.SubscriptionActive))
-		w.eventually("the update is under way", func() error {
+		framework.Edit(w.t, w.kube, s, ask(gatewayv1alpha1.SubscriptionActive))
+		framework.Eventually(w.t, patience, "the update is under way", func() error {
 			if w.gw.Count(put) == 0 {
 				return errors.New("it is not")
 			}
 			return nil
 		})
-		edit(w, s, ask(gatewayv1alpha1.SubscriptionRevoked))
+		framework.Edit(w.t, w.kube, s, ask(gatewayv1alpha1.SubscriptionRevoked))
 		w.ready(s)
 		// Not by the one look that follows each update.
 		one := emulator.Match{Method: http.MethodGet, Where: func(r emulator.Request) bool { return r.ID == externalName(s) }}
 		reads := w.gw.Count(one)
-		w.eventually("it is read by its ID", func() error {
+		framework.Eventually(w.t, patience, "it is read by its ID", func() error {
 			if n := w.gw.Count(one) - reads; n < 3 {
 				return fmt.Errorf("%d times", n)
 			}
@@ -633,7 +634,7 @@ func TestRevocationIsOvertaken(t *testing.T) {
 		})
 
 		close(late)
-		w.eventually("it is revoked again", func() error {
+		framework.Eventually(w.t, patience, "it is revoked again", func() error {
 			if first := w.gw.Requests(put)[0]; !first.Committed || w.locksOut(s) != nil {
 				return fmt.Errorf("it is %s; the late update is carried out: %t", w.only().Status, first.Committed)
 			}

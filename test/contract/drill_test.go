@@ -22,6 +22,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -40,14 +41,14 @@ func TestRecoveryDrill(t *testing.T) {
 				w.available(git...)
 				saved := w.export(w.secret("shop", nil), w.secret("link", nil), w.secret("team", nil))
 				for _, o := range git {
-					w.delete(o)
+					framework.Delete(w.t, w.kube, o)
 				}
 				w.censusIs(empty)
 				for _, o := range git {
-					w.gone(w.typed(o))
+					framework.Gone(w.t, w.kube, patience, w.typed(o))
 				}
 				for _, secret := range saved {
-					w.gone(w.secret(secret.GetName(), nil))
+					framework.Gone(w.t, w.kube, patience, w.secret(secret.GetName(), nil))
 					annotations := secret.GetAnnotations()
 					for _, key := range []string{gatewayv1alpha1.AnnotationTokenIssuedAt, gatewayv1alpha1.AnnotationAPISeenAt} {
 						if at, err := time.Parse(time.RFC3339, annotations[key]); err == nil {

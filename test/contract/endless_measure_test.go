@@ -23,7 +23,6 @@ import (
 	"net/http"
 	"net/http/httptest"
 	"os"
-	"os/exec"
 	"strings"
 	"sync/atomic"
 	"testing"
@@ -33,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // TestMeasureBadAnswers runs the provider binary that MEASURE_ANSWERS names against a gateway with
@@ -69,7 +69,7 @@ func TestMeasureBadAnswers(t *testing.T) {
 			defer bad.Close()
 			for i := range tc.configs {
 				config := fmt.Sprint("bad", i)
-				tenant.create(tenant.config(config, bad.URL+"/"+config, func(c *v1alpha1.ProviderConfig) {
+				framework.Create(tenant.t, tenant.kube, tenant.config(config, bad.URL+"/"+config, func(c *v1alpha1.ProviderConfig) {
 					if c.Spec.Timeout = nil; tc.http2 {
 						c.Spec.TLS = &v1alpha1.TLSSettings{InsecureSkipVerify: true}
 					}
@@ -79,26 +79,27 @@ func TestMeasureBadAnswers(t *testing.T) {
 				}
 			}
 
-			provider := exec.CommandContext(t.Context(), binary, "--watch-namespaces", w.ns+","+tenant.ns, "--metrics-bind-address=0", "--health-probe-bind-address=0") //nolint:gosec // The developer names the binary.
-			provider.Env = []string{"KUBECONFIG=" + w.plane.Kubeconfig()}
-			if err := provider.Start(); err != nil {
-				t.Fatal(err)
-			}
-			defer func() { _, _ = provider.Process.Kill(), provider.Wait() }()
-			w.eventually("the provider calls the bad gateway", func() error {
+			provider := framework.StartProvider(t, framework.Provider{
+				Binary: binary, Kubeconfig: w.plane.Kubeconfig(), Args: []string{"--watch-namespaces", w.ns + "," + tenant.ns},
+				// The Makefile's GOGC would raise the peak.
+				Env: []string{"GOGC=", "GOMEMLIMIT="},
+			})
+			// The bad gateway cannot close while the provider reads from it.
+			defer provider.Stop(0)
+			framework.Eventually(w.t, patience, "the provider calls the bad gateway", func() error {
 				if requests.Load() == 0 {
 					return fmt.Errorf("it does not")
 				}
 				return nil
 			})
 			time.Sleep(30 * time.Second)
-			edit(w, healthy, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, healthy, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 			})
 			edited := time.Now()
 			w.revoked(healthy)
 
-			status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", provider.Process.Pid))
+			status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", provider.PID()))
 			_, peak, _ := strings.Cut(string(status), "VmHWM:")
 			var kibibytes int
 			if _, _ = fmt.Sscan(peak, &kibibytes); kibibytes == 0 || kibibytes > 300<<10 {
@@ -145,7 +146,7 @@ func (w *world) oneOfEachKind(name, config string) {
 	w.asked(name, through(config))
 	api, plan := w.api(name), w.plan(name, name)
 	api.Spec.ProviderConfigReference.Name, plan.Spec.ProviderConfigReference.Name = config, config
-	w.create(api, plan)
+	framework.Create(w.t, w.kube, api, plan)
 	for plural, spec := range minimalSpecs {
 		gvk, err := w.kube.RESTMapper().KindFor(gatewayv1alpha1.SchemeGroupVersion.WithResource(plural))
 		if err != nil {
@@ -157,6 +158,6 @@ func (w *world) oneOfEachKind(name, config string) {
 		if err != nil {
 			w.t.Fatal(err)
 		}
-		w.create(objects[0])
+		framework.Create(w.t, w.kube, objects[0])
 	}
 }

@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A revocation reaches a healthy gateway while two provider configs get endless answers, and also
@@ -51,7 +52,7 @@ func TestEndlessAnswers(t *testing.T) {
 		}))
 		t.Cleanup(bad.Close)
 		revoke := func(s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 			})
 			w.revoked(s)
@@ -62,7 +63,7 @@ func TestEndlessAnswers(t *testing.T) {
 
 		for _, name := range []string{"bad", "worse"} {
 			c := tenant.config(name, bad.URL+"/"+name, func(c *v1alpha1.ProviderConfig) { c.Spec.Timeout.Duration = time.Minute })
-			tenant.create(c)
+			framework.Create(tenant.t, tenant.kube, c)
 			for i := range 10 {
 				tenant.asked(fmt.Sprint(name, i), through(name))
 			}
@@ -71,7 +72,7 @@ func TestEndlessAnswers(t *testing.T) {
 		revoke(first)
 
 		stall.Store(true)
-		w.eventually("an answer stalls", func() error {
+		framework.Eventually(w.t, patience, "an answer stalls", func() error {
 			if !stalled.Load() {
 				return fmt.Errorf("none does")
 			}

@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // If a subscription is deleted externally again and again, the provider pauses its recreation, but
@@ -45,7 +46,7 @@ func TestVanishesAgainAndAgain(t *testing.T) {
 		for range 3 {
 			posts := w.gw.Count(post)
 			w.gw.DeleteSubscription(externalName(s))
-			w.eventually("it is created again and recorded", func() error {
+			framework.Eventually(w.t, patience, "it is created again and recorded", func() error {
 				if err := w.get(s); err != nil {
 					return err
 				}
@@ -72,13 +73,13 @@ func TestVanishesAgainAndAgain(t *testing.T) {
 		}
 		clock.step(11 * time.Minute)
 		w.poked(s)
-		w.eventually("it is tried again", func() error {
+		framework.Eventually(w.t, patience, "it is tried again", func() error {
 			if w.gw.Count(post) == posts || !w.gw.LetThrough("api", "token-of-one") {
 				return errNotYet
 			}
 			return nil
 		})
-		w.eventually("the new ID is recorded", func() error {
+		framework.Eventually(w.t, patience, "the new ID is recorded", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -107,7 +108,7 @@ func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
 		// A plan object that is not at the gateway, since the name is somebody else's.
 		byHand, _ := w.gw.AddPlan("Gold")
 		p := w.plan("gold", "Gold")
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.refused(p, gatewayv1alpha1.ReasonConflict)
 		put := emulator.Match{Method: "PUT", ID: id}
 		is := func() emulator.Subscription {
@@ -115,7 +116,7 @@ func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
 			return at
 		}
 		ask := func(status gatewayv1alpha1.SubscriptionStatusValue) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 				s.Spec.ForProvider.Status = &status
 			})
@@ -140,7 +141,7 @@ func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
 		if at := is(); w.locksOut(s) != nil || w.gw.Count(put) != 1 {
 			t.Errorf("want access to wait for the plan, got %+v after %d PUTs", at, w.gw.Count(put))
 		}
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
 		})
 		w.ready(p, s)
@@ -161,12 +162,12 @@ func TestPaused(t *testing.T) {
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("ref") })
 		goes := w.subscribed("goes")
 		p, a := w.plan("silver", "Silver"), w.api("books")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		w.ready(p, a)
 		other := w.subscribed("other")
 		pause := func(paused bool) {
 			for _, o := range []resource.Managed{s, goes, p, a} {
-				edit(w, o, func(o resource.Managed) {
+				framework.Edit(w.t, w.kube, o, func(o resource.Managed) {
 					if meta.RemoveAnnotations(o, meta.AnnotationKeyReconciliationPaused); paused {
 						meta.AddAnnotations(o, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 					}
@@ -175,7 +176,7 @@ func TestPaused(t *testing.T) {
 		}
 		pause(true)
 		for _, o := range []resource.Managed{s, goes, p, a} {
-			w.eventually("it says that it is paused", func() error {
+			framework.Eventually(w.t, patience, "it says that it is paused", func() error {
 				if err := w.get(o); err != nil {
 					return err
 				}
@@ -195,15 +196,15 @@ func TestPaused(t *testing.T) {
 		before, writes := about(), w.writes()
 
 		for _, token := range []string{"second", "third"} {
-			edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(token)} })
+			framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(token)} })
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanID = &gold.ID
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionInactive)
 		})
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.BillingPlan = ptr("paid") })
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/other" })
-		w.delete(goes)
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.BillingPlan = ptr("paid") })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/other" })
+		framework.Delete(w.t, w.kube, goes)
 		thief := w.asked("thief", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.ExternalRefID = ptr("ref")
 			s.Spec.ForProvider.ApplicationID = ptr("app-one")
@@ -220,12 +221,12 @@ func TestPaused(t *testing.T) {
 		if w.writes() != writes {
 			t.Errorf("after a restart: %d writes", w.writes()-writes)
 		}
-		w.delete(thief)
-		w.gone(thief)
+		framework.Delete(w.t, w.kube, thief)
+		framework.Gone(w.t, w.kube, patience, thief)
 
 		pause(false)
 		w.ready(s, p, a)
-		w.gone(goes)
+		framework.Gone(w.t, w.kube, patience, goes)
 		at, _ := w.gw.Subscription("ref")
 		if at.Status != "INACTIVE" || at.SubscriptionPlanID != gold.ID || !w.gw.HoldsToken("ref", "third") {
 			t.Errorf("want the last state, got %+v", at)
@@ -254,20 +255,20 @@ func TestReadyDoesNotFlicker(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr("no-such-plan") })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr("no-such-plan") })
 		w.refused(s, gatewayv1alpha1.ReasonPlanMissing)
 		refusals := emulator.Match{Method: "PUT", ID: externalName(s)}
-		w.eventually("it was tried twice", func() error {
+		framework.Eventually(w.t, patience, "it was tried twice", func() error {
 			if w.gw.Count(refusals) < 2 {
 				return errNotYet
 			}
 			return nil
 		})
-		w.delete(w.secret("one", nil))
+		framework.Delete(w.t, w.kube, w.secret("one", nil))
 		w.refused(s, gatewayv1alpha1.ReasonTokenSecretMissing)
-		w.create(w.secret("one", map[string]string{"token": "token-of-one"}))
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}))
 		w.refused(s, gatewayv1alpha1.ReasonPlanMissing)
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = nil })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = nil })
 		w.ready(s)
 		last := s.GetResourceVersion()
 

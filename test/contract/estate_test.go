@@ -31,6 +31,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
@@ -94,7 +95,7 @@ func (w *world) typed(o *unstructured.Unstructured) resource.Managed {
 func (w *world) available(all ...*unstructured.Unstructured) {
 	w.t.Helper()
 	for _, o := range all {
-		w.eventually(o.GetKind()+" "+o.GetName()+" is ready", func() error {
+		framework.Eventually(w.t, patience, o.GetKind()+" "+o.GetName()+" is ready", func() error {
 			mg := w.typed(o)
 			if err := w.get(mg); err != nil {
 				return err
@@ -113,7 +114,7 @@ func (w *world) newEstate() (all []*unstructured.Unstructured, ca string) {
 	all, ca = w.parse(estate), certtest.CA("estate")
 	w.gw.SetVersion(emulator.Version2026100) // No older gateway has every kind.
 	w.allowCertificates()
-	w.create(w.secret("values", estateValues(ca)))
+	framework.Create(w.t, w.kube, w.secret("values", estateValues(ca)))
 	w.sync(all...)
 	w.available(all...)
 	return all, ca
@@ -169,7 +170,7 @@ func (w *world) allCallsPass(callers []caller) []caller {
 	w.t.Helper()
 	passing := make([]caller, len(callers))
 	for i, c := range callers {
-		w.eventually("a call passes", func() error {
+		framework.Eventually(w.t, patience, "a call passes", func() error {
 			passing[i] = w.current(c)
 			return passing[i].call(w.gw)
 		})
@@ -192,7 +193,7 @@ func (w *world) census() map[string]int {
 
 func (w *world) censusIs(want map[string]int) {
 	w.t.Helper()
-	w.eventually(fmt.Sprint("the gateway has ", want), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprint("the gateway has ", want), func() error {
 		if got := w.census(); fmt.Sprint(got) != fmt.Sprint(want) {
 			return fmt.Errorf("it has %v", got)
 		}

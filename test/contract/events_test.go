@@ -28,6 +28,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // told is how often events of a reason about an object were sent.
@@ -49,7 +50,7 @@ func (w *world) told(o client.Object, reason string) int {
 // tells waits for the first event of a reason about an object.
 func (w *world) tells(o client.Object, reason string) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("%T %s has the event %s", o, o.GetName(), reason), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s has the event %s", o, o.GetName(), reason), func() error {
 		if w.told(o, reason) == 0 {
 			return fmt.Errorf("its events are %v", w.events(o))
 		}
@@ -117,15 +118,15 @@ func TestEvents(t *testing.T) {
 		"Rotated": {
 			reason: "The token is another one.",
 			then: func(w *world, _ *gatewayv1alpha1.Subscription) {
-				edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+				framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
 			},
 			tells: "TokenRotated", silent: []string{"Rewritten", "Recreated"},
 		},
 		"StatusAlone": {
 			reason: "The rest cannot be sent.",
 			then: func(w *world, s *gatewayv1alpha1.Subscription) {
-				w.delete(w.secret("one", nil))
-				edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+				framework.Delete(w.t, w.kube, w.secret("one", nil))
+				framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 				})
 			},
@@ -172,7 +173,7 @@ func TestRefusalIsToldRarely(t *testing.T) {
 		conflict := w.asked("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = ptr("taken") })
 		w.refused(conflict, gatewayv1alpha1.ReasonConflict)
 		deployed := w.subscribed("two")
-		edit(w, deployed, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr("no-such-plan") })
+		framework.Edit(w.t, w.kube, deployed, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr("no-such-plan") })
 		w.refused(deployed, gatewayv1alpha1.ReasonPlanMissing)
 		w.tells(conflict, "CannotCreateExternalResource")
 		// The plan may be in the same commit, so the first minute has no warning.
@@ -180,7 +181,7 @@ func TestRefusalIsToldRarely(t *testing.T) {
 
 		// After 1, 4 and 16 seconds: for the moment nothing.
 		for _, s := range []*gatewayv1alpha1.Subscription{conflict, deployed} {
-			w.eventually(fmt.Sprintf("%s is left alone", s.GetName()), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("%s is left alone", s.GetName()), func() error {
 				if err := w.get(s); err != nil {
 					return err
 				}
@@ -225,7 +226,7 @@ func TestRepeatedWarningsHideNoOtherEvent(t *testing.T) {
 		w.gw.DeleteSubscription(externalName(s))
 		// A refused recreate is repeated at each poll.
 		for n := 1; n <= 30; n++ {
-			w.eventually(fmt.Sprintf("the gateway has refused %d creates", n), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("the gateway has refused %d creates", n), func() error {
 				if w.gw.Count(creates) <= n {
 					return errNotYet
 				}

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/export"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -71,7 +72,7 @@ func TestExportAndTakeOver(t *testing.T) {
 		}
 		clitest.Fill(t, w.gw.Do, string(requests))
 		w.gw.Do(http.MethodPost, "/certificates", map[string]string{"name": "Partner CA", "certificate": certtest.CA("partner")})
-		edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.Certificates = v1alpha1.CertificatesAllow })
+		framework.Edit(w.t, w.kube, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.Certificates = v1alpha1.CertificatesAllow })
 		subscriptions := w.gw.Subscriptions()
 
 		kinds := map[string]bool{}

@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A time that is in the year 10000 in UTC works in every kind, and blocks no edit or deletion.
@@ -67,7 +68,7 @@ func TestTimeAfterTheYear9999(t *testing.T) {
 		if w.ready(s); w.only().Status != "REVOKED" {
 			t.Errorf("at the gateway: %+v", w.only())
 		}
-		w.delete(k, s, p)
-		w.gone(k, s, p)
+		framework.Delete(w.t, w.kube, k, s, p)
+		framework.Gone(w.t, w.kube, patience, k, s, p)
 	})
 }

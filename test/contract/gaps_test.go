@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // TestMeasureGaps measures the two changes during which the gateway lacks the published token: a
@@ -65,7 +66,7 @@ func gapWorld(t *testing.T, g emulator.Generation, change func(*gatewayv1alpha1.
 	all := make([]*gatewayv1alpha1.Subscription, 60)
 	for i := range all {
 		all[i] = w.subscription(fmt.Sprint("s", i), "api", withGeneratedToken, change)
-		w.create(all[i])
+		framework.Create(w.t, w.kube, all[i])
 	}
 	for _, s := range all {
 		w.ready(s)
@@ -94,9 +95,9 @@ func (w *world) measureGaps(all []*gatewayv1alpha1.Subscription, closedBy string
 	var total time.Duration
 	for _, s := range all {
 		before := w.writes()
-		edit(w, s, change)
+		framework.Edit(w.t, w.kube, s, change)
 		w.ready(s)
-		w.eventually("a DELETE is followed by a "+closedBy, func() error {
+		framework.Eventually(w.t, patience, "a DELETE is followed by a "+closedBy, func() error {
 			writes := w.gw.Requests(emulator.Match{Writes: true})[before:]
 			i := slices.IndexFunc(writes, func(r emulator.Record) bool { return r.Method == http.MethodDelete })
 			if i < 0 || i+1 == len(writes) || writes[i+1].Method != closedBy || !writes[i+1].Committed {

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -42,7 +43,7 @@ func (w *world) elsewhere() (*emulator.Server, *gatewayv1alpha1.Subscription) {
 	w.t.Helper()
 	gw := w.gateway(emulator.Options{Generation: emulator.InPlace}, emulator.Listen{})
 	gw.AddAPI("api")
-	w.create(w.config("elsewhere", gw.URL()))
+	framework.Create(w.t, w.kube, w.config("elsewhere", gw.URL()))
 	s := w.asked("elsewhere", through("elsewhere"))
 	w.ready(s)
 	return gw, s
@@ -52,7 +53,7 @@ func (w *world) elsewhere() (*emulator.Server, *gatewayv1alpha1.Subscription) {
 func (w *world) poked(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
-		edit(w, o, func(o resource.Managed) {
+		framework.Edit(w.t, w.kube, o, func(o resource.Managed) {
 			meta.AddAnnotations(o, map[string]string{meta.AnnotationKeyReconcileRequestedAt: time.Now().Format(time.RFC3339Nano)})
 		})
 	}
@@ -61,7 +62,7 @@ func (w *world) poked(objects ...resource.Managed) {
 // holds waits until an object has an external-name.
 func (w *world) holds(o client.Object, id string) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("%T %s owns %q", o, o.GetName(), id), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s owns %q", o, o.GetName(), id), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
@@ -98,7 +99,7 @@ func TestRetryAfter(t *testing.T) {
 				w.reconfigure(func(o *manager.Options) { o.Clock = clock })
 				other, elsewhere := w.elsewhere()
 				p := w.plan("gold", "Gold")
-				w.create(p, w.config("same", w.gw.URL()+"//"))
+				framework.Create(w.t, w.kube, p, w.config("same", w.gw.URL()+"//"))
 				all := []resource.Managed{w.subscribed("one"), w.subscribed("two", through("same")), p}
 				w.ready(all...)
 				writes := w.writes()
@@ -106,7 +107,7 @@ func TestRetryAfter(t *testing.T) {
 				id := externalName(all[0])
 				asked := clock.Now()
 				w.gw.Inject(emulator.FailOnce(looks(w.gw, id), emulator.RetryAfter(tc.status, tc.value(asked))))
-				w.eventually("the gateway has asked to be left alone", func() error {
+				framework.Eventually(w.t, patience, "the gateway has asked to be left alone", func() error {
 					for _, r := range w.gw.Requests(looks(w.gw, id)) {
 						if r.Status == tc.status {
 							return nil
@@ -115,7 +116,7 @@ func TestRetryAfter(t *testing.T) {
 					return fmt.Errorf("not yet")
 				})
 				if tc.held > 0 {
-					w.eventually("nothing is asked any more", func() error {
+					framework.Eventually(w.t, patience, "nothing is asked any more", func() error {
 						before := w.gw.Count(emulator.Match{})
 						w.polledAt(other, externalName(elsewhere), 5)
 						if n := w.gw.Count(emulator.Match{}) - before; n != 0 {
@@ -160,7 +161,7 @@ func TestDeadGateway(t *testing.T) {
 		}
 		// There are lists of three kinds.
 		p, a := w.plan("gold", "Gold"), w.api("books")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		all = append(all, p, a)
 		w.ready(p, a)
 		c, writes := w.itsConfig(), w.writes()
@@ -174,7 +175,7 @@ func TestDeadGateway(t *testing.T) {
 			t.Helper()
 			before := w.gw.Count(emulator.Match{})
 			clock.step(61 * time.Second)
-			w.eventually("it is tried again", func() error {
+			framework.Eventually(w.t, patience, "it is tried again", func() error {
 				if n := w.gw.Count(emulator.Match{}) - before; n == 0 {
 					return fmt.Errorf("it is not")
 				}
@@ -294,7 +295,7 @@ func TestOutage(t *testing.T) {
 func TestGatewayChanged(t *testing.T) {
 	inBoth(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		s := w.subscribed("one")
 		all := []resource.Managed{s, p, a}
 		w.ready(all...)
@@ -308,7 +309,7 @@ func TestGatewayChanged(t *testing.T) {
 		other := w.gateway(emulator.Options{Generation: generation, GatewayID: w.gw.GatewayID()}, emulator.Listen{})
 		other.AddAPI("api")
 		c := w.itsConfig()
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = other.URL() })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = other.URL() })
 		for _, o := range all {
 			message := w.refused(o, gatewayv1alpha1.ReasonGatewayChanged)
 			if !strings.Contains(message, "apiplatform.crossplane.io/accept-gateway") {
@@ -321,7 +322,7 @@ func TestGatewayChanged(t *testing.T) {
 		}
 
 		// Another endpoint is not this one.
-		edit(w, c, func(c *v1alpha1.ProviderConfig) {
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) {
 			meta.AddAnnotations(c, map[string]string{v1alpha1.AnnotationAcceptGateway: w.gw.URL()})
 		})
 		w.polledAt(other, id, 2)
@@ -333,18 +334,18 @@ func TestGatewayChanged(t *testing.T) {
 		}
 
 		// Pointed back, everything is as it was.
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = w.gw.URL() })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = w.gw.URL() })
 		w.ready(all...)
 		if at := w.only(); at != before || w.writes() != writes || externalName(p) != planID {
 			t.Errorf("it was %+v and is %+v, after %d writes", before, at, w.writes()-writes)
 		}
 
 		// Confirmed, in the words of the spec, everything is created there.
-		edit(w, c, func(c *v1alpha1.ProviderConfig) {
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.Endpoint = other.URL()
 			meta.AddAnnotations(c, map[string]string{v1alpha1.AnnotationAcceptGateway: other.URL()})
 		})
-		w.eventually("everything is at the other gateway", func() error {
+		framework.Eventually(w.t, patience, "everything is at the other gateway", func() error {
 			if s, p, a := len(other.Subscriptions()), len(other.Plans()), len(other.APIs()); s != 1 || p != 1 || a != 2 {
 				return fmt.Errorf("%d subscriptions, %d plans, %d APIs", s, p, a)
 			}
@@ -361,8 +362,8 @@ func TestGatewayChanged(t *testing.T) {
 		if at := w.only(); at != before || w.writes() != writes {
 			t.Errorf("what the old gateway has was changed: %+v", at)
 		}
-		w.delete(s, p, a)
-		w.gone(s, p, a)
+		framework.Delete(w.t, w.kube, s, p, a)
+		framework.Gone(w.t, w.kube, patience, s, p, a)
 		if n := len(other.Subscriptions()) + len(other.Plans()); n != 0 || len(other.APIs()) != 1 {
 			t.Errorf("%d left behind, %+v", n, other.APIs())
 		}
@@ -376,7 +377,7 @@ func TestGatewayChanged(t *testing.T) {
 func TestDeleteWhileGatewayChanged(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		s, given := w.subscribed("one"), w.subscribed("given")
 		all := []resource.Managed{s, p, a, given}
 		w.ready(all...)
@@ -384,29 +385,29 @@ func TestDeleteWhileGatewayChanged(t *testing.T) {
 		other.AddAPI("api")
 		// Strangers that have the same names there.
 		shared, sharedAPI := w.subscribed("shared"), w.api("shared")
-		w.create(sharedAPI)
+		framework.Create(w.t, w.kube, sharedAPI)
 		w.ready(sharedAPI)
 		other.AddAPI("shared")
 		stranger, _ := other.AddSubscription(emulator.Subscription{ID: externalName(shared), APIHandle: "api", ApplicationID: "somebody"}, "secret")
 		c := w.itsConfig()
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = other.URL() })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = other.URL() })
 		for _, o := range all {
 			w.refused(o, gatewayv1alpha1.ReasonGatewayChanged)
-			w.delete(o)
+			framework.Delete(w.t, w.kube, o)
 		}
 		w.kept(shared)
 		w.kept(sharedAPI)
-		w.delete(shared, sharedAPI)
+		framework.Delete(w.t, w.kube, shared, sharedAPI)
 		all = append(all, shared, sharedAPI)
 		for _, o := range all {
 			w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "apiplatform.crossplane.io/accept-gateway")
 		}
-		edit(w, given, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, given, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionLateInitialize}
 		})
-		w.gone(given)
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = w.gw.URL() })
-		w.gone(s, p, a, shared, sharedAPI)
+		framework.Gone(w.t, w.kube, patience, given)
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = w.gw.URL() })
+		framework.Gone(w.t, w.kube, patience, s, p, a, shared, sharedAPI)
 		if at := w.only(); at.ID != externalName(given) || len(w.gw.Plans()) != 0 || len(w.gw.APIs()) != 1 {
 			t.Errorf("left behind: %+v, %+v, %+v", at, w.gw.Plans(), w.gw.APIs())
 		}
@@ -428,7 +429,7 @@ func TestManyIdle(t *testing.T) {
 		const poll = time.Second
 		w.reconfigure(func(o *manager.Options) { o.Poll = poll })
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		w.ready(p, a)
 		many := nightly.Else(100, 25)
 		var all []resource.Managed
@@ -438,7 +439,7 @@ func TestManyIdle(t *testing.T) {
 				s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 				s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "connection-" + name}
 			})
-			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 			all = append(all, s)
 		}
 		w.ready(all...)
@@ -468,11 +469,11 @@ func TestManyIdle(t *testing.T) {
 			return nil
 		}
 		// On a busy machine an answer may come too late, which is told.
-		w.eventually("nothing but lists is asked for, and nothing written", idle)
+		framework.Eventually(w.t, patience, "nothing but lists is asked for, and nothing written", idle)
 		alone := emulator.Match{Where: func(r emulator.Request) bool { return r.ID != "" }}
 		read := w.gw.Count(alone)
 		w.reconfigure(w.configure)
-		w.eventually("it is so after a restart", idle)
+		framework.Eventually(w.t, patience, "it is so after a restart", idle)
 		if n := w.gw.Count(alone) - read; n != 0 {
 			t.Errorf("a restart cost %d reads of single objects", n)
 		}
@@ -502,22 +503,22 @@ func (w *world) versions() map[string]string {
 func TestNoCorrelationID(t *testing.T) {
 	inEither(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		w.ready(p, a)
 		w.gw.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost, Kind: emulator.Subscriptions}, emulator.Cut().After()))
 		s := w.subscription("one", "books", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 		})
-		w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 		w.ready(s)
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.StopOnQuotaReach = ptr(true) })
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "Books" })
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.StopOnQuotaReach = ptr(true) })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "Books" })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.ready(s, p, a)
-		w.delete(s, a, p)
-		w.gone(s, a, p)
+		framework.Delete(w.t, w.kube, s, a, p)
+		framework.Gone(w.t, w.kube, patience, s, a, p)
 		given := emulator.Match{Where: func(r emulator.Request) bool { return r.CorrelationIDGiven }}
 		if n := w.gw.Count(given); n != 0 || w.gw.LostEvents() != 0 {
 			t.Errorf("%d requests with a correlation ID, and %d changes that were never deployed", n, w.gw.LostEvents())

@@ -28,6 +28,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A managed resource counts as one user of its provider config however often it is edited, and as
@@ -37,13 +38,13 @@ import (
 func TestEditsAreNoUsers(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		bronze, gold := w.plan("bronze", "Bronze"), w.plan("gold", "Gold")
-		w.create(bronze, gold)
+		framework.Create(w.t, w.kube, bronze, gold)
 		w.ready(bronze, gold)
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "bronze"}
 		})
 		for i := range 10 {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.SubscriptionPlanIDRef.Name = []string{"gold", "bronze"}[i%2]
 			})
 			w.ready(s)
@@ -51,7 +52,7 @@ func TestEditsAreNoUsers(t *testing.T) {
 		c := w.itsConfig()
 		users := func(want int64) {
 			t.Helper()
-			w.eventually(fmt.Sprintf("%d users are counted", want), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("%d users are counted", want), func() error {
 				if err := w.get(c); err != nil {
 					return err
 				}
@@ -63,19 +64,19 @@ func TestEditsAreNoUsers(t *testing.T) {
 		}
 		users(3)
 		// The plan that it had in between is not in use.
-		w.delete(gold)
-		w.gone(gold)
+		framework.Delete(w.t, w.kube, gold)
+		framework.Gone(w.t, w.kube, patience, gold)
 		users(2)
-		w.delete(s)
-		w.gone(s)
-		w.delete(bronze)
-		w.gone(bronze)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
+		framework.Delete(w.t, w.kube, bronze)
+		framework.Gone(w.t, w.kube, patience, bronze)
 		users(0)
 		if n := w.gw.Count(planRequests(http.MethodDelete)); n != 2 {
 			t.Errorf("want one DELETE for each plan, got %d", n)
 		}
-		w.delete(c)
-		w.gone(c)
+		framework.Delete(w.t, w.kube, c)
+		framework.Gone(w.t, w.kube, patience, c)
 		if n := len(w.gw.Plans()) + len(w.gw.Subscriptions()); n != 0 {
 			t.Errorf("%d left behind", n)
 		}
@@ -95,7 +96,7 @@ func TestAdoptionPolicyChanges(t *testing.T) {
 			t.Fatal("cannot make it by hand")
 		}
 		policy := func(s *gatewayv1alpha1.Subscription, is gatewayv1alpha1.SubscriptionAdoptionPolicy) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.AdoptionPolicy = is })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.AdoptionPolicy = is })
 		}
 		s := w.asked("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionAdoptNever })
 		w.refused(s, gatewayv1alpha1.ReasonAdoptionRefused)
@@ -120,8 +121,8 @@ func TestAdoptionPolicyChanges(t *testing.T) {
 		if n := w.writes(); n != writes {
 			t.Errorf("%d writes since a policy changed", n-writes)
 		}
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if all := w.gw.Subscriptions(); len(all) != 1 || all[0] != theirs {
 			t.Errorf("want the other one as it was, got %+v", all)
 		}
@@ -135,13 +136,13 @@ func TestAdoptionPolicyChanges(t *testing.T) {
 func TestNewerRecords(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		s := w.subscribed("one")
 		all := []resource.Managed{s, p, a}
 		w.ready(all...)
 		was := map[resource.Managed]string{}
 		for _, o := range all {
-			edit(w, o, func(o resource.Managed) {
+			framework.Edit(w.t, w.kube, o, func(o resource.Managed) {
 				annotations := o.GetAnnotations()
 				was[o] = annotations[gatewayv1alpha1.AnnotationBaseline]
 				annotations[gatewayv1alpha1.AnnotationBaseline] = `{"v":2,"what":"this version does not know"}`
@@ -159,11 +160,11 @@ func TestNewerRecords(t *testing.T) {
 			s.Spec.ForProvider.ApplicationID = ptr("app-one")
 		})
 		w.refused(thief, gatewayv1alpha1.ReasonConflict)
-		w.delete(thief)
-		w.gone(thief)
+		framework.Delete(w.t, w.kube, thief)
+		framework.Gone(w.t, w.kube, patience, thief)
 		w.gw.SetSubscriptionStatus(externalName(s), "INACTIVE")
 		for _, o := range all {
-			w.delete(o)
+			framework.Delete(w.t, w.kube, o)
 		}
 		w.poked(all...)
 		w.restart()
@@ -174,14 +175,14 @@ func TestNewerRecords(t *testing.T) {
 			t.Errorf("want nothing written and nothing deleted, got %d writes", n-writes)
 		}
 		for _, o := range all {
-			edit(w, o, func(o resource.Managed) {
+			framework.Edit(w.t, w.kube, o, func(o resource.Managed) {
 				annotations := o.GetAnnotations()
 				annotations[gatewayv1alpha1.AnnotationBaseline] = was[o]
 				o.SetAnnotations(annotations)
 			})
 		}
 		w.prodded(all...)
-		w.gone(s, p, a)
+		framework.Gone(w.t, w.kube, patience, s, p, a)
 		if n := len(w.gw.Subscriptions()) + len(w.gw.Plans()); n != 0 || len(w.gw.APIs()) != 1 {
 			t.Errorf("left behind: %+v, %+v, %+v", w.gw.Subscriptions(), w.gw.Plans(), w.gw.APIs())
 		}
@@ -191,7 +192,7 @@ func TestNewerRecords(t *testing.T) {
 // refusedWhileDeleted waits until an object that is being deleted says why it stays.
 func (w *world) refusedWhileDeleted(o resource.Managed, reason xpv2.ConditionReason) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("%T %s stays: %s", o, o.GetName(), reason), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s stays: %s", o, o.GetName(), reason), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
@@ -211,7 +212,7 @@ func TestClusterID(t *testing.T) {
 		named := func(id string) { w.reconfigure(func(o *manager.Options) { o.ClusterID = id }) }
 		named("cluster-a")
 		a, goes := w.api("books"), w.api("goes")
-		w.create(a, goes)
+		framework.Create(w.t, w.kube, a, goes)
 		w.ready(a, goes)
 		before, writes := w.gw.APIs(), w.writes()
 		if at, _ := w.gw.API("goes"); at.Annotations[gatewayv1alpha1.AnnotationOwner] != "cluster-a/"+w.ns+"/goes" {
@@ -221,11 +222,11 @@ func TestClusterID(t *testing.T) {
 		named("cluster-b")
 		w.refused(a, gatewayv1alpha1.ReasonConflict)
 		w.refused(goes, gatewayv1alpha1.ReasonConflict)
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/stolen" })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/stolen" })
 		w.poked(a)
 		w.refused(a, gatewayv1alpha1.ReasonConflict)
-		w.delete(goes)
-		w.gone(goes)
+		framework.Delete(w.t, w.kube, goes)
+		framework.Gone(w.t, w.kube, patience, goes)
 		if diff := cmp.Diff(before, w.gw.APIs()); diff != "" || w.writes() != writes {
 			t.Errorf("%d writes; -want, +got:\n%s", w.writes()-writes, diff)
 		}

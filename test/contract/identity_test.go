@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // Editing the external-name of a deployed Subscription does not redirect it: a revocation or
@@ -50,9 +51,9 @@ func TestExternalNameStays(t *testing.T) {
 		plan, _ := w.gw.AddPlan("Gold")
 		writes := w.writes()
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.RemoveAnnotations(s, meta.AnnotationKeyExternalName) })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { meta.RemoveAnnotations(s, meta.AnnotationKeyExternalName) })
 		w.holds(s, id)
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.SetExternalName(s, stranger.ID)
 			s.Spec.ForProvider.SubscriptionPlanID = &plan.ID
 		})
@@ -70,7 +71,7 @@ func TestExternalNameStays(t *testing.T) {
 		// Access is taken from what is held, and not given back before it is settled which
 		// one is meant.
 		ask := func(status gatewayv1alpha1.SubscriptionStatusValue) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status })
 		}
 		ask(gatewayv1alpha1.SubscriptionRevoked)
 		w.revoked(s)
@@ -84,8 +85,8 @@ func TestExternalNameStays(t *testing.T) {
 			t.Errorf("want one PUT of the status, got %d writes and %d PUTs", n, puts)
 		}
 
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if all := w.gw.Subscriptions(); len(all) != 1 || all[0] != stranger {
 			t.Errorf("want the stranger's alone and as it was, got %+v", all)
 		}
@@ -127,10 +128,10 @@ func TestExternalNameThatIsNoID(t *testing.T) {
 			t.Errorf("want both IDs named, got: %s", message)
 		}
 		for _, s := range all {
-			w.delete(s)
+			framework.Delete(w.t, w.kube, s)
 		}
 		for _, s := range all {
-			w.gone(s)
+			framework.Gone(w.t, w.kube, patience, s)
 		}
 		if n := w.writes(); n != 0 || w.only() != there {
 			t.Errorf("%d writes; at the gateway is %+v", n, w.only())
@@ -146,14 +147,14 @@ func TestExternalNameCorrected(t *testing.T) {
 		w.gw.AddAPI("api")
 		s := w.asked("one", func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "a/b") })
 		w.refused(s, gatewayv1alpha1.ReasonRefused)
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "preset") })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "preset") })
 		w.ready(s)
 		if at := w.only(); at.ID != "preset" || externalName(s) != "preset" {
 			t.Errorf("external-name %q, at the gateway %+v", externalName(s), at)
 		}
 		// A preset name is what is asked for, also when it vanished.
 		w.gw.DeleteSubscription("preset")
-		w.eventually("it is back", func() error {
+		framework.Eventually(w.t, patience, "it is back", func() error {
 			if _, ok := w.gw.Subscription("preset"); !ok {
 				return errNotYet
 			}

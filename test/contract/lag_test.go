@@ -29,6 +29,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A read that does not show the provider's own create yet causes no second POST and no false event.
@@ -41,7 +42,7 @@ func TestReadLagsAfterCreate(t *testing.T) {
 		emulator.SubscriptionPlans: func(w *world) resource.Managed { return w.plan("gold", "Gold") },
 		emulator.Subscriptions: func(w *world) resource.Managed {
 			w.gw.AddAPI("api")
-			w.create(w.secret("one", map[string]string{"token": "token-of-one"}))
+			framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}))
 			return w.subscription("one", "api")
 		},
 	}
@@ -71,8 +72,8 @@ func TestReadLagsAfterCreate(t *testing.T) {
 				}))
 				missed := lag(w, kind, func(missed int32) bool { return posted.Load() && missed < 3 })
 				o := object(w)
-				w.create(o)
-				w.eventually("three reads have lagged", func() error {
+				framework.Create(w.t, w.kube, o)
+				framework.Eventually(w.t, patience, "three reads have lagged", func() error {
 					if n := missed.Load(); n < 3 {
 						return fmt.Errorf("%d have", n)
 					}
@@ -97,12 +98,12 @@ func TestReadLagsAfterCreate(t *testing.T) {
 				}))
 				lag(w, kind, func(int32) bool { return posted.Load() && !over.Load() })
 				o := object(w)
-				w.create(o)
+				framework.Create(w.t, w.kube, o)
 				w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "does not show")
-				w.delete(o)
+				framework.Delete(w.t, w.kube, o)
 				// A Subscription sends its DELETE although the read misses.
 				if kind != emulator.Subscriptions {
-					w.eventually("the deletion waits", func() error {
+					framework.Eventually(w.t, patience, "the deletion waits", func() error {
 						if err := w.get(o); err != nil || o.GetCondition(xpv2.TypeReady).Reason != xpv2.ReasonDeleting {
 							return fmt.Errorf("conditions: %s: %w", conditionsOf(o), err)
 						}
@@ -110,7 +111,7 @@ func TestReadLagsAfterCreate(t *testing.T) {
 					})
 					over.Store(true)
 				}
-				w.gone(o)
+				framework.Gone(w.t, w.kube, patience, o)
 				if n := w.gw.Count(emulator.Match{Method: http.MethodDelete, Kind: kind}); n != 1 {
 					t.Errorf("%d DELETEs", n)
 				}
@@ -136,7 +137,7 @@ func TestReadMissesASubscription(t *testing.T) {
 			return ptr(emulator.Status(http.StatusNotFound, "not found"))
 		}))
 		w.prodded(s.DeepCopy())
-		w.eventually("the provider asks for it again", func() error {
+		framework.Eventually(w.t, patience, "the provider asks for it again", func() error {
 			now := s.DeepCopy()
 			if err := w.get(now); err != nil || refused.Load() {
 				return err
@@ -169,7 +170,7 @@ func TestObservedPlansShareAList(t *testing.T) {
 			if i%2 == 0 {
 				w.gw.AddPlan(plans[i].Spec.ForProvider.PlanName)
 			}
-			w.create(plans[i])
+			framework.Create(w.t, w.kube, plans[i])
 		}
 		a := w.api("clock")
 		w.createReady(a)

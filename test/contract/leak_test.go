@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/leaked"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // Git has a Subscription and an ApiKey with their values, which have leaked. No way of applying Git again
@@ -48,7 +49,7 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 		)
 		keyed := w.api("keyed")
 		keyed.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{needsKey}
-		w.create(keyed)
+		framework.Create(w.t, w.kube, keyed)
 		w.ready(keyed)
 		w.gw.AddAPI("books")
 		git := []string{
@@ -66,7 +67,7 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 		}
 		await := func(want bool, token, key string) {
 			t.Helper()
-			w.eventually(fmt.Sprintf("both values work: %t", want), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("both values work: %t", want), func() error {
 				if tokenWorks, keyWorks := works(token, key); tokenWorks != want || keyWorks != want {
 					return fmt.Errorf("the token works: %t, the key: %t", tokenWorks, keyWorks)
 				}
@@ -78,7 +79,7 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 			t.Helper()
 			for o, handled := range map[client.Object]func() string{s: func() string { return s.Status.LastHandledReconcileAt }, k: func() string { return k.Status.LastHandledReconcileAt }} {
 				w.annotate(o, "test", "crossplane.io/reconcile-requested-at", after)
-				w.eventually("it is reconciled after "+after, func() error {
+				framework.Eventually(w.t, patience, "it is reconciled after "+after, func() error {
 					if err := w.get(o); err != nil || handled() != after {
 						return errors.Join(err, errNotYet)
 					}
@@ -106,7 +107,7 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 
 		// Argo CD with Replace=true sends the manifest whole, which drops all annotations and the finalizer.
 		for _, o := range applied[1:] {
-			w.eventually(o.GetKind()+" is replaced", func() error {
+			framework.Eventually(w.t, patience, o.GetKind()+" is replaced", func() error {
 				if err := w.get(o); err != nil {
 					return err
 				}
@@ -121,11 +122,11 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 
 		const newToken, newKey = "new-" + token, "new-" + key
 		values := &corev1.Secret{ObjectMeta: w.named("values")}
-		edit(w, values, func(v *corev1.Secret) { v.StringData = map[string]string{"token": newToken, "apiKey": newKey} })
+		framework.Edit(w.t, w.kube, values, func(v *corev1.Secret) { v.StringData = map[string]string{"token": newToken, "apiKey": newKey} })
 		await(true, newToken, newKey)
 		w.ready(s, k)
 
-		edit(w, values, func(v *corev1.Secret) { v.StringData = map[string]string{"token": token, "apiKey": key} })
+		framework.Edit(w.t, w.kube, values, func(v *corev1.Secret) { v.StringData = map[string]string{"token": token, "apiKey": key} })
 		w.restart()
 		reconciled("a revert")
 		await(true, newToken, newKey)
@@ -138,19 +139,19 @@ func TestLeakOutlastsGitOps(t *testing.T) {
 func TestLeakHoldsForEverySubscriptionWithTheToken(t *testing.T) {
 	inEither(t, func(t *testing.T, w *world) {
 		const token = "the-token-of-two-subscriptions"
-		w.create(&corev1.Secret{ObjectMeta: w.named("shared"), StringData: map[string]string{"token": token}})
+		framework.Create(w.t, w.kube, &corev1.Secret{ObjectMeta: w.named("shared"), StringData: map[string]string{"token": token}})
 		apis := []string{"north", "south"}
 		for _, api := range apis {
 			w.gw.AddAPI(api)
 			s := w.subscription(api, api)
 			s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "shared"
-			w.create(s)
+			framework.Create(w.t, w.kube, s)
 			w.ready(s)
 		}
 		await := func(want bool) {
 			t.Helper()
 			for _, api := range apis {
-				w.eventually(fmt.Sprintf("the token opens %s: %t", api, want), func() error {
+				framework.Eventually(w.t, patience, fmt.Sprintf("the token opens %s: %t", api, want), func() error {
 					if w.gw.LetThrough(api, token) != want {
 						return errNotYet
 					}

@@ -28,6 +28,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 type llmTemplate = gatewayv1alpha1.LlmProviderTemplate
@@ -43,12 +44,12 @@ func (w *world) template(name string, policies ...xpv2.ManagementAction) *llmTem
 func (w *world) refusedWithoutWrites(t *llmTemplate, text string) {
 	w.t.Helper()
 	before := w.writes()
-	w.create(t)
+	framework.Create(w.t, w.kube, t)
 	if message := w.refused(t, gatewayv1alpha1.ReasonRefused); !strings.Contains(message, text) {
 		w.t.Errorf("%s: want %q in the message, got %q", t.GetName(), text, message)
 	}
-	w.delete(t)
-	w.gone(t)
+	framework.Delete(w.t, w.kube, t)
+	framework.Gone(w.t, w.kube, patience, t)
 	if n := w.writes() - before; n > 0 {
 		w.t.Errorf("%s: %d writes", t.GetName(), n)
 	}
@@ -58,14 +59,14 @@ func (w *world) refusedWithoutWrites(t *llmTemplate, text string) {
 func TestTemplateInUse(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		acme := w.template("acme")
-		w.create(acme)
+		framework.Create(w.t, w.kube, acme)
 		w.ready(acme)
 		for provider, template := range map[string]string{"chat": "acme", "dynamic": `acme{{ env "UNSET" }}`, "unrelated": "openai"} {
 			if !w.gw.AddLLMProvider(provider, template) {
 				t.Fatalf("cannot add %s", provider)
 			}
 		}
-		w.delete(acme)
+		framework.Delete(w.t, w.kube, acme)
 		w.says(acme, xpv2.TypeSynced, corev1.ConditionFalse, `in use by LLM providers at the gateway: "chat", "dynamic" (`)
 		w.gw.DeleteLLMProvider("chat")
 		w.says(acme, xpv2.TypeSynced, corev1.ConditionFalse, `at the gateway: "dynamic" (`)
@@ -77,7 +78,7 @@ func TestTemplateInUse(t *testing.T) {
 			t.Fatal("the template was deleted")
 		}
 		heal()
-		w.gone(acme)
+		framework.Gone(w.t, w.kube, patience, acme)
 		if _, ok := w.gw.Template("acme"); ok {
 			t.Error("the template is left at the gateway")
 		}
@@ -100,17 +101,17 @@ func TestBuiltInTemplate(t *testing.T) {
 		w.refusedWithoutWrites(copied, "spec.forProvider.managedBy")
 
 		openai := w.template("openai")
-		w.create(openai)
+		framework.Create(w.t, w.kube, openai)
 		w.refused(openai, gatewayv1alpha1.ReasonRefused)
-		edit(w, openai, func(mg *llmTemplate) {
+		framework.Edit(w.t, w.kube, openai, func(mg *llmTemplate) {
 			mg.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
 		})
 		w.says(openai, xpv2.TypeReady, corev1.ConditionTrue, "")
 		if at := openai.Status.AtProvider; !at.BuiltIn || at.DisplayName != "OpenAI" {
 			t.Errorf("atProvider: %+v", at)
 		}
-		w.delete(openai)
-		w.gone(openai)
+		framework.Delete(w.t, w.kube, openai)
+		framework.Gone(w.t, w.kube, patience, openai)
 		if n := w.writes(); n > 0 {
 			t.Errorf("%d writes", n)
 		}
@@ -122,13 +123,13 @@ func TestTemplateFields(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		acme := w.template("acme")
 		acme.Spec.ForProvider.GroupID, acme.Spec.ForProvider.Version = ptr("vendor"), ptr("v2.0")
-		w.create(acme)
+		framework.Create(w.t, w.kube, acme)
 		w.ready(acme)
-		edit(w, acme, func(mg *llmTemplate) { mg.Spec.ForProvider.Version = ptr("v3.0") })
+		framework.Edit(w.t, w.kube, acme, func(mg *llmTemplate) { mg.Spec.ForProvider.Version = ptr("v3.0") })
 		if message := w.refused(acme, gatewayv1alpha1.ReasonImmutableField); !strings.Contains(message, `version is "v3.0", but the gateway has "v2.0"`) || w.writes() != 1 {
 			t.Errorf("%d writes, message: %s", w.writes(), message)
 		}
-		edit(w, acme, func(mg *llmTemplate) {
+		framework.Edit(w.t, w.kube, acme, func(mg *llmTemplate) {
 			mg.Spec.ForProvider = gatewayv1alpha1.LlmProviderTemplateParameters{DisplayName: "Renamed"}
 		})
 		w.ready(acme)
@@ -137,7 +138,7 @@ func TestTemplateFields(t *testing.T) {
 		}
 
 		config := &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}
-		edit(w, config, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = v1alpha1.TemplateExpressionsDeny })
+		framework.Edit(w.t, w.kube, config, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = v1alpha1.TemplateExpressionsDeny })
 		w.restart() // The new provider's cache has the edit.
 		curious := w.template("curious")
 		curious.Spec.ForProvider.TotalTokens = &gatewayv1alpha1.ExtractionIdentifier{Location: "header", Identifier: `x-{{ env "NAME" }}`}
@@ -150,7 +151,7 @@ func TestTemplateOnGateway110(t *testing.T) {
 	t.Parallel()
 	w := newWorld(t, emulator.Options{Version: emulator.Version110})
 	plain, versioned := w.template("plain"), w.template("versioned")
-	w.create(plain)
+	framework.Create(w.t, w.kube, plain)
 	w.ready(plain)
 	versioned.Spec.ForProvider.Version = ptr("v2.0")
 	w.refusedWithoutWrites(versioned, "spec.forProvider.version")

@@ -29,6 +29,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // nameOfLength pads a prefix to a valid object name with dots in it.
@@ -54,15 +55,15 @@ func TestLongConfigName(t *testing.T) {
 					if kind == v1alpha1.ClusterProviderConfigKind {
 						c = w.clusterConfig(name, nil)
 					}
-					w.create(c)
+					framework.Create(w.t, w.kube, c)
 					// It moves there, so that its ProviderConfigUsage is updated; the other's is created.
 					moved, created := w.plan("moved", "Moved"), w.api("created")
-					w.create(moved)
+					framework.Create(w.t, w.kube, moved)
 					w.ready(moved)
 					ref := &xpv2.ProviderConfigReference{Kind: kind, Name: name}
-					edit(w, moved, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ProviderConfigReference = ref })
+					framework.Edit(w.t, w.kube, moved, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ProviderConfigReference = ref })
 					created.Spec.ProviderConfigReference = ref
-					w.create(created)
+					framework.Create(w.t, w.kube, created)
 					w.ready(moved, created)
 
 					for _, mg := range []resource.Managed{moved, created} {
@@ -74,16 +75,16 @@ func TestLongConfigName(t *testing.T) {
 							t.Errorf("the usage refers to %v, with labels %v", u.ProviderConfigReference, u.Labels)
 						}
 					}
-					w.eventually("the configuration counts its users", func() error {
+					framework.Eventually(w.t, patience, "the configuration counts its users", func() error {
 						if err := w.get(c); err != nil || c.GetUsers() == 2 {
 							return err
 						}
 						return fmt.Errorf("%d users", c.GetUsers())
 					})
-					w.delete(c)
+					framework.Delete(w.t, w.kube, c)
 					w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "2 managed resources still refer")
-					w.delete(moved, created)
-					w.gone(moved, created, c)
+					framework.Delete(w.t, w.kube, moved, created)
+					framework.Gone(w.t, w.kube, patience, moved, created, c)
 				})
 			})
 		}
@@ -105,20 +106,20 @@ func TestLongResourceNames(t *testing.T) {
 			p.ApplicationID, p.SubscriptionTokenSecretRef = new("shop"), nil
 			s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: name}
 		})
-		w.create(plan, api, s)
+		framework.Create(w.t, w.kube, plan, api, s)
 		w.ready(plan, api, s)
 		if !w.gw.LetThrough(name, w.token(name)) {
 			t.Error("the gateway refuses the generated token")
 		}
 		for _, mg := range []resource.Managed{plan, api, s} {
-			w.eventually(fmt.Sprintf("%T has events", mg), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("%T has events", mg), func() error {
 				if len(w.events(mg)) == 0 {
 					return fmt.Errorf("it has none")
 				}
 				return nil
 			})
 		}
-		w.delete(s, api, plan)
-		w.gone(s, api, plan)
+		framework.Delete(w.t, w.kube, s, api, plan)
+		framework.Gone(w.t, w.kube, patience, s, api, plan)
 	})
 }

@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const vendorSecret = "vendor"
@@ -52,7 +53,7 @@ func (w *world) apiWithParameter(name, json string) *gatewayv1alpha1.RestApi {
 // secretsAre waits until the gateway has n secrets, all with one value, and has rebuilt their users.
 func (w *world) secretsAre(n int, value string) {
 	w.t.Helper()
-	w.eventually("the secrets are applied", func() error {
+	framework.Eventually(w.t, patience, "the secrets are applied", func() error {
 		all := w.gw.Secrets()
 		for _, s := range all {
 			if s.Value != value {
@@ -77,10 +78,10 @@ func TestSecretsLifeCycle(t *testing.T) {
 		const fromSecret = `{"valueFrom":{"secretKeyRef":{"name":"vendor","key":"key"}}}`
 		source, shared := w.secret(vendorSecret, map[string]string{"key": "first"}), w.managedSecret("shared")
 		one, two := w.apiWithParameter("one", fromSecret), w.apiWithParameter("two", fromSecret)
-		w.create(shared, one, two)
+		framework.Create(w.t, w.kube, shared, one, two)
 		w.refused(shared, gatewayv1alpha1.ReasonValueSecretMissing)
 		w.refused(one, gatewayv1alpha1.ReasonValueSecretMissing)
-		w.create(source)
+		framework.Create(w.t, w.kube, source)
 		w.ready(shared, one, two)
 
 		for _, s := range w.gw.Secrets() {
@@ -99,7 +100,7 @@ func TestSecretsLifeCycle(t *testing.T) {
 		// No poll helps with a rotation.
 		w.reconfigure(func(o *manager.Options) { o.Poll = time.Hour })
 		began := time.Now()
-		edit(w, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second") })
+		framework.Edit(w.t, w.kube, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second") })
 		w.secretsAre(3, "second")
 		t.Logf("a restart and the rotation took %s", time.Since(began))
 		if n := w.gw.Count(emulator.Match{Method: http.MethodPut, Kind: emulator.RestAPIs}); n != 2 || w.writes() != 5 {
@@ -107,12 +108,12 @@ func TestSecretsLifeCycle(t *testing.T) {
 		}
 
 		byHandle := w.apiWithParameter("by-handle", `"{{ secret \"shared\" }}"`)
-		w.create(byHandle)
+		framework.Create(w.t, w.kube, byHandle)
 		w.ready(byHandle)
-		w.delete(source, shared, one, two)
+		framework.Delete(w.t, w.kube, source, shared, one, two)
 		w.says(shared, xpv2.TypeSynced, corev1.ConditionFalse, `RestApi "by-handle"`)
-		w.delete(byHandle)
-		w.gone(shared, one, two, byHandle)
+		framework.Delete(w.t, w.kube, byHandle)
+		framework.Gone(w.t, w.kube, patience, shared, one, two, byHandle)
 		w.secretsAre(0, "")
 	})
 }
@@ -131,39 +132,39 @@ func (w *world) providerWithManagedSecret(name, secret string) *gatewayv1alpha1.
 // contract: K3, K5, K6
 func TestManagedSecretInAuth(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
-		edit(w, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = v1alpha1.TemplateExpressionsDeny })
+		framework.Edit(w.t, w.kube, &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = v1alpha1.TemplateExpressionsDeny })
 		w.reconfigure(func(o *manager.Options) { o.Poll = time.Hour })
 
 		// A tenant cannot use a secret that its ManagedSecret only observes.
 		w.gw.AddSecret("theirs", "value-of-another-team")
 		observer, curious := w.managedSecret("theirs"), w.providerWithManagedSecret("curious", "theirs")
 		observer.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
-		w.create(observer, curious)
+		framework.Create(w.t, w.kube, observer, curious)
 		if message := w.refused(curious, gatewayv1alpha1.ReasonRefused); !strings.Contains(message, "did not write the value") || w.writes() > 0 {
 			t.Errorf("%d writes, message: %s", w.writes(), message)
 		}
-		w.delete(observer, curious)
-		w.gone(observer, curious)
+		framework.Delete(w.t, w.kube, observer, curious)
+		framework.Gone(w.t, w.kube, patience, observer, curious)
 		w.gw.Do(http.MethodDelete, "/secrets/theirs", nil)
 
 		source, shared, chat := w.secret(vendorSecret, map[string]string{"key": "first"}), w.managedSecret("shared"), w.providerWithManagedSecret("chat", "shared")
-		w.create(source, chat)
+		framework.Create(w.t, w.kube, source, chat)
 		w.refused(chat, gatewayv1alpha1.ReasonSecretMissing)
-		w.create(shared)
+		framework.Create(w.t, w.kube, shared)
 		w.ready(shared, chat)
 		w.gw.ResetJournal()
 		began := time.Now()
-		edit(w, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second") })
+		framework.Edit(w.t, w.kube, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second") })
 		w.secretsAre(1, "second")
 		t.Logf("the rotation took %s", time.Since(began))
 
-		w.delete(shared)
+		framework.Delete(w.t, w.kube, shared)
 		w.says(shared, xpv2.TypeSynced, corev1.ConditionFalse, `could not start without it: LlmProvider "chat"`)
 		if a, _ := w.gw.Artifact(emulator.LLMProviders, "chat"); a.Credentials["upstream.auth"] != "Bearer second" || w.writes() != 2 {
 			t.Errorf("%d writes, credentials %q", w.writes(), a.Credentials)
 		}
-		w.delete(chat)
-		w.gone(chat, shared)
+		framework.Delete(w.t, w.kube, chat)
+		framework.Gone(w.t, w.kube, patience, chat, shared)
 		w.secretsAre(0, "")
 	})
 }

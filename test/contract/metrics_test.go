@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The provider's activity is counted in the registry that the manager serves.
@@ -61,7 +62,7 @@ func TestMetrics(t *testing.T) {
 		}
 		is := func(want float64, name string, labels ...string) {
 			t.Helper()
-			w.eventually(fmt.Sprintf("%s %q is %v", name, labels, want), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("%s %q is %v", name, labels, want), func() error {
 				if got := counted(name, labels...); got != want {
 					return fmt.Errorf("it is %v", got)
 				}
@@ -76,25 +77,25 @@ func TestMetrics(t *testing.T) {
 		is(1, "gateway_call_duration_seconds", "Subscription", "create")
 		is(1, "gateway_reachable", config...)
 		is(1, "gateway_authenticated", config...)
-		w.eventually("what was read has an age", func() error {
+		framework.Eventually(w.t, patience, "what was read has an age", func() error {
 			if age := counted("observation_age_seconds", append(config, "Subscription")...); age < 0 || age > 60 {
 				return fmt.Errorf("it is %v", age)
 			}
 			return nil
 		})
 
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
 		is(1, "token_rotations_total")
 
 		is(0, "subscriptions_expiring", "24h")
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ExpiresAt = ptr(metav1.NewTime(time.Now().Add(time.Hour)))
 		})
 		is(1, "subscriptions_expiring", "24h")
 		is(0, "subscriptions_overdue", "expiry")
 
 		// A pass that is under way sees a change without being woken, and sets it back.
-		w.eventually("a change at the gateway wakes it", func() error {
+		framework.Eventually(w.t, patience, "a change at the gateway wakes it", func() error {
 			if counted("wakeups_total", "changed", "Subscription") > 0 {
 				return nil
 			}
@@ -112,9 +113,9 @@ func TestMetrics(t *testing.T) {
 		is(1, "adoptions_total", "Subscription")
 
 		three := w.subscription("three", "api", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ExternalRefID = &taken })
-		w.create(w.secret("three", map[string]string{"token": "token-of-three"}), three)
+		framework.Create(w.t, w.kube, w.secret("three", map[string]string{"token": "token-of-three"}), three)
 		w.refused(three, gatewayv1alpha1.ReasonConflict)
-		w.eventually("it was refused three times", func() error {
+		framework.Eventually(w.t, patience, "it was refused three times", func() error {
 			if n := counted("holdoffs_total", "Subscription"); n < 3 {
 				return fmt.Errorf("it was %v times", n)
 			}
@@ -122,18 +123,18 @@ func TestMetrics(t *testing.T) {
 		})
 		is(1, "conflicts_total", "Subscription")
 
-		w.delete(w.secret("one", nil))
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Delete(w.t, w.kube, w.secret("one", nil))
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		is(1, "status_only_updates_total")
 
 		pc := &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}
 		two := w.subscription("two", "api")
-		w.delete(s, two, three)
-		w.gone(s, two, three)
-		w.delete(pc)
-		w.gone(pc)
+		framework.Delete(w.t, w.kube, s, two, three)
+		framework.Gone(w.t, w.kube, patience, s, two, three)
+		framework.Delete(w.t, w.kube, pc)
+		framework.Gone(w.t, w.kube, patience, pc)
 		is(-1, "gateway_reachable", config...)
 		is(-1, "gateway_authenticated", config...)
 		is(-1, "observation_age_seconds", append(config, "Subscription")...)

@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
@@ -79,7 +80,7 @@ func TestUpgradeWithoutNewKinds(t *testing.T) {
 	worlds := map[string]*world{}
 	for user, more := range map[string][]rbacv1.PolicyRule{"all": {mayUse("*"), crds}, "no-crd-watch": {mayUse("*")}, "no-new-kinds": {crds}} {
 		w := newWorldOn(t, plane, kube, emulator.Options{})
-		w.create(&rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: user}, Rules: append(more,
+		framework.Create(w.t, w.kube, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: user}, Rules: append(more,
 			rbacv1.PolicyRule{APIGroups: []string{"", v1alpha1.Group}, Resources: all, Verbs: all},
 			mayUse(releasedKinds...), mayUse("*/status"),
 		)}, &rbacv1.ClusterRoleBinding{
@@ -97,17 +98,17 @@ func TestUpgradeWithoutNewKinds(t *testing.T) {
 	}
 	forbidden := worlds["no-new-kinds"]
 	grant := func(resources ...string) {
-		edit(forbidden, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "no-new-kinds"}}, func(r *rbacv1.ClusterRole) { r.Rules = append(r.Rules, mayUse(resources...)) })
+		framework.Edit(forbidden.t, forbidden.kube, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "no-new-kinds"}}, func(r *rbacv1.ClusterRole) { r.Rules = append(r.Rules, mayUse(resources...)) })
 	}
 	// Each of these two refers to kinds that stay forbidden.
 	grant("llmprovidertemplates", "apikeys")
 	forbidden.restart()
 	forbidden.reconcilesReleasedKinds("without-permission")
 	acme := forbidden.template("acme")
-	forbidden.create(acme)
+	framework.Create(forbidden.t, forbidden.kube, acme)
 	forbidden.ready(acme)
-	forbidden.delete(acme)
-	forbidden.gone(acme)
+	framework.Delete(forbidden.t, forbidden.kube, acme)
+	framework.Gone(forbidden.t, forbidden.kube, patience, acme)
 	forbidden.reconciles("apikeys", "early")
 
 	grant("*")
@@ -144,8 +145,8 @@ func (w *world) reconciles(plural, name string) {
 	if err != nil {
 		w.t.Fatal(err)
 	}
-	w.create(objects[0])
-	w.eventually(gvk.Kind+" is reconciled", func() error {
+	framework.Create(w.t, w.kube, objects[0])
+	framework.Eventually(w.t, patience, gvk.Kind+" is reconciled", func() error {
 		if err := w.get(objects[0]); err != nil {
 			return err
 		}
@@ -165,15 +166,15 @@ func (w *world) reconcilesReleasedKinds(name string) {
 		ConnectionSettings: v1alpha1.ConnectionSettings{Endpoint: w.gw.URL()},
 		Credentials:        v1alpha1.Credentials{Source: v1alpha1.CredentialsNone},
 	}}
-	w.create(api, plan, unused)
+	framework.Create(w.t, w.kube, api, plan, unused)
 	w.ready(api, plan)
 	w.subscribed(name)
-	w.eventually("the provider config has its finalizer", func() error {
+	framework.Eventually(w.t, patience, "the provider config has its finalizer", func() error {
 		if err := w.get(unused); err != nil || len(unused.GetFinalizers()) > 0 {
 			return err
 		}
 		return errNotYet
 	})
-	w.delete(unused)
-	w.gone(unused)
+	framework.Delete(w.t, w.kube, unused)
+	framework.Gone(w.t, w.kube, patience, unused)
 }

@@ -29,6 +29,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -45,20 +46,20 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 			s.Spec.ForProvider.SubscriptionPlanIDSelector = &gatewayv1alpha1.Selector{MatchLabels: map[string]string{"tier": "any"}}
 			s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "connection"}
 		})
-		w.create(s)
+		framework.Create(w.t, w.kube, s)
 		w.refused(s, gatewayv1alpha1.ReasonAPIMissing)
-		w.create(w.api("books", "Bronze", "Gold"))
+		framework.Create(w.t, w.kube, w.api("books", "Bronze", "Gold"))
 		w.refused(s, gatewayv1alpha1.ReasonPlanMissing)
 		bronze := w.plan("bronze", "Bronze")
 		bronze.Labels = map[string]string{"tier": "any"}
-		w.create(bronze)
+		framework.Create(w.t, w.kube, bronze)
 		w.refused(s, gatewayv1alpha1.ReasonTokenSecretMissing)
-		w.create(w.secret("one", map[string]string{"token": "first"}))
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "first"}))
 		w.ready(s)
 		id := externalName(s)
 		in := func(token string) {
 			t.Helper()
-			w.eventually(token+" is applied and published", func() error {
+			framework.Eventually(w.t, patience, token+" is applied and published", func() error {
 				if !w.gw.LetThrough("books", token) || w.token("connection") != token {
 					return errNotYet
 				}
@@ -67,10 +68,10 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 			w.ready(s)
 		}
 		in("first")
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("second")} })
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("second")} })
 		in("second")
-		w.delete(w.secret("connection", nil))
-		w.eventually("the connection Secret is back", func() error {
+		framework.Delete(w.t, w.kube, w.secret("connection", nil))
+		framework.Eventually(w.t, patience, "the connection Secret is back", func() error {
 			if err := w.get(w.secret("connection", nil)); err != nil {
 				return err
 			}
@@ -80,11 +81,11 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 
 		// A plan that no longer matches is left for one that does, once that is there.
 		gold := w.plan("gold", "Gold")
-		w.create(gold)
+		framework.Create(w.t, w.kube, gold)
 		w.ready(gold)
-		edit(w, bronze, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Labels = nil })
+		framework.Edit(w.t, w.kube, bronze, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Labels = nil })
 		w.refused(s, gatewayv1alpha1.ReasonPlanMissing)
-		edit(w, gold, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Labels = map[string]string{"tier": "any"} })
+		framework.Edit(w.t, w.kube, gold, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Labels = map[string]string{"tier": "any"} })
 		w.ready(s)
 		if at := w.only(); at.SubscriptionPlanID != externalName(gold) || at.ID != id {
 			t.Errorf("want plan Gold, got %+v", at)
@@ -92,7 +93,7 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 
 		// Wrong credentials, and the right ones again.
 		w.credentials("wrong")
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionInactive)
 		})
 		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse)
@@ -105,10 +106,10 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 		// Somebody asks for a look.
 		gets := emulator.Match{Method: http.MethodGet, ID: id}
 		before := w.gw.Count(gets)
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{meta.AnnotationKeyReconcileRequestedAt: "now"})
 		})
-		w.eventually("it is reconciled, and reports that", func() error {
+		framework.Eventually(w.t, patience, "it is reconciled, and reports that", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -117,8 +118,8 @@ func TestNoticedWithoutAPoll(t *testing.T) {
 			}
 			return nil
 		})
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 	})
 }
 
@@ -131,7 +132,7 @@ func TestOwnInterval(t *testing.T) {
 		w.reconfigure(func(o *manager.Options) { o.Poll, o.Resync = 10*time.Hour, 10*time.Hour })
 		s, other := w.subscribed("one"), w.subscribed("other")
 		id, alone := externalName(s), emulator.Match{ID: externalName(other)}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{meta.AnnotationKeyPollInterval: "1s"})
 		})
 		w.polled(id, 2)
@@ -156,13 +157,13 @@ func TestChangedWhilePaused(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
 		pause := func(paused string) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				meta.AddAnnotations(s, map[string]string{meta.AnnotationKeyReconciliationPaused: paused})
 			})
 		}
 		id, writes := externalName(s), w.writes()
 		pause("true")
-		w.eventually("it is paused", func() error {
+		framework.Eventually(w.t, patience, "it is paused", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -189,7 +190,7 @@ func TestChangedWhilePaused(t *testing.T) {
 // active waits until a subscription is ACTIVE.
 func (w *world) active(id string) {
 	w.t.Helper()
-	w.eventually("it is active", func() error {
+	framework.Eventually(w.t, patience, "it is active", func() error {
 		if at, _ := w.gw.Subscription(id); at.Status != "ACTIVE" {
 			return fmt.Errorf("it is %q", at.Status)
 		}
@@ -233,7 +234,7 @@ func TestUnexpectedAnswers(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				p := w.plan("gold", "Gold")
 				p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(5)), ptr(gatewayv1alpha1.ThrottleLimitUnitMin)
-				w.create(p)
+				framework.Create(w.t, w.kube, p)
 				s := w.subscribed("one")
 				w.ready(p, s)
 				writes := w.writes()
@@ -250,8 +251,8 @@ func TestUnexpectedAnswers(t *testing.T) {
 				w.gw.ClearFaults()
 				w.poked(s, p)
 				w.ready(s, p)
-				w.delete(s, p)
-				w.gone(s, p)
+				framework.Delete(w.t, w.kube, s, p)
+				framework.Gone(w.t, w.kube, patience, s, p)
 			})
 		})
 	}

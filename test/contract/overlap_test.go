@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A Subscription that waits for its schedule, its expiry or the end of an overlap writes nothing
@@ -49,7 +50,7 @@ func TestIdleWithTimers(t *testing.T) {
 
 		writes := w.writes()
 		// The first round may still see the last events and reads of the rotation.
-		w.eventually("the provider only lists, and writes nothing", func() error {
+		framework.Eventually(w.t, patience, "the provider only lists, and writes nothing", func() error {
 			versions, before := w.versions(), w.gw.Count(emulator.Match{})
 			w.polled(externalName(idle), 5)
 			for _, r := range w.gw.Requests(emulator.Match{})[before:] {
@@ -73,16 +74,16 @@ func TestIdleWithTimers(t *testing.T) {
 			}
 			return nil
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionInactive)
 		})
-		w.eventually("the suspension has reached both subscriptions", bothRefused)
+		framework.Eventually(w.t, patience, "the suspension has reached both subscriptions", bothRefused)
 		w.ready(s)
 		w.polled(externalName(idle), 2)
 		if !w.gw.SetSubscriptionStatus(s.Status.AtProvider.Retiring.ID, "ACTIVE") {
 			t.Fatal("the gateway lacks the second subscription")
 		}
-		w.eventually("the second subscription is suspended again", bothRefused)
+		framework.Eventually(w.t, patience, "the second subscription is suspended again", bothRefused)
 	})
 }
 
@@ -111,9 +112,9 @@ func TestRestoredDuringOverlap(t *testing.T) {
 		}
 		restored := &gatewayv1alpha1.Subscription{ObjectMeta: backup(s), Spec: s.Spec}
 		restoredSecret := &corev1.Secret{ObjectMeta: backup(secret), Type: secret.Type, Data: secret.Data}
-		w.delete(secret, s)
+		framework.Delete(w.t, w.kube, secret, s)
 		w.vanish(s)
-		w.create(restoredSecret, restored)
+		framework.Create(w.t, w.kube, restoredSecret, restored)
 		clock.step(30 * time.Minute)
 		w.start(w.ns)
 

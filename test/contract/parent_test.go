@@ -32,12 +32,13 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // lookAgain has a resource read its gateway, in place of a poll.
 func (w *world) lookAgain(mg resource.Managed) {
 	w.t.Helper()
-	edit(w, mg, func(mg resource.Managed) {
+	framework.Edit(w.t, w.kube, mg, func(mg resource.Managed) {
 		meta.AddAnnotations(mg, map[string]string{meta.AnnotationKeyReconcileRequestedAt: mg.GetResourceVersion()})
 	})
 }
@@ -45,7 +46,7 @@ func (w *world) lookAgain(mg resource.Managed) {
 // callsPass waits until the router accepts each credential for an artifact.
 func (w *world) callsPass(kind emulator.Kind, handle string, credentials ...string) {
 	w.t.Helper()
-	w.eventually("calls of "+handle+" pass", func() error {
+	framework.Eventually(w.t, patience, "calls of "+handle+" pass", func() error {
 		for i, c := range credentials {
 			if status := w.gw.CallWith(kind, handle, c).Status; status != http.StatusOK {
 				return fmt.Errorf("credential %d gets %d", i, status)
@@ -79,13 +80,13 @@ func TestSubscriptionsReturnWithTheirAPI(t *testing.T) {
 			t.Fatal(err)
 		}
 		other.ObjectMeta = w.named("other")
-		w.create(api, other)
+		framework.Create(w.t, w.kube, api, other)
 		w.ready(api)
 		at, _ := w.gw.API("books")
 		type subscription = *gatewayv1alpha1.Subscription
 		subscribe := func(name, api string, change ...func(subscription)) subscription {
 			s := w.subscription(name, api, change...)
-			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 			return s
 		}
 		rotating := subscribe("rotating", "books", func(s subscription) {
@@ -104,7 +105,7 @@ func TestSubscriptionsReturnWithTheirAPI(t *testing.T) {
 			}),
 		}
 		w.ready(append(children, internal)...)
-		edit(w, w.secret("rotating", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("rotated-token") })
+		framework.Edit(w.t, w.kube, w.secret("rotating", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("rotated-token") })
 		back := func() {
 			t.Helper()
 			w.callsPass(emulator.RestAPIs, "books", "rotated-token", "token-of-handle", "token-of-reference", "token-of-selector")
@@ -123,11 +124,11 @@ func TestSubscriptionsReturnWithTheirAPI(t *testing.T) {
 
 		// Deleted and applied again, more often than Contested allows.
 		for range 3 {
-			w.delete(api)
-			w.gone(api)
+			framework.Delete(w.t, w.kube, api)
+			framework.Gone(w.t, w.kube, patience, api)
 			w.notReady(children...)
 			api = newAPI()
-			w.create(api)
+			framework.Create(w.t, w.kube, api)
 			back()
 			w.ready(append(children, api)...)
 		}
@@ -149,7 +150,7 @@ func TestSubscriptionsReturnWithTheirAPI(t *testing.T) {
 		before := w.gw.Count(lists)
 		for i := range 5 {
 			fresh := w.api(fmt.Sprint("new-", i))
-			w.create(fresh)
+			framework.Create(w.t, w.kube, fresh)
 			w.ready(fresh)
 		}
 		// The last loss may still cause its list.
@@ -178,7 +179,7 @@ func TestKeysReturnWithTheirParent(t *testing.T) {
 			}}},
 		}}}
 		proxy.Spec.ForProvider.GlobalPolicies = keyAuth
-		w.create(api, provider, proxy)
+		framework.Create(w.t, w.kube, api, provider, proxy)
 		w.ready(api, provider)
 		cases := []struct {
 			parent     resource.Managed
@@ -194,7 +195,7 @@ func TestKeysReturnWithTheirParent(t *testing.T) {
 			name := c.parent.GetName()
 			byHandle := w.apiKey(name, gatewayv1alpha1.APIKeyParent{Kind: c.kind, ID: &name})
 			byRef := w.apiKey(name+"-ref", gatewayv1alpha1.APIKeyParent{Kind: c.kind, IDRef: &gatewayv1alpha1.Reference{Name: name}})
-			w.create(byHandle, byRef)
+			framework.Create(w.t, w.kube, byHandle, byRef)
 			children := append([]resource.Managed{byHandle, byRef}, c.users...)
 			w.ready(children...)
 			values := []string{w.workingValue(name, ""), w.workingValue(name+"-ref", "")}

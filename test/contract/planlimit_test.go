@@ -31,6 +31,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // limitedPlan is a SubscriptionPlan with a limit and an expiry time.
@@ -62,12 +63,12 @@ func TestPlanLimitIsCleared(t *testing.T) {
 				}
 				w.createReady(p)
 
-				edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ExpiryTime = nil })
+				framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ExpiryTime = nil })
 				w.ready(p)
 				if at := w.gw.Plans()[0]; at.ExpiryTime != nil || at.ThrottleLimitCount != 5 {
 					t.Errorf("want only the expiry time cleared, got %+v", at)
 				}
-				edit(w, p, removeLimitAndExpiry)
+				framework.Edit(w.t, w.kube, p, removeLimitAndExpiry)
 				w.ready(p)
 				if at := w.gw.Plans()[0]; at.ThrottleLimitCount != 0 || at.ThrottleLimitUnit != "" {
 					t.Errorf("want the limit cleared, got %+v", at)
@@ -85,7 +86,7 @@ func TestPlanLimitIsCleared(t *testing.T) {
 			p := w.plan("gold", "Gold")
 			w.createReady(p)
 			w.gw.Do(http.MethodPut, "/subscription-plans/"+externalName(p), map[string]any{"throttleLimitCount": 5, "throttleLimitUnit": "Min"})
-			w.eventually("it is cleared", func() error {
+			framework.Eventually(w.t, patience, "it is cleared", func() error {
 				if at := w.gw.Plans()[0]; at.ThrottleLimitCount != 0 {
 					return fmt.Errorf("at the gateway: %+v", at)
 				}
@@ -99,7 +100,7 @@ func TestPlanLimitIsCleared(t *testing.T) {
 			w.gw.Do(http.MethodPut, "/subscription-plans/"+made.ID, map[string]any{"throttleLimitCount": 5, "throttleLimitUnit": "Min"})
 			p := w.plan("gold", "Gold")
 			p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
-			w.create(p)
+			framework.Create(w.t, w.kube, p)
 			w.says(p, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "a limit of 5 per Min")
 			if n := w.writes(); n != 0 {
 				t.Errorf("%d writes", n)
@@ -124,7 +125,7 @@ func TestPlanLimitCannotBeCleared(t *testing.T) {
 			p := w.limitedPlan(5, time.Date(2031, 1, 1, 0, 0, 0, 0, time.UTC))
 			w.createReady(p)
 
-			edit(w, p, removeLimitAndExpiry)
+			framework.Edit(w.t, w.kube, p, removeLimitAndExpiry)
 			w.refused(p, gatewayv1alpha1.ReasonLegacyGateway)
 			w.says(p, xpv2.TypeReady, corev1.ConditionFalse, "a limit of 5 per Min", "2031-01-01T00:00:00Z")
 			w.polled(externalName(p), 5)
@@ -133,16 +134,16 @@ func TestPlanLimitCannotBeCleared(t *testing.T) {
 			}
 
 			// Other edits go on working.
-			edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+			framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 				p.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionPlanInactive)
 			})
-			w.eventually("it is inactive", func() error {
+			framework.Eventually(w.t, patience, "it is inactive", func() error {
 				if at := w.gw.Plans()[0]; at.Status != "INACTIVE" {
 					return errNotYet
 				}
 				return nil
 			})
-			edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+			framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 				p.Spec.ForProvider = w.limitedPlan(6, time.Now().Add(time.Hour)).Spec.ForProvider
 			})
 			w.ready(p)
@@ -157,7 +158,7 @@ func TestPlanLimitCannotBeCleared(t *testing.T) {
 func TestPlanPastItsExpiry(t *testing.T) {
 	in(t, emulator.Legacy, func(_ *testing.T, w *world) {
 		p := w.limitedPlan(5, time.Now().Add(3*time.Second))
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.says(p, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "is not enforced")
 		w.ready(p)
 	})
@@ -174,7 +175,7 @@ func TestPlanLimitOverflows(t *testing.T) {
 			w := newWorld(t, emulator.Options{Generation: g, ThrottleLimit32Bit: true})
 			p := w.limitedPlan(math.MaxInt32+1, time.Now().Add(time.Hour))
 			limit := func(count int64) {
-				edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ThrottleLimitCount = &count })
+				framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.ThrottleLimitCount = &count })
 			}
 			refused := func() {
 				t.Helper()
@@ -182,7 +183,7 @@ func TestPlanLimitOverflows(t *testing.T) {
 					t.Errorf("message %q", m)
 				}
 			}
-			w.create(p)
+			framework.Create(w.t, w.kube, p)
 			refused()
 			if p.Status.CreateAttempt != nil {
 				t.Errorf("the refused create is still pending, which delays a deletion: %+v", p.Status.CreateAttempt)

@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -53,7 +54,7 @@ type conditioned interface {
 func (w *world) says(o conditioned, t xpv2.ConditionType, status corev1.ConditionStatus, texts ...string) string {
 	w.t.Helper()
 	message := ""
-	w.eventually(fmt.Sprintf("%T %s says %s=%s and %q", o, o.GetName(), t, status, texts), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s says %s=%s and %q", o, o.GetName(), t, status, texts), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
@@ -74,7 +75,7 @@ func (w *world) says(o conditioned, t xpv2.ConditionType, status corev1.Conditio
 // usable waits until a configuration's current generation is ready.
 func (w *world) usable(o conditioned) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("%T %s is usable", o, o.GetName()), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s is usable", o, o.GetName()), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
@@ -132,7 +133,7 @@ func through(config string) func(s *gatewayv1alpha1.Subscription) {
 func (w *world) asked(name string, change ...func(s *gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
 	w.t.Helper()
 	s := w.subscription(name, "api", change...)
-	w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+	framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 	return s
 }
 
@@ -199,12 +200,12 @@ func TestCredentials(t *testing.T) {
 				gw.AddAPI("api")
 				c := w.config("other", gw.URL(), func(c *v1alpha1.ProviderConfig) { tc.change(&c.Spec.Credentials) })
 				// A token, like a password, may end in a line that nobody meant.
-				w.create(w.secret("credentials", map[string]string{"token": "bearer-token\n"}), c)
+				framework.Create(w.t, w.kube, w.secret("credentials", map[string]string{"token": "bearer-token\n"}), c)
 				w.usable(c)
 				s := w.asked("one", through("other"))
 				w.ready(s)
-				w.delete(s)
-				w.gone(s)
+				framework.Delete(w.t, w.kube, s)
+				framework.Gone(w.t, w.kube, patience, s)
 				if n := len(gw.Subscriptions()); n != 0 {
 					t.Errorf("%d subscriptions left behind", n)
 				}
@@ -232,12 +233,12 @@ func TestOAuth2(t *testing.T) {
 			}}
 		})
 		credentials := w.secret("credentials", map[string]string{"secret": "wrong"})
-		w.create(credentials, c)
+		framework.Create(w.t, w.kube, credentials, c)
 		message := w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "no token from "+server.URL+"/token", "401 (invalid_client)")
 		if strings.Contains(message, "wrong") {
 			t.Errorf("the message repeats the secret: %s", message)
 		}
-		edit(w, credentials, func(s *corev1.Secret) { s.Data = map[string][]byte{"secret": []byte(clientSecret + "\n")} })
+		framework.Edit(w.t, w.kube, credentials, func(s *corev1.Secret) { s.Data = map[string][]byte{"secret": []byte(clientSecret + "\n")} })
 		w.usable(c)
 
 		one, two := w.asked("one", through("other")), w.asked("two", through("other"))
@@ -250,7 +251,7 @@ func TestOAuth2(t *testing.T) {
 
 		gw.SetUsers(nil, map[string][]emulator.Role{"access-2": admin})
 		clock.step(30 * time.Second)
-		w.eventually("the next token is in use", func() error {
+		framework.Eventually(w.t, patience, "the next token is in use", func() error {
 			if n := server.tokens.Load(); n != 2 {
 				return fmt.Errorf("%d tokens", n)
 			}
@@ -261,7 +262,7 @@ func TestOAuth2(t *testing.T) {
 
 		gw.SetUsers(nil, map[string][]emulator.Role{"access-2": admin, "access-3": admin})
 		clock.step(time.Hour)
-		w.eventually("the token that ended is replaced", func() error {
+		framework.Eventually(w.t, patience, "the token that ended is replaced", func() error {
 			if n := server.tokens.Load(); n != 3 {
 				return fmt.Errorf("%d tokens", n)
 			}
@@ -300,7 +301,7 @@ func TestTLS(t *testing.T) {
 				if err != nil {
 					t.Fatal(err)
 				}
-				w.create(
+				framework.Create(w.t, w.kube,
 					w.secret("ca", map[string]string{"ca.crt": "# The gateway's own.\n" + string(gw.CA())}),
 					&corev1.ConfigMap{ObjectMeta: w.named("ca"), Data: map[string]string{"ca.crt": string(gw.CA())}},
 					&corev1.Secret{ObjectMeta: w.named("client"), Type: corev1.SecretTypeTLS, Data: map[string][]byte{"tls.crt": cert, "tls.key": key}},
@@ -310,7 +311,7 @@ func TestTLS(t *testing.T) {
 						c.Spec.TLS = &v1alpha1.TLSSettings{CASecretRef: &bundle}
 					}
 				})
-				w.create(c)
+				framework.Create(w.t, w.kube, c)
 				why := "TLS: certificate signed by unknown authority"
 				if client {
 					why = "TLS: "
@@ -322,7 +323,7 @@ func TestTLS(t *testing.T) {
 				if n := gw.Count(emulator.Match{}); n != 0 {
 					t.Errorf("%d requests before the gateway was trusted", n)
 				}
-				edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = tls(string(gw.CA())) })
+				framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = tls(string(gw.CA())) })
 				w.usable(c)
 				w.ready(s)
 			})
@@ -336,11 +337,11 @@ func TestInsecureSkipVerify(t *testing.T) {
 		gw := w.gateway(emulator.Options{}, emulator.Listen{TLS: true})
 		gw.AddAPI("api")
 		c := w.config("other", gw.URL(), func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{InsecureSkipVerify: true} })
-		w.create(c)
+		framework.Create(w.t, w.kube, c)
 		w.usable(c)
 		s := w.asked("one", through("other"))
 		w.ready(s)
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS.InsecureSkipVerify = false })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS.InsecureSkipVerify = false })
 		w.says(c, v1alpha1.TypeReachable, corev1.ConditionFalse, "unknown authority")
 		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, "unknown authority")
 		// Also what was connected while nothing was verified is not used any more.
@@ -350,7 +351,7 @@ func TestInsecureSkipVerify(t *testing.T) {
 		if n := gw.Count(emulator.Match{}) - requests; n != 0 {
 			t.Errorf("%d requests to a gateway that is not trusted", n)
 		}
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS.InsecureSkipVerify = true })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS.InsecureSkipVerify = true })
 		w.usable(c)
 		w.ready(s)
 	})
@@ -369,14 +370,14 @@ func TestCARotation(t *testing.T) {
 				gw.AddAPI("api")
 				secret := w.secret("ca", map[string]string{"ca.crt": string(gw.CA())})
 				configMap := &corev1.ConfigMap{ObjectMeta: w.named("ca"), Data: map[string]string{"ca.crt": string(gw.CA())}}
-				w.create(secret, configMap)
+				framework.Create(w.t, w.kube, secret, configMap)
 				c := w.config("other", gw.URL(), func(c *v1alpha1.ProviderConfig) {
 					c.Spec.TLS = &v1alpha1.TLSSettings{CASecretRef: &v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}}
 					if from == "ConfigMap" {
 						c.Spec.TLS = &v1alpha1.TLSSettings{CAConfigMapRef: &v1alpha1.ConfigMapKeyReference{Name: "ca", Key: "ca.crt"}}
 					}
 				})
-				w.create(c)
+				framework.Create(w.t, w.kube, c)
 				s, goes := w.asked("one", through("other")), w.asked("goes", through("other"))
 				w.ready(s, goes)
 				w.usable(c)
@@ -388,8 +389,8 @@ func TestCARotation(t *testing.T) {
 				w.says(c, v1alpha1.TypeReachable, corev1.ConditionFalse, "unknown authority")
 				w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, "unknown authority")
 				// Whoever answers there does not say that anything is gone.
-				w.delete(goes)
-				w.eventually("its deletion is tried", func() error {
+				framework.Delete(w.t, w.kube, goes)
+				framework.Eventually(w.t, patience, "its deletion is tried", func() error {
 					if err := w.get(goes); err != nil {
 						return err
 					}
@@ -404,13 +405,13 @@ func TestCARotation(t *testing.T) {
 					t.Errorf("finalizers %v, %d subscriptions", goes.GetFinalizers(), len(gw.Subscriptions()))
 				}
 				if from == "Secret" {
-					edit(w, secret, func(s *corev1.Secret) { s.Data = map[string][]byte{"ca.crt": gw.CA()} })
+					framework.Edit(w.t, w.kube, secret, func(s *corev1.Secret) { s.Data = map[string][]byte{"ca.crt": gw.CA()} })
 				} else {
-					edit(w, configMap, func(c *corev1.ConfigMap) { c.Data = map[string]string{"ca.crt": string(gw.CA())} })
+					framework.Edit(w.t, w.kube, configMap, func(c *corev1.ConfigMap) { c.Data = map[string]string{"ca.crt": string(gw.CA())} })
 				}
 				w.usable(c)
 				w.ready(s)
-				w.gone(goes)
+				framework.Gone(w.t, w.kube, patience, goes)
 				if n := gw.Count(emulator.Match{Writes: true}); n != 3 || len(gw.Subscriptions()) != 1 {
 					t.Errorf("want two creates, one deletion and no other write, got %d", n)
 				}
@@ -432,7 +433,7 @@ func TestBundleRefused(t *testing.T) {
 		c := w.config("other", gw.URL(), func(c *v1alpha1.ProviderConfig) {
 			c.Spec.TLS = &v1alpha1.TLSSettings{CASecretRef: &v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}}
 		})
-		w.create(secret, c)
+		framework.Create(w.t, w.kube, secret, c)
 		s := w.asked("one", through("other"))
 		where := fmt.Sprintf("Secret %q", w.ns+"/ca")
 		for what, bundle := range map[string]string{
@@ -443,14 +444,14 @@ func TestBundleRefused(t *testing.T) {
 			"after the last":         ca + "junk\n",
 			`block of type "PRIVATE`: ca + "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n",
 		} {
-			edit(w, secret, func(s *corev1.Secret) { s.Data = map[string][]byte{"ca.crt": []byte(bundle)} })
+			framework.Edit(w.t, w.kube, secret, func(s *corev1.Secret) { s.Data = map[string][]byte{"ca.crt": []byte(bundle)} })
 			w.says(c, xpv2.TypeReady, corev1.ConditionFalse, where, `"ca.crt"`, what)
 			w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, where, `"ca.crt"`, what)
 			if got := c.GetCondition(xpv2.TypeReady).Reason; got != "Misconfigured" {
 				t.Errorf("want reason Misconfigured, got %s", got)
 			}
 		}
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: ptr("junk")} })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: ptr("junk")} })
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "spec.tls.caBundle", "no certificate")
 		if n := gw.Count(emulator.Match{}); n != 0 {
 			t.Errorf("%d requests with a bundle that was refused", n)
@@ -460,11 +461,11 @@ func TestBundleRefused(t *testing.T) {
 			"an empty bundle": {CABundle: ptr("")},
 			"two sources":     {CABundle: &ca, CASecretRef: &v1alpha1.SecretKeyReference{Name: "ca", Key: "ca.crt"}},
 		} {
-			if err := tryEdit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = tls }); !kerrors.IsInvalid(err) {
+			if err := framework.TryEdit(w.t.Context(), w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = tls }); !kerrors.IsInvalid(err) {
 				t.Errorf("want %s refused at admission, got %v", what, err)
 			}
 		}
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: &ca} })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: &ca} })
 		w.usable(c)
 		w.ready(s)
 	})
@@ -483,8 +484,8 @@ func TestCredentialsWrong(t *testing.T) {
 			spoil func()
 			want  []string
 		}{
-			{func() { w.delete(w.secret("gateway", nil)) }, []string{"does not exist", `"password"`}},
-			{func() { w.create(w.secret("gateway", map[string]string{"passwort": password})) }, []string{`has no key "password"`}},
+			{func() { framework.Delete(w.t, w.kube, w.secret("gateway", nil)) }, []string{"does not exist", `"password"`}},
+			{func() { framework.Create(w.t, w.kube, w.secret("gateway", map[string]string{"passwort": password})) }, []string{`has no key "password"`}},
 			{func() { w.credentials("") }, []string{"is empty", `"password"`}},
 			{func() { w.credentials(" \n") }, []string{"is empty", `"password"`}},
 			{func() { w.credentials(password[:5] + "\n" + password[5:]) }, []string{"line break", `"password"`, "must be one line"}},
@@ -516,7 +517,7 @@ func TestCredentialsWrong(t *testing.T) {
 // credentials sets the password that the world's configuration uses.
 func (w *world) credentials(password string) {
 	w.t.Helper()
-	edit(w, w.secret("gateway", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"password": []byte(password)} })
+	framework.Edit(w.t, w.kube, w.secret("gateway", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"password": []byte(password)} })
 }
 
 // A managed resource reports a missing provider config, and is reconciled as soon as the config
@@ -529,13 +530,13 @@ func TestConfigMissing(t *testing.T) {
 		s := w.asked("one", through("later"))
 		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, fmt.Sprintf("ProviderConfig %q", w.ns+"/later"), "does not exist", "spec.providerConfigRef")
 		later := w.config("later", w.gw.URL())
-		w.create(later)
+		framework.Create(w.t, w.kube, later)
 		w.ready(s)
 		// One that never got anywhere goes without asking anybody.
 		never := w.asked("never", through("nowhere"))
 		w.says(never, xpv2.TypeSynced, corev1.ConditionFalse, "does not exist")
-		w.delete(never)
-		w.gone(never)
+		framework.Delete(w.t, w.kube, never)
+		framework.Gone(w.t, w.kube, patience, never)
 	})
 }
 
@@ -588,7 +589,7 @@ func TestHealth(t *testing.T) {
 		role(emulator.RoleDeveloper)
 		w.usable(c)
 		a := w.api("api")
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		w.ready(a)
 		w.says(c, v1alpha1.TypeWritable, corev1.ConditionTrue)
 		s := w.asked("one")
@@ -641,7 +642,7 @@ func TestImmutableGateway(t *testing.T) {
 		w.usable(c)
 		lists := emulator.Match{Kind: emulator.Subscriptions, Lists: true}
 		before := w.gw.Count(lists)
-		w.eventually("it is read again", func() error {
+		framework.Eventually(w.t, patience, "it is read again", func() error {
 			if n := w.gw.Count(lists) - before; n < 5 {
 				return fmt.Errorf("%d times", n)
 			}
@@ -668,7 +669,7 @@ func TestLearntAboutGateway(t *testing.T) {
 		}
 		shows := func(id string, generation v1alpha1.GatewayGeneration) {
 			t.Helper()
-			w.eventually(fmt.Sprintf("it shows %q, %q", id, generation), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("it shows %q, %q", id, generation), func() error {
 				if err := w.get(c); err != nil {
 					return err
 				}
@@ -695,13 +696,13 @@ func TestLearntAboutGateway(t *testing.T) {
 		w.gw.Clear()
 		w.gw.AddAPI("api")
 		shows("another", other)
-		edit(w, c, func(c *v1alpha1.ProviderConfig) {
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) {
 			c.SetAnnotations(map[string]string{v1alpha1.AnnotationAcceptGateway: c.Spec.Endpoint})
 		})
 		w.ready(s)
 
 		// What the configuration declares needs no proof.
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Gateway = &v1alpha1.GatewaySettings{Generation: is} })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Gateway = &v1alpha1.GatewaySettings{Generation: is} })
 		shows("another", is)
 	})
 }
@@ -716,10 +717,10 @@ func TestConfigIdle(t *testing.T) {
 		c := w.itsConfig()
 		stays := func(what string, conditions func() error) {
 			t.Helper()
-			w.eventually(what, conditions)
+			framework.Eventually(w.t, patience, what, conditions)
 			version := c.GetResourceVersion()
 			before := w.gw.Count(probes)
-			w.eventually("the gateway was probed ten times", func() error {
+			framework.Eventually(w.t, patience, "the gateway was probed ten times", func() error {
 				if n := w.gw.Count(probes) - before; n < 10 {
 					return fmt.Errorf("%d times", n)
 				}
@@ -754,11 +755,11 @@ func TestConfigIdle(t *testing.T) {
 func TestConfigInUse(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		unused := w.config("unused", w.gw.URL())
-		w.create(unused)
+		framework.Create(w.t, w.kube, unused)
 		w.usable(unused)
-		w.delete(unused)
+		framework.Delete(w.t, w.kube, unused)
 		deleted := time.Now()
-		w.gone(unused)
+		framework.Gone(w.t, w.kube, patience, unused)
 		if d := time.Since(deleted); d > 4*time.Second {
 			t.Errorf("an unused config took %s to go", d)
 		}
@@ -767,10 +768,10 @@ func TestConfigInUse(t *testing.T) {
 		s, p := w.subscribed("one"), w.plan("gold", "Gold")
 		// One that never got anything uses it as well.
 		waiting := w.subscription("waiting", "api")
-		w.create(p, waiting)
+		framework.Create(w.t, w.kube, p, waiting)
 		w.ready(p)
 		w.refused(waiting, gatewayv1alpha1.ReasonTokenSecretMissing)
-		w.eventually("it counts its users", func() error {
+		framework.Eventually(w.t, patience, "it counts its users", func() error {
 			if err := w.get(c); err != nil {
 				return err
 			}
@@ -779,23 +780,23 @@ func TestConfigInUse(t *testing.T) {
 			}
 			return nil
 		})
-		w.delete(c)
+		framework.Delete(w.t, w.kube, c)
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "3 managed resources still refer to this ProviderConfig")
 
 		// Meanwhile everything works, also after a restart.
 		w.restart()
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
-		w.eventually("the rotated token is applied", func() error {
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+		framework.Eventually(w.t, patience, "the rotated token is applied", func() error {
 			if !w.gw.LetThrough("api", "rotated") {
 				return fmt.Errorf("it is not")
 			}
 			return nil
 		})
-		w.delete(waiting, p)
-		w.gone(waiting, p)
+		framework.Delete(w.t, w.kube, waiting, p)
+		framework.Gone(w.t, w.kube, patience, waiting, p)
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "1 managed resource still refers to this ProviderConfig")
-		w.delete(s)
-		w.gone(s, c)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s, c)
 		if n := len(w.gw.Subscriptions()) + len(w.gw.Plans()); n != 0 {
 			t.Errorf("%d left behind", n)
 		}
@@ -818,7 +819,7 @@ func TestEndpointForms(t *testing.T) {
 			"http://" + address + "/", "http://" + address + "//", "HTTP://" + address, "http://" + address + "/api/management/v1",
 			"http://" + address + "//api/management//v1/",
 		} {
-			edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = form })
+			framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = form })
 			w.usable(c)
 			w.polled(externalName(s), 2)
 			w.ready(s)
@@ -838,7 +839,7 @@ func TestEndpointForms(t *testing.T) {
 			forms = append(forms, "http://[0:0:0:0:0:0:0:1]"+v6.Address()[strings.LastIndex(v6.Address(), ":"):])
 		}
 		for _, form := range forms {
-			edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = form })
+			framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = form })
 			w.usable(c)
 			w.polled(externalName(s), 2)
 			w.ready(s)
@@ -890,7 +891,7 @@ func TestEndpointRefused(t *testing.T) {
 		refused(oauth2, "tokenURL", "password")
 		// What only the controller can tell.
 		c := w.config("other", "http://gateway:99999")
-		w.create(c)
+		framework.Create(w.t, w.kube, c)
 		s := w.asked("one", through("other"))
 		for endpoint, want := range map[string]string{
 			"http://":                    "host",
@@ -902,7 +903,7 @@ func TestEndpointRefused(t *testing.T) {
 			"http://[fe80::1%25eth0]/":   "IPv6",
 			"http://gateway.example\\.x": "",
 		} {
-			edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = endpoint })
+			framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = endpoint })
 			w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "spec.endpoint", want)
 			w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, "spec.endpoint", want)
 		}
@@ -924,8 +925,8 @@ func TestConfigReplaced(t *testing.T) {
 			t.Fatal(err)
 		}
 		t.Cleanup(moved.Stop)
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = moved.URL() })
-		w.eventually("the new address is in use", func() error {
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = moved.URL() })
+		framework.Eventually(w.t, patience, "the new address is in use", func() error {
 			if err := w.get(s); err != nil {
 				return err
 			}
@@ -941,8 +942,8 @@ func TestConfigReplaced(t *testing.T) {
 		w.ready(s)
 
 		w.gw.SetUsers([]emulator.User{{Name: "another", Password: "other", Roles: []emulator.Role{emulator.RoleAdmin}}}, nil)
-		w.create(w.secret("other", map[string]string{"key": "other"}))
-		edit(w, c, func(c *v1alpha1.ProviderConfig) {
+		framework.Create(w.t, w.kube, w.secret("other", map[string]string{"key": "other"}))
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.Credentials.Basic = &v1alpha1.BasicCredentials{Username: "another", PasswordSecretRef: v1alpha1.SecretKeyReference{Name: "other", Key: "key"}}
 		})
 		w.usable(c)
@@ -950,19 +951,19 @@ func TestConfigReplaced(t *testing.T) {
 
 		// Another one under the same name, made before anybody noticed.
 		w.gw.SetUsers([]emulator.User{{Name: user, Password: password, Roles: []emulator.Role{emulator.RoleAdmin}}}, nil)
-		w.delete(c)
+		framework.Delete(w.t, w.kube, c)
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "1 managed resource still refers")
 		w.vanish(c)
 		again := w.config("gateway", moved.URL())
-		w.create(again)
+		framework.Create(w.t, w.kube, again)
 		w.usable(again)
 		w.ready(s)
 		w.polled(id, 2)
 		if n := w.writes(); n != writes {
 			t.Errorf("want no write at the gateway, got %d", n-writes)
 		}
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if n := len(w.gw.Subscriptions()); n != 0 {
 			t.Errorf("%d left behind", n)
 		}
@@ -972,8 +973,8 @@ func TestConfigReplaced(t *testing.T) {
 // vanish makes an object that is being deleted go, whoever wants to keep it.
 func (w *world) vanish(o client.Object) {
 	w.t.Helper()
-	edit(w, o, func(o client.Object) { o.SetFinalizers(nil) })
-	w.gone(o)
+	framework.Edit(w.t, w.kube, o, func(o client.Object) { o.SetFinalizers(nil) })
+	framework.Gone(w.t, w.kube, patience, o)
 }
 
 // A managed resource that is deleted after its provider config keeps its finalizer until the config
@@ -985,35 +986,35 @@ func TestDeleteWithoutConfig(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		s, given, known := w.subscribed("one"), w.subscribed("given"), w.subscribed("known")
 		a, p := w.api("books"), w.plan("gold", "Gold")
-		w.create(a, p)
+		framework.Create(w.t, w.kube, a, p)
 		w.ready(a, p)
 		c := w.itsConfig()
-		w.delete(c)
+		framework.Delete(w.t, w.kube, c)
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "5 managed resources")
 		w.vanish(c)
-		w.delete(known)
-		w.gone(known)
+		framework.Delete(w.t, w.kube, known)
+		framework.Gone(w.t, w.kube, patience, known)
 		if _, ok := w.gw.Subscription(externalName(known)); ok {
 			t.Error("the last way that was known was not used")
 		}
 
 		w.restart()
-		w.delete(s, given, a, p)
+		framework.Delete(w.t, w.kube, s, given, a, p)
 		for _, o := range []resource.Managed{s, given, a, p} {
 			w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, fmt.Sprintf("ProviderConfig %q", w.ns+"/gateway"), "does not exist", "restore it", "removing Delete from spec.managementPolicies")
 			if !meta.FinalizerExists(o, "finalizer.managedresource.crossplane.io") {
 				t.Errorf("%T %s has no finalizer", o, o.GetName())
 			}
 		}
-		edit(w, given, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, given, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionLateInitialize}
 		})
-		w.gone(given)
+		framework.Gone(w.t, w.kube, patience, given)
 		if _, ok := w.gw.Subscription(externalName(given)); !ok {
 			t.Error("what was given up is gone at the gateway")
 		}
-		w.create(w.config("gateway", w.gw.URL()))
-		w.gone(s, a, p)
+		framework.Create(w.t, w.kube, w.config("gateway", w.gw.URL()))
+		framework.Gone(w.t, w.kube, patience, s, a, p)
 		if all := w.gw.Subscriptions(); len(all) != 1 || len(w.gw.Plans()) != 0 || len(w.gw.APIs()) != 1 {
 			t.Errorf("want the one that was given up and the API made by hand, got %+v, %+v, %+v", all, w.gw.Plans(), w.gw.APIs())
 		}
@@ -1029,7 +1030,7 @@ func TestDeleteTogether(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				p := w.plan("gold", "Gold")
-				w.create(p)
+				framework.Create(w.t, w.kube, p)
 				w.ready(p)
 				s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
@@ -1043,9 +1044,9 @@ func TestDeleteTogether(t *testing.T) {
 					}
 				}
 				for _, i := range order {
-					w.delete(objects[i])
+					framework.Delete(w.t, w.kube, objects[i])
 				}
-				w.gone(objects...)
+				framework.Gone(w.t, w.kube, patience, objects...)
 				if n := len(w.gw.Subscriptions()) + len(w.gw.Plans()); n != 0 {
 					t.Errorf("%d left behind", n)
 				}
@@ -1081,7 +1082,7 @@ func (w *world) warnings() []corev1.Event {
 func TestDeleteNamespace(t *testing.T) {
 	inEither(t, func(t *testing.T, w *world) {
 		p, a := w.plan("gold", "Gold"), w.api("books", "Gold")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		w.ready(p, a)
 		var all []resource.Managed
 		for _, name := range []string{"one", "two", "three"} {
@@ -1089,14 +1090,14 @@ func TestDeleteNamespace(t *testing.T) {
 				s.Spec.ForProvider.APIID, s.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "books"}
 				s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 			})
-			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 			all = append(all, s)
 		}
 		w.ready(all...)
 		byHand, _ := w.gw.AddAPI("by-hand")
 		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}}
-		w.delete(ns)
-		w.eventually("the namespace is gone", func() error {
+		framework.Delete(w.t, w.kube, ns)
+		framework.Eventually(w.t, patience, "the namespace is gone", func() error {
 			err := w.kube.Get(t.Context(), client.ObjectKeyFromObject(ns), ns)
 			if kerrors.IsNotFound(err) {
 				return nil
@@ -1125,31 +1126,31 @@ func TestDeleteNamespaceWithoutProvider(t *testing.T) {
 		w.stop()
 		ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}}
 		credentials := w.secret("gateway", nil)
-		w.delete(ns)
-		w.gone(credentials)
+		framework.Delete(w.t, w.kube, ns)
+		framework.Gone(w.t, w.kube, patience, credentials)
 		w.wide = true
 		w.start(w.ns)
 		for _, s := range []*gatewayv1alpha1.Subscription{given, moved} {
 			w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, fmt.Sprintf("Secret %q does not exist", w.ns+"/gateway"), "removing Delete from spec.managementPolicies")
 		}
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "2 managed resources still refer")
-		edit(w, given, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, given, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionLateInitialize}
 		})
-		w.gone(given)
+		framework.Gone(w.t, w.kube, patience, given)
 		other := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "contract-other-"}}
-		w.create(other)
+		framework.Create(w.t, w.kube, other)
 		elsewhere := *w
 		elsewhere.ns = other.GetName()
 		cluster := elsewhere.clusterConfig(w.ns, nil)
-		w.create(elsewhere.secret("gateway", map[string]string{"password": password}), cluster)
-		edit(w, moved, throughCluster(w.ns))
-		w.gone(moved, c, ns)
+		framework.Create(w.t, w.kube, elsewhere.secret("gateway", map[string]string{"password": password}), cluster)
+		framework.Edit(w.t, w.kube, moved, throughCluster(w.ns))
+		framework.Gone(w.t, w.kube, patience, moved, c, ns)
 		if at := w.only(); at.ID != externalName(given) {
 			t.Errorf("want only what was given up, got %+v", at)
 		}
-		w.delete(cluster)
-		w.gone(cluster)
+		framework.Delete(w.t, w.kube, cluster)
+		framework.Gone(w.t, w.kube, patience, cluster)
 	})
 }
 
@@ -1160,17 +1161,17 @@ func TestDeleteWhatNeverWas(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		w.gw.SetUsers([]emulator.User{{Name: "somebody", Password: "else"}}, nil)
 		a, p := w.api("books"), w.plan("gold", "Gold")
-		w.create(a, p)
+		framework.Create(w.t, w.kube, a, p)
 		s := w.asked("one")
 		all := []resource.Managed{s, a, p}
 		for _, o := range all {
 			w.says(o, xpv2.TypeSynced, corev1.ConditionFalse, "the credentials were not accepted")
 		}
 		for _, o := range all {
-			w.delete(o)
+			framework.Delete(w.t, w.kube, o)
 		}
 		for _, o := range all {
-			w.gone(o)
+			framework.Gone(w.t, w.kube, patience, o)
 		}
 		if n := len(w.gw.APIs()) + len(w.gw.Plans()) + len(w.gw.Subscriptions()); n != 0 {
 			t.Errorf("%d at the gateway", n)

@@ -27,6 +27,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -84,7 +85,7 @@ func TestOddPlanHurtsNoOther(t *testing.T) {
 			}
 		}
 		good := w.plan("good", "Good")
-		w.create(good)
+		framework.Create(w.t, w.kube, good)
 		w.ready(good)
 	})
 }

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A cluster is lost in the middle of an overlap, and another takes its place while consumers call.
@@ -67,7 +68,7 @@ func TestRebuild(t *testing.T) {
 			inEither(t, func(t *testing.T, w *world) {
 				// At the usual poll, eight estates keep two cores busy.
 				w.reconfigure(func(o *manager.Options) { o.ClusterID, o.Poll = "production", 2*time.Second })
-				edit(w, w.itsConfig(), func(c *v1alpha1.ProviderConfig) { c.Spec.Ownership = saved.ownership })
+				framework.Edit(w.t, w.kube, w.itsConfig(), func(c *v1alpha1.ProviderConfig) { c.Spec.Ownership = saved.ownership })
 				empty := w.census()
 				e := w.newOverlappingEstate()
 				calling := e.callers
@@ -91,7 +92,7 @@ func TestRebuild(t *testing.T) {
 					t.Fatal(err)
 				}
 				w.plane, w.kube = plane, kube
-				w.create(&corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}})
+				framework.Create(w.t, w.kube, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}})
 				w.restore(restored, saved.status)
 				w.sync(e.git...)
 				w.start(w.ns)
@@ -112,7 +113,7 @@ func TestRebuild(t *testing.T) {
 				w.censusIs(e.census)
 				w.allCallsPass(estateCallers())
 				for _, o := range e.git {
-					w.delete(o)
+					framework.Delete(w.t, w.kube, o)
 				}
 				w.censusIs(empty)
 			})
@@ -144,12 +145,12 @@ func TestGatewayIsRebuilt(t *testing.T) {
 		w.gw.Clear()
 
 		for _, c := range e.callers {
-			w.eventually("the credential works again", func() error { return c.call(w.gw) })
+			framework.Eventually(w.t, patience, "the credential works again", func() error { return c.call(w.gw) })
 		}
 		w.available(e.git...)
 		for _, c := range e.previous {
 			owner := e.git[slices.IndexFunc(e.git, func(o *unstructured.Unstructured) bool { return o.GetName() == "the-"+c.secret })].DeepCopy()
-			w.eventually("the overlap is back, or its end is reported", func() error {
+			framework.Eventually(w.t, patience, "the overlap is back, or its end is reported", func() error {
 				if c.call(w.gw) == nil {
 					return nil
 				}
@@ -165,7 +166,7 @@ func TestGatewayIsRebuilt(t *testing.T) {
 		if now := w.allCallsPass(estateCallers()); !slices.Equal(now, e.callers) {
 			t.Error("a credential was replaced")
 		}
-		w.eventually("the CA is trusted again", func() error {
+		framework.Eventually(w.t, patience, "the CA is trusted again", func() error {
 			if !w.gw.Trusts(e.ca) {
 				return errNotYet
 			}
@@ -191,7 +192,7 @@ func (w *world) newOverlappingEstate() (e overlappingEstate) {
 	e.census = w.census()
 
 	w.rotate(&gatewayv1alpha1.Subscription{ObjectMeta: w.named("the-shop")})
-	edit(w, &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("the-team")}, func(k *gatewayv1alpha1.ApiKey) {
+	framework.Edit(w.t, w.kube, &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("the-team")}, func(k *gatewayv1alpha1.ApiKey) {
 		metav1.SetMetaDataAnnotation(&k.ObjectMeta, gatewayv1alpha1.AnnotationRotateToken, "once")
 	})
 	for _, c := range estateCallers() {
@@ -246,7 +247,7 @@ func (w *world) restore(saved []*unstructured.Unstructured, withStatus bool) {
 	w.t.Helper()
 	for _, o := range saved {
 		status := o.Object["status"]
-		if w.create(o); withStatus && status != nil {
+		if framework.Create(w.t, w.kube, o); withStatus && status != nil {
 			o.Object["status"] = status
 			if err := w.kube.Status().Update(w.t.Context(), o); err != nil {
 				w.t.Fatal(err)
@@ -257,7 +258,7 @@ func (w *world) restore(saved []*unstructured.Unstructured, withStatus bool) {
 
 func (w *world) nothingUnowned() {
 	w.t.Helper()
-	w.eventually("the provider config counts no unowned subscription", func() error {
+	framework.Eventually(w.t, patience, "the provider config counts no unowned subscription", func() error {
 		c := w.itsConfig()
 		if err := w.get(c); err != nil {
 			return err
@@ -278,7 +279,7 @@ func (w *world) revocationReaches(callers []caller) {
 		"key: apiKey}", "key: apiKey}\n  suspended: true",
 		"key: agentKey}", "key: agentKey}\n  suspended: true",
 	).Replace(estate))...)
-	w.eventually("no credential is accepted", func() error {
+	framework.Eventually(w.t, patience, "no credential is accepted", func() error {
 		if i := slices.IndexFunc(callers, func(c caller) bool { return c.value != "" && c.call(w.gw) == nil }); i >= 0 {
 			return fmt.Errorf("caller %d gets through", i)
 		}

@@ -32,6 +32,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -46,12 +47,12 @@ func (w *world) blocked(clock *steppedClock, o resource.Managed) {
 	for range 5 {
 		before := refusals()
 		clock.step(11 * time.Minute)
-		w.eventually("it is refused again", func() error {
+		framework.Eventually(w.t, patience, "it is refused again", func() error {
 			if refusals() > before {
 				return nil
 			}
 			// A label enqueues the object, and does not reset its back-off.
-			edit(w, o, func(o resource.Managed) { o.SetLabels(map[string]string{"try": o.GetResourceVersion()}) })
+			framework.Edit(w.t, w.kube, o, func(o resource.Managed) { o.SetLabels(map[string]string{"try": o.GetResourceVersion()}) })
 			return errNotYet
 		})
 	}
@@ -79,7 +80,7 @@ func (u uniqueValue) run(t *testing.T, pollInterval time.Duration) {
 func (w *world) createReady(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
-		w.create(o)
+		framework.Create(w.t, w.kube, o)
 	}
 	w.ready(objects...)
 }
@@ -100,47 +101,49 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 	for name, u := range nightly.AllOr(map[string]uniqueValue{
 		"DisplayNameByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
 			old, renamed := renamedAPI(w)
-			w.create(renamed)
-			return renamed, func() { w.delete(old) }
+			framework.Create(w.t, w.kube, renamed)
+			return renamed, func() { framework.Delete(w.t, w.kube, old) }
 		}},
 		"DisplayNameByEdit": {arrange: func(w *world) (resource.Managed, func()) {
 			old, other := w.api("shop"), w.api("other")
 			w.createReady(old, other)
-			edit(w, other, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "shop" })
-			return other, func() { edit(w, old, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v0.9" }) }
+			framework.Edit(w.t, w.kube, other, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "shop" })
+			return other, func() {
+				framework.Edit(w.t, w.kube, old, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Version = "v0.9" })
+			}
 		}},
 		"Handle": {arrange: func(w *world) (resource.Managed, func()) {
 			old, renamed := renamedAPI(w)
 			meta.SetExternalName(renamed, "shop")
-			w.create(renamed)
-			return renamed, func() { w.delete(old) }
+			framework.Create(w.t, w.kube, renamed)
+			return renamed, func() { framework.Delete(w.t, w.kube, old) }
 		}},
 		"PlanNameByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
 			old, renamed := w.plan("gold", "Gold"), w.plan("gold-plan", "Gold")
 			w.createReady(old)
-			w.create(renamed)
-			return renamed, func() { w.delete(old) }
+			framework.Create(w.t, w.kube, renamed)
+			return renamed, func() { framework.Delete(w.t, w.kube, old) }
 		}},
 		"PlanNameByEdit": {arrange: func(w *world) (resource.Managed, func()) {
 			gold, silver := w.plan("gold", "Gold"), w.plan("silver", "Silver")
 			w.createReady(gold, silver)
-			edit(w, silver, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Gold" })
+			framework.Edit(w.t, w.kube, silver, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Gold" })
 			return silver, func() {
-				edit(w, gold, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Platinum" })
+				framework.Edit(w.t, w.kube, gold, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Platinum" })
 			}
 		}},
 		"TokenByDeletion": {arrange: func(w *world) (resource.Managed, func()) {
 			old, renamed := w.subscribed("one"), w.subscription("one", "api")
 			renamed.Name = "renamed"
-			w.create(renamed)
-			return renamed, func() { w.delete(old) }
+			framework.Create(w.t, w.kube, renamed)
+			return renamed, func() { framework.Delete(w.t, w.kube, old) }
 		}},
 		"TokenByRotation": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
 			one, two := w.subscribed("one"), w.subscribed("two")
-			edit(w, two, sameToken)
-			w.create(w.secret("new", map[string]string{"token": "a-new-token"}))
+			framework.Edit(w.t, w.kube, two, sameToken)
+			framework.Create(w.t, w.kube, w.secret("new", map[string]string{"token": "a-new-token"}))
 			return two, func() {
-				edit(w, one, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "new" })
+				framework.Edit(w.t, w.kube, one, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "new" })
 			}
 		}},
 		"ImportByOrphaning": {arrange: func(w *world) (resource.Managed, func()) {
@@ -149,17 +152,17 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 			pins := func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "there") }
 			old, renamed := w.subscribed("one", pins), w.subscription("one", "api", pins)
 			renamed.Name = "renamed"
-			w.create(renamed)
+			framework.Create(w.t, w.kube, renamed)
 			w.t.Cleanup(func() {
 				if at := w.only(); at.ID != "there" || at.Status != "REVOKED" {
 					w.t.Errorf("want the import as it was, got %+v", at)
 				}
 			})
 			return renamed, func() {
-				edit(w, old, func(s *gatewayv1alpha1.Subscription) {
+				framework.Edit(w.t, w.kube, old, func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
 				})
-				w.delete(old)
+				framework.Delete(w.t, w.kube, old)
 			}
 		}},
 		"ExternalRefID": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
@@ -167,15 +170,15 @@ func TestFollowsOurOwnFreeing(t *testing.T) {
 			old := w.subscribed("one", asks)
 			w.gw.AddAPI("other")
 			renamed := w.subscription("two", "other", asks, sameToken)
-			w.create(renamed)
-			return renamed, func() { w.delete(old) }
+			framework.Create(w.t, w.kube, renamed)
+			return renamed, func() { framework.Delete(w.t, w.kube, old) }
 		}},
 		"ExternalName": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
 			pins := func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, "shop") }
 			old, renamed := w.subscribed("one", pins), w.subscription("one", "api", pins)
 			renamed.Name = "renamed"
-			w.create(renamed)
-			return renamed, func() { w.delete(old) }
+			framework.Create(w.t, w.kube, renamed)
+			return renamed, func() { framework.Delete(w.t, w.kube, old) }
 		}},
 	}, "DisplayNameByDeletion", "PlanNameByEdit", "TokenByRotation", "ExternalName") {
 		t.Run(name, func(t *testing.T) { u.run(t, time.Hour) })
@@ -190,7 +193,7 @@ func TestFollowsFreeingAtTheGateway(t *testing.T) {
 	byHand := func(w *world, application string) string {
 		w.gw.AddAPI("api")
 		s, _ := w.gw.AddSubscription(emulator.Subscription{ID: "by-hand", APIHandle: "api", ApplicationID: application}, "taken")
-		w.create(w.secret("taken", map[string]string{"token": "taken"}))
+		framework.Create(w.t, w.kube, w.secret("taken", map[string]string{"token": "taken"}))
 		return s.ID
 	}
 	takenToken := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "taken" }
@@ -199,39 +202,39 @@ func TestFollowsFreeingAtTheGateway(t *testing.T) {
 			w.gw.AddAPI("shop")
 			a := w.api("shop")
 			a.Name = "shop-api"
-			w.create(a)
+			framework.Create(w.t, w.kube, a)
 			return a, func() { w.gw.DeleteAPI("shop") }
 		}},
 		"DisplayNameToUpdate": {arrange: func(w *world) (resource.Managed, func()) {
 			w.gw.AddAPI("shop")
 			a := w.api("other")
 			w.createReady(a)
-			edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "shop" })
+			framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "shop" })
 			return a, func() { w.gw.DeleteAPI("shop") }
 		}},
 		"PlanNameToUpdate": {arrange: func(w *world) (resource.Managed, func()) {
 			gold, _ := w.gw.AddPlan("Gold")
 			p := w.plan("silver", "Silver")
 			w.createReady(p)
-			edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Gold" })
+			framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Gold" })
 			return p, func() { w.gw.DeletePlan(gold.ID) }
 		}},
 		"TokenToCreate": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
 			id := byHand(w, "stranger")
 			s := w.subscription("one", "api", takenToken)
-			w.create(s)
+			framework.Create(w.t, w.kube, s)
 			return s, func() { w.gw.SetSubscriptionToken(id, "another") }
 		}},
 		"TokenToUpdate": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
 			id := byHand(w, "stranger")
 			s := w.subscribed("one")
-			edit(w, s, takenToken)
+			framework.Edit(w.t, w.kube, s, takenToken)
 			return s, func() { w.gw.DeleteSubscription(id) }
 		}},
 		"ExternalName": {generation: emulator.InPlace, arrange: func(w *world) (resource.Managed, func()) {
 			id := byHand(w, "stranger")
 			s := w.subscription("one", "api", takenToken, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, id) })
-			w.create(s)
+			framework.Create(w.t, w.kube, s)
 			return s, func() { w.gw.DeleteSubscription(id) }
 		}},
 	}, "DisplayNameToCreate", "TokenToUpdate") {
@@ -261,24 +264,24 @@ func TestRenamedPlanInUse(t *testing.T) {
 					meta.SetExternalName(renamed, id)
 				}
 
-				edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef.Name = "gold-plan" })
+				framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef.Name = "gold-plan" })
 				if tc.pruneFirst {
-					w.delete(old)
+					framework.Delete(w.t, w.kube, old)
 					w.says(old, xpv2.TypeSynced, corev1.ConditionFalse, "in use by 1 subscription ")
-					w.create(renamed)
+					framework.Create(w.t, w.kube, renamed)
 				} else {
-					w.create(renamed)
+					framework.Create(w.t, w.kube, renamed)
 					w.blocked(clock, renamed)
-					w.delete(old)
+					framework.Delete(w.t, w.kube, old)
 				}
-				w.gone(old)
+				framework.Gone(w.t, w.kube, patience, old)
 				w.ready(renamed, s)
 				if all := w.gw.Plans(); len(all) != 1 || all[0].ID != id || all[0].BillingPlan != "COMMERCIAL" || externalName(renamed) != id || w.only().SubscriptionPlanID != id {
 					t.Errorf("want plan %s with the new spec; got external-name %q and %+v", id, externalName(renamed), all)
 				}
 
-				w.delete(s, renamed)
-				w.gone(s, renamed)
+				framework.Delete(w.t, w.kube, s, renamed)
+				framework.Gone(w.t, w.kube, patience, s, renamed)
 				if all := w.gw.Plans(); len(all) != 0 {
 					t.Errorf("left behind: %+v", all)
 				}
@@ -296,9 +299,9 @@ func TestRenamedPlanKeepsItsHistory(t *testing.T) {
 		w.createReady(old)
 		w.gw.AddAPI("api")
 		w.gw.AddSubscription(emulator.Subscription{APIHandle: "api", SubscriptionPlanID: externalName(old)}, "token")
-		w.delete(old)
+		framework.Delete(w.t, w.kube, old)
 		w.createReady(w.plan("gold-plan", "Gold"))
-		w.gone(old)
+		framework.Gone(w.t, w.kube, patience, old)
 		w.polled(externalName(old), 2)
 		return w.gw.Plans()[0]
 	}
@@ -331,12 +334,12 @@ func TestPlanInUseStaysInItsNamespace(t *testing.T) {
 		old := w.plan("gold", "Gold")
 		w.createReady(old)
 		w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr(externalName(old)) })
-		w.delete(old)
+		framework.Delete(w.t, w.kube, old)
 		w.says(old, xpv2.TypeSynced, corev1.ConditionFalse, "in use by 1 subscription ")
 
 		stranger := other.plan("gold", "Gold")
 		stranger.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
-		other.create(stranger)
+		framework.Create(other.t, other.kube, stranger)
 		other.refused(stranger, gatewayv1alpha1.ReasonConflict)
 		if err := w.get(old); err != nil {
 			t.Errorf("the owner is gone: %v", err)
@@ -365,12 +368,12 @@ func TestRenameEveryKind(t *testing.T) {
 						meta.SetExternalName(all[n], handle)
 					}
 					if tc.pruneFirst {
-						w.delete(old)
+						framework.Delete(w.t, w.kube, old)
 					}
 					if w.sync(all...); !tc.pruneFirst {
-						w.delete(old)
+						framework.Delete(w.t, w.kube, old)
 					}
-					w.gone(old)
+					framework.Gone(w.t, w.kube, patience, old)
 					w.available(all...)
 
 					// A generated credential goes with its resource. All others stay.
@@ -378,7 +381,7 @@ func TestRenameEveryKind(t *testing.T) {
 						callers = w.allCallsPass(callers)
 					}
 					for _, c := range callers {
-						w.eventually("the earlier credential works", func() error { return c.call(w.gw) })
+						framework.Eventually(w.t, patience, "the earlier credential works", func() error { return c.call(w.gw) })
 					}
 					w.censusIs(census)
 				}
@@ -389,7 +392,7 @@ func TestRenameEveryKind(t *testing.T) {
 				// The manifest of a renamed LlmProvider does not show the handle that it has inherited.
 				vendor := all[slices.IndexFunc(all, func(o *unstructured.Unstructured) bool { return o.GetKind() == gatewayv1alpha1.LlmProviderKind })]
 				w.stop()
-				w.delete(w.typed(vendor))
+				framework.Delete(w.t, w.kube, w.typed(vendor))
 				w.vanish(w.typed(vendor))
 				w.sync(vendor)
 				w.start(w.ns)

@@ -32,6 +32,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // shortestEventPoll is the lowest spec.gateway.eventPollInterval.
@@ -101,9 +102,9 @@ func TestRefusedReplacement(t *testing.T) {
 		s := w.subscribed("one", withConnectionSecret, withPolicy(gatewayv1alpha1.ReplaceAllowDowntime))
 		first := externalName(s)
 		w.gw.AddSubscription(emulator.Subscription{APIHandle: "api", ApplicationID: "another"}, "token-of-another")
-		w.create(w.secret("taken", map[string]string{"token": "token-of-another"}))
+		framework.Create(w.t, w.kube, w.secret("taken", map[string]string{"token": "token-of-another"}))
 		set := func(secret string, plan *string) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.SubscriptionTokenSecretRef.Name, s.Spec.ForProvider.SubscriptionPlanID = secret, plan
 			})
 		}
@@ -122,7 +123,7 @@ func TestRefusedReplacement(t *testing.T) {
 		set("one", &gold.ID)
 		w.ready(s)
 		w.tells(s, "Replaced")
-		w.eventually("the connection Secret names the new subscription", func() error {
+		framework.Eventually(w.t, patience, "the connection Secret names the new subscription", func() error {
 			if id := w.connection(s)["subscriptionId"]; id != externalName(s) {
 				return fmt.Errorf("it names %q, and external-name is %q", id, externalName(s))
 			}
@@ -150,7 +151,7 @@ func TestPinnedExternalName(t *testing.T) {
 			w.overlapEnded(s, old)
 			current, writes := w.only().ID, w.writes()
 
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, first) })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, first) })
 			applied := s.GetResourceVersion()
 			w.polled(current, 3)
 			w.ready(s)
@@ -161,8 +162,8 @@ func TestPinnedExternalName(t *testing.T) {
 				t.Errorf("status has ID %q and the gateway %q; the first was %q", id, current, first)
 			}
 		}
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if left := w.gw.Subscriptions(); len(left) > 0 {
 			t.Errorf("left behind: %+v", left)
 		}
@@ -208,7 +209,7 @@ func rotationOf(s *gatewayv1alpha1.Subscription) *gatewayv1alpha1.Rotation {
 func (w *world) setEventPoll(d time.Duration) {
 	w.t.Helper()
 	c := w.itsConfig()
-	edit(w, c, func(c *v1alpha1.ProviderConfig) {
+	framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) {
 		c.Spec.Gateway = &v1alpha1.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: d}}
 	})
 	w.usable(c)
@@ -217,7 +218,7 @@ func (w *world) setEventPoll(d time.Duration) {
 // rotate requests a new generated token.
 func (w *world) rotate(s *gatewayv1alpha1.Subscription) {
 	w.t.Helper()
-	edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 		meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: s.GetResourceVersion()})
 	})
 }
@@ -226,8 +227,8 @@ func (w *world) rotate(s *gatewayv1alpha1.Subscription) {
 func (w *world) changeTokenAndPlan(s *gatewayv1alpha1.Subscription, name string) {
 	w.t.Helper()
 	plan, _ := w.gw.AddPlan(name)
-	w.create(w.secret(name, map[string]string{"token": "token-of-" + name}))
-	edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}))
+	framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.SubscriptionPlanID, s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = &plan.ID, name
 	})
 }
@@ -260,7 +261,7 @@ func (w *world) subscriptionWith(token string) string {
 // gateway has both.
 func (w *world) overlapping(s *gatewayv1alpha1.Subscription, old string) {
 	w.t.Helper()
-	w.eventually("the overlap has begun", func() error {
+	framework.Eventually(w.t, patience, "the overlap has begun", func() error {
 		switch published, err := w.connection(s), w.get(s); {
 		case err != nil:
 			return err
@@ -280,7 +281,7 @@ func (w *world) overlapping(s *gatewayv1alpha1.Subscription, old string) {
 // nothing is left of the old token.
 func (w *world) overlapEnded(s *gatewayv1alpha1.Subscription, old string) {
 	w.t.Helper()
-	w.eventually("only the new token is left", func() error {
+	framework.Eventually(w.t, patience, "only the new token is left", func() error {
 		switch published, err := w.connection(s), w.get(s); {
 		case err != nil:
 			return err
@@ -298,7 +299,7 @@ func (w *world) overlapEnded(s *gatewayv1alpha1.Subscription, old string) {
 
 func (w *world) routerCaughtUp() {
 	w.t.Helper()
-	w.eventually("the router has polled", func() error {
+	framework.Eventually(w.t, patience, "the router has polled", func() error {
 		if w.gw.RouterBehind() {
 			return errNotYet
 		}

@@ -33,6 +33,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // Of two replicas only the leader works. When the leader stops, the other replica takes over soon
@@ -50,7 +51,7 @@ func TestReplicas(t *testing.T) {
 		puts := emulator.Match{Method: http.MethodPut}
 		set := func(status gatewayv1alpha1.SubscriptionStatusValue) {
 			t.Helper()
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status })
 			w.ready(s)
 		}
 		set(gatewayv1alpha1.SubscriptionInactive)
@@ -66,7 +67,7 @@ func TestReplicas(t *testing.T) {
 		end()
 		looks := looks(w.gw, s.Status.AtProvider.ID)
 		seen := w.gw.Count(looks)
-		w.eventually("the other replica reads the gateway", func() error {
+		framework.Eventually(w.t, patience, "the other replica reads the gateway", func() error {
 			if w.gw.Count(looks) == seen {
 				return errors.New("it does not")
 			}
@@ -91,7 +92,7 @@ func TestExpiredLease(t *testing.T) {
 			ObjectMeta: metav1.ObjectMeta{Namespace: w.ns, Name: "leader"},
 			Spec:       coordinationv1.LeaseSpec{HolderIdentity: ptr("dead"), LeaseDurationSeconds: ptr[int32](3600)},
 		}
-		w.create(l)
+		framework.Create(w.t, w.kube, l)
 		// The API server ignores an update of only the time.
 		l.ManagedFields[0].Manager, l.ManagedFields[0].Time = "dead", &metav1.Time{Time: time.Now().Add(-2 * time.Hour)}
 		if err := w.kube.Update(t.Context(), l); err != nil {
@@ -147,7 +148,7 @@ func TestLeaderStops(t *testing.T) {
 					if !errors.As(err, &manager.RestartError{}) {
 						t.Errorf("the leader ended with: %v", err)
 					}
-				case <-time.After(patience):
+				case <-time.After(patience.Timeout):
 					t.Error("the leader works on")
 				}
 			})
@@ -183,14 +184,14 @@ func TestTwoAtWork(t *testing.T) {
 		for i := range 10 {
 			name := fmt.Sprint("s", i)
 			s := w.subscription(name, "api")
-			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 			all = append(all, s)
 		}
 		for _, s := range all {
 			w.ready(s)
 		}
 		for _, s := range all {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionStatusValue("INACTIVE"))
 			})
 		}
@@ -204,8 +205,8 @@ func TestTwoAtWork(t *testing.T) {
 		if n := len(w.gw.Subscriptions()); n != len(all) {
 			t.Errorf("%d subscriptions at the gateway, want %d", n, len(all))
 		}
-		w.delete(asObjects(all)...)
-		w.gone(asObjects(all)...)
+		framework.Delete(w.t, w.kube, asObjects(all)...)
+		framework.Gone(w.t, w.kube, patience, asObjects(all)...)
 		if n := len(w.gw.Subscriptions()); n != 0 {
 			t.Errorf("%d subscriptions are left", n)
 		}

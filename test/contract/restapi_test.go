@@ -32,6 +32,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // apiRequests selects what was asked about APIs.
@@ -51,7 +52,7 @@ func TestRestApiIdle(t *testing.T) {
 			Name: "rate", Version: ptr("v1"),
 			Params: &runtime.RawExtension{Raw: []byte(`{"b":2.0,"a":1e3,"deep":{"list":[],"on":true},"t":"{{ env \"X\" }}"}`)},
 		}}
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		w.ready(a)
 		if externalName(a) != "books" || !a.Status.Deployed || a.Status.AtProvider.Context != "/books/v1.0" {
 			t.Errorf("external-name %q, status %+v", externalName(a), a.Status)
@@ -77,7 +78,7 @@ func TestRestApiStranger(t *testing.T) {
 		before, _ := w.gw.AddAPI("books")
 		a := w.api("books")
 		a.Spec.ForProvider.DisplayName = "Other"
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		if m := w.refused(a, gatewayv1alpha1.ReasonConflict); !strings.Contains(m, "external-name") {
 			t.Errorf("message %q", m)
 		}
@@ -88,13 +89,13 @@ func TestRestApiStranger(t *testing.T) {
 		// The handle becomes free: it is noticed.
 		w.gw.DeleteAPI("books")
 		w.ready(a)
-		w.delete(a)
-		w.gone(a)
+		framework.Delete(w.t, w.kube, a)
+		framework.Gone(w.t, w.kube, patience, a)
 
 		w.gw.AddAPI("orders")
 		named := w.api("orders")
 		named.SetAnnotations(map[string]string{"crossplane.io/external-name": "orders"})
-		w.create(named)
+		framework.Create(w.t, w.kube, named)
 		w.ready(named)
 		if named.Status.AtProvider.Origin != gatewayv1alpha1.OriginImported {
 			t.Errorf("origin %q", named.Status.AtProvider.Origin)
@@ -110,20 +111,20 @@ func TestRestApiStranger(t *testing.T) {
 func TestRestApiDrift(t *testing.T) {
 	in(t, emulator.InPlace, func(_ *testing.T, w *world) {
 		a := w.api("books")
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		w.ready(a)
-		w.create(w.secret("one", map[string]string{"token": "token-of-one"}))
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}))
 		s := w.subscription("one", "books", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.APIID, s.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "books"}
 		})
-		w.create(s)
+		framework.Create(w.t, w.kube, s)
 		w.ready(s)
 
 		_, doc := w.gw.Do(http.MethodGet, "/rest-apis/books", nil)
 		spec, _ := doc["spec"].(map[string]any)
 		spec["context"] = "/evil"
 		w.gw.Do(http.MethodPut, "/rest-apis/books", doc)
-		w.eventually("the context is corrected", func() error {
+		framework.Eventually(w.t, patience, "the context is corrected", func() error {
 			if is := w.gatewayContext("books"); is != "/books" {
 				return fmt.Errorf("it is %v", is)
 			}
@@ -131,7 +132,7 @@ func TestRestApiDrift(t *testing.T) {
 		})
 
 		w.gw.DeleteAPI("books")
-		w.eventually("the API and its subscription are back", func() error {
+		framework.Eventually(w.t, patience, "the API and its subscription are back", func() error {
 			if _, ok := w.gw.API("books"); !ok || !w.gw.LetThrough("books", "token-of-one") {
 				return fmt.Errorf("the API is there: %t", ok)
 			}
@@ -149,14 +150,14 @@ func TestRestApiExpressionsDenied(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		config := w.itsConfig()
 		says := func(p v1alpha1.TemplateExpressionsPolicy) {
-			edit(w, config, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = p })
+			framework.Edit(w.t, w.kube, config, func(c *v1alpha1.ProviderConfig) { c.Spec.TemplateExpressions = p })
 		}
 		says(v1alpha1.TemplateExpressionsDeny)
 		a := w.api("books")
 		a.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{
 			Name: "rate", Version: ptr("v1"), Params: &runtime.RawExtension{Raw: []byte(`{"t":"{{ env \"X\" }}"}`)},
 		}}
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		if m := w.refused(a, gatewayv1alpha1.ReasonRefused); !strings.HasPrefix(m, "spec.forProvider.policies[0].params.t ") {
 			t.Errorf("message %q", m)
 		}
@@ -166,12 +167,12 @@ func TestRestApiExpressionsDenied(t *testing.T) {
 		says(v1alpha1.TemplateExpressionsAllow)
 		w.ready(a)
 		says(v1alpha1.TemplateExpressionsDeny)
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/elsewhere" })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Context = "/elsewhere" })
 		w.refused(a, gatewayv1alpha1.ReasonRefused)
 		if n := w.writes(); n != 1 {
 			t.Errorf("%d writes at the gateway", n)
 		}
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies = nil })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies = nil })
 		w.ready(a)
 		if n := w.writes(); n != 2 || w.gatewayContext("books") != "/elsewhere" {
 			t.Errorf("%d writes at the gateway, context %v", n, w.gatewayContext("books"))
@@ -194,15 +195,15 @@ func TestRestApiRefused(t *testing.T) {
 	w := newWorld(t, emulator.Options{Policies: map[string][]string{"set-headers": {"v1"}}})
 	a := w.api("books")
 	a.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "set-headers", Version: ptr("v9")}}
-	w.create(a)
+	framework.Create(w.t, w.kube, a)
 	if m := w.refused(a, gatewayv1alpha1.ReasonRefused); !strings.Contains(m, "spec.forProvider.policies[0]") {
 		t.Errorf("message %q", m)
 	}
-	edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies[0].Version = ptr("v1") })
+	framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies[0].Version = ptr("v1") })
 	w.ready(a)
 	posts := w.gw.Count(apiRequests(http.MethodPost))
 
-	edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies[0].Version = ptr("v9") })
+	framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies[0].Version = ptr("v9") })
 	w.refused(a, gatewayv1alpha1.ReasonRefused)
 	w.polled("books", 6)
 	if n := w.gw.Count(apiRequests(http.MethodPut)); n > 3 {
@@ -210,7 +211,7 @@ func TestRestApiRefused(t *testing.T) {
 	}
 	// It is created again also while its edit is refused, as soon as that is cured.
 	w.gw.DeleteAPI("books")
-	edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies = nil })
+	framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.Policies = nil })
 	w.ready(a)
 	// One, and if it was found gone before it was cured another, and one more after a second
 	// and after four.
@@ -223,12 +224,12 @@ func TestRestApiRefused(t *testing.T) {
 func TestRestApiDeletionIsTold(t *testing.T) {
 	in(t, emulator.Legacy, func(_ *testing.T, w *world) {
 		a := w.api("books")
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		w.ready(a)
 		w.gw.AddSubscription(emulator.Subscription{APIHandle: "books"}, "some-token")
-		w.delete(a)
-		w.gone(a)
-		w.eventually("an event names the deleted subscriptions", func() error {
+		framework.Delete(w.t, w.kube, a)
+		framework.Gone(w.t, w.kube, patience, a)
+		framework.Eventually(w.t, patience, "an event names the deleted subscriptions", func() error {
 			if got := w.events(a); !slices.Contains(got, "DeletesSubscriptions") {
 				return fmt.Errorf("events %v", got)
 			}
@@ -242,11 +243,11 @@ func TestRestApiHandle(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		a := w.api("books")
 		a.SetAnnotations(map[string]string{"crossplane.io/external-name": "library"})
-		w.create(a)
+		framework.Create(w.t, w.kube, a)
 		w.ready(a)
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Annotations["crossplane.io/external-name"] = "other" })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Annotations["crossplane.io/external-name"] = "other" })
 		w.refused(a, gatewayv1alpha1.ReasonImmutableField)
-		edit(w, a, func(a *gatewayv1alpha1.RestApi) { delete(a.Annotations, "crossplane.io/external-name") })
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { delete(a.Annotations, "crossplane.io/external-name") })
 		w.ready(a)
 		if externalName(a) != "library" || len(w.gw.APIs()) != 1 {
 			t.Errorf("external-name %q, %d APIs", externalName(a), len(w.gw.APIs()))

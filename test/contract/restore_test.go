@@ -29,6 +29,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // Resources that are restored from a backup, without status and with new UIDs, own the same
@@ -45,7 +46,7 @@ func TestRestored(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inEither(t, func(t *testing.T, w *world) {
 				p, a := w.plan("gold", "Gold"), w.api("books")
-				w.create(p, a)
+				framework.Create(w.t, w.kube, p, a)
 				// Two of one application, so that only the ID tells them apart.
 				like := func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = ptr("app") }
 				one, two := w.subscribed("one", like), w.subscribed("two", like)
@@ -58,7 +59,7 @@ func TestRestored(t *testing.T) {
 				w.stop()
 				for _, o := range all {
 					ids[o.GetName()] = externalName(o)
-					w.delete(o)
+					framework.Delete(w.t, w.kube, o)
 					w.vanish(o)
 				}
 				slices.Reverse(all)
@@ -82,13 +83,13 @@ func TestRestored(t *testing.T) {
 					again.SetNamespace(w.ns)
 					again.SetName(o.GetName())
 					again.SetAnnotations(annotations)
-					w.create(again)
+					framework.Create(w.t, w.kube, again)
 					restored = append(restored, again)
 				}
 				// The Secrets are others too.
 				for _, s := range []string{"one", "two"} {
-					w.delete(w.secret(s, nil))
-					w.create(w.secret(s, map[string]string{"token": "token-of-" + s}))
+					framework.Delete(w.t, w.kube, w.secret(s, nil))
+					framework.Create(w.t, w.kube, w.secret(s, map[string]string{"token": "token-of-" + s}))
 				}
 				w.start(w.ns)
 				w.ready(restored...)
@@ -152,8 +153,8 @@ func TestConvertedObject(t *testing.T) {
 				t.Errorf("%s is still there", k)
 			}
 		}
-		w.delete(wrong)
-		w.gone(wrong)
+		framework.Delete(w.t, w.kube, wrong)
+		framework.Gone(w.t, w.kube, patience, wrong)
 		if is, _ := w.gw.Subscription("theirs"); is != theirs {
 			t.Errorf("it was %+v and is %+v", theirs, is)
 		}

@@ -29,6 +29,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // At every moment of a rotation the gateway accepts exactly one of the two tokens, whether
@@ -42,7 +43,7 @@ func TestNoGapInRotation(t *testing.T) {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef = nil
 			s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "connection"}
 		})
-		w.create(generated)
+		framework.Create(w.t, w.kube, generated)
 		w.ready(generated)
 
 		was := "token-of-one"
@@ -72,8 +73,8 @@ func TestNoGapInRotation(t *testing.T) {
 				}
 			}()
 			from := time.Now()
-			edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(is)} })
-			w.eventually("the new token is let through", func() error {
+			framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(is)} })
+			framework.Eventually(w.t, patience, "the new token is let through", func() error {
 				if !w.gw.LetThrough("api", is) {
 					return errNotYet
 				}
@@ -93,10 +94,10 @@ func TestNoGapInRotation(t *testing.T) {
 		// Secret and then calls is let through.
 		for i := range 3 {
 			before := w.token("connection")
-			edit(w, generated, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, generated, func(s *gatewayv1alpha1.Subscription) {
 				meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: fmt.Sprint(i)})
 			})
-			w.eventually("the new token is handed out", func() error {
+			framework.Eventually(w.t, patience, "the new token is handed out", func() error {
 				is := w.token("connection")
 				if is == before {
 					return errNotYet
@@ -132,7 +133,7 @@ func TestInterruptedRotation(t *testing.T) {
 					s.Spec.ForProvider.SubscriptionTokenSecretRef = nil
 					s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "connection"}
 				})
-				w.create(generated)
+				framework.Create(w.t, w.kube, generated)
 				w.ready(generated)
 				ids := []string{externalName(s), externalName(generated)}
 				first := w.token("connection")
@@ -142,12 +143,12 @@ func TestInterruptedRotation(t *testing.T) {
 				for _, id := range ids {
 					w.gw.Inject(emulator.FailOnce(put(id), fault(release)))
 				}
-				edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
-				edit(w, generated, func(s *gatewayv1alpha1.Subscription) {
+				framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+				framework.Edit(w.t, w.kube, generated, func(s *gatewayv1alpha1.Subscription) {
 					meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "now"})
 				})
 				for _, id := range ids {
-					w.eventually("the rotation is tried", func() error {
+					framework.Eventually(w.t, patience, "the rotation is tried", func() error {
 						if w.gw.Count(put(id)) == 0 {
 							return errNotYet
 						}
@@ -159,7 +160,7 @@ func TestInterruptedRotation(t *testing.T) {
 					close(release)
 					w.start(w.ns)
 				}
-				w.eventually("both are rotated", func() error {
+				framework.Eventually(w.t, patience, "both are rotated", func() error {
 					second := w.token("connection")
 					if second == first || !w.gw.HoldsToken(ids[1], second) {
 						return fmt.Errorf("the generated token is not")

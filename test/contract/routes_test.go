@@ -26,12 +26,13 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // routes waits until a path has an API's backend and policies.
 func (w *world) routes(path string, api *gatewayv1alpha1.RestApi) {
 	w.t.Helper()
-	w.eventually(path+" leads to "+api.Name, func() error {
+	framework.Eventually(w.t, patience, path+" leads to "+api.Name, func() error {
 		if a := w.gw.Call(emulator.Call{Path: path}); a.Handle != api.Name || a.ChainHandle != api.Name {
 			return fmt.Errorf("got %+v", a)
 		}
@@ -50,11 +51,11 @@ func TestRoutesChangeHands(t *testing.T) {
 			return func(api *gatewayv1alpha1.RestApi) { api.Spec.ForProvider.Context = context }
 		}
 		a, b := w.api("a"), w.api("b")
-		w.create(a, b)
+		framework.Create(w.t, w.kube, a, b)
 		w.ready(a, b)
 
-		edit(w, a, at("/b"))
-		edit(w, b, at("/a"))
+		framework.Edit(w.t, w.kube, a, at("/b"))
+		framework.Edit(w.t, w.kube, b, at("/a"))
 		w.routes("/b/", a)
 		w.routes("/a/", b)
 
@@ -62,17 +63,17 @@ func TestRoutesChangeHands(t *testing.T) {
 		rivals := []*gatewayv1alpha1.RestApi{w.api("r0"), w.api("r1"), w.api("r2")}
 		for _, api := range rivals {
 			at("/a")(api)
-			w.create(api)
+			framework.Create(w.t, w.kube, api)
 		}
 		for _, api := range rivals {
 			w.refused(api, gatewayv1alpha1.ReasonRouteConflict)
 		}
-		edit(w, b, func(api *gatewayv1alpha1.RestApi) {
+		framework.Edit(w.t, w.kube, b, func(api *gatewayv1alpha1.RestApi) {
 			api.Spec.ForProvider.DeploymentState = ptr(gatewayv1alpha1.DeploymentStateUndeployed)
 		})
 		for len(rivals) > 0 {
 			winner := -1
-			w.eventually("a waiting API has the route", func() error {
+			framework.Eventually(w.t, patience, "a waiting API has the route", func() error {
 				handle := w.gw.Call(emulator.Call{Path: "/a/"}).Handle
 				if winner = slices.IndexFunc(rivals, func(api *gatewayv1alpha1.RestApi) bool { return api.Name == handle }); winner < 0 {
 					return fmt.Errorf("%q has it", handle)
@@ -83,8 +84,8 @@ func TestRoutesChangeHands(t *testing.T) {
 			if n := len(w.gw.APIs()); n != 3 {
 				t.Fatalf("the gateway has %d APIs, want a, b and one more", n)
 			}
-			w.delete(rivals[winner])
-			w.gone(rivals[winner])
+			framework.Delete(w.t, w.kube, rivals[winner])
+			framework.Gone(w.t, w.kube, patience, rivals[winner])
 			rivals = slices.Delete(rivals, winner, winner+1)
 		}
 	})
@@ -95,7 +96,7 @@ func TestOverlapByAnotherClient(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		api := w.api("pay")
 		api.Spec.ForProvider.Operations[0].Path = ptr("/mcp")
-		w.create(api)
+		framework.Create(w.t, w.kube, api)
 		w.ready(api)
 		if code, answer := w.gw.Do(http.MethodPost, "/mcp-proxies", map[string]any{
 			"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "Mcp", "metadata": map[string]any{"name": "tools"},

@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // savedForms are ways in which editors and shells save a text without changing its meaning.
@@ -72,12 +73,12 @@ func TestSavedToken(t *testing.T) {
 			token := `the "token" of ` + name
 			s := w.subscription(name, "api")
 			s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: name + "-out"}
-			w.create(w.binarySecret(name, map[string]string{"token": save(token)}), s)
+			framework.Create(w.t, w.kube, w.binarySecret(name, map[string]string{"token": save(token)}), s)
 			w.ready(s)
 			if !w.gw.LetThrough("api", token) {
 				t.Errorf("%s: the gateway refuses the token that consumers send", name)
 			}
-			w.eventually("the connection Secret has the clean token", func() error {
+			framework.Eventually(w.t, patience, "the connection Secret has the clean token", func() error {
 				out := w.secret(name+"-out", nil)
 				if err := w.get(out); err != nil {
 					return err
@@ -104,7 +105,7 @@ func TestDamagedTokenIsNamed(t *testing.T) {
 			"only-bom":   {"\ufeff\r\n", "blank"},
 		} {
 			s := w.subscription(name, "api")
-			w.create(w.binarySecret(name, map[string]string{"token": tc.saved}), s)
+			framework.Create(w.t, w.kube, w.binarySecret(name, map[string]string{"token": tc.saved}), s)
 			if got := w.refused(s, gatewayv1alpha1.ReasonTokenSecretMissing); !strings.Contains(got, tc.cause) || !strings.Contains(got, fmt.Sprintf("Secret %q", name)) {
 				t.Errorf("want Secret %q and %q named, got: %s", name, tc.cause, got)
 			}
@@ -126,10 +127,10 @@ func TestTokenSentWithItsMark(t *testing.T) {
 		w.gw.AddAPI("api")
 		s, out := w.subscription("one", "api"), w.secret("out", nil)
 		s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: out.Name}
-		w.create(w.binarySecret("one", map[string]string{"token": marked + "\r\n"}), s)
+		framework.Create(w.t, w.kube, w.binarySecret("one", map[string]string{"token": marked + "\r\n"}), s)
 		w.ready(s)
 		w.stop()
-		edit(w, out, func(o *corev1.Secret) {
+		framework.Edit(w.t, w.kube, out, func(o *corev1.Secret) {
 			o.Data["token"] = []byte(marked)
 			// Its return shows that the new process has published.
 			delete(o.Data, "apiId")
@@ -147,13 +148,13 @@ func TestTokenSentWithItsMark(t *testing.T) {
 				return nil
 			}
 		}
-		w.eventually("the connection Secret keeps the token that was sent", published(marked))
+		framework.Eventually(w.t, patience, "the connection Secret keeps the token that was sent", published(marked))
 		if n := w.writes() - writes; n != 0 {
 			t.Errorf("%d writes at the gateway", n)
 		}
 
-		edit(w, w.secret("one", nil), func(o *corev1.Secret) { o.Annotations = map[string]string{"resend": "1"} })
-		w.eventually("the connection Secret has the clean token", published("token"))
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(o *corev1.Secret) { o.Annotations = map[string]string{"resend": "1"} })
+		framework.Eventually(w.t, patience, "the connection Secret has the clean token", published("token"))
 		if w.writes() == writes || !w.gw.LetThrough("api", "token") {
 			t.Error("the clean token was not sent")
 		}
@@ -191,13 +192,13 @@ func TestSavedCredentials(t *testing.T) {
 		}
 		gw, idp := w.gateway(emulator.Options{BearerTokens: tokens}, emulator.Listen{}), newAuthorizationServer(t)
 		for name, save := range forms {
-			w.create(w.binarySecret(name, map[string]string{"password": save(password), "token": save("bearer"), "client": save(clientSecret)}))
+			framework.Create(w.t, w.kube, w.binarySecret(name, map[string]string{"password": save(password), "token": save("bearer"), "client": save(clientSecret)}))
 			for _, c := range []*v1alpha1.ProviderConfig{
 				w.config(name+"-basic", w.gw.URL(), passwordFrom(name)),
 				w.config(name+"-bearer", gw.URL(), bearerFrom(name)),
 				w.config(name+"-oauth2", gw.URL(), oauth2From(name, idp.URL)),
 			} {
-				w.create(c)
+				framework.Create(w.t, w.kube, c)
 				w.usable(c)
 			}
 		}
@@ -219,14 +220,14 @@ func TestOddCredentials(t *testing.T) {
 		} {
 			knows := w.gateway(emulator.Options{Users: []emulator.User{{Name: user, Password: tc.value, Roles: []emulator.Role{emulator.RoleAdmin}}}}, emulator.Listen{})
 			meant := w.config(name, knows.URL(), passwordFrom(name))
-			w.create(w.binarySecret(name, map[string]string{"password": tc.value, "token": tc.value, "client": tc.value}), meant)
+			framework.Create(w.t, w.kube, w.binarySecret(name, map[string]string{"password": tc.value, "token": tc.value, "client": tc.value}), meant)
 			w.usable(meant)
 			for _, c := range []*v1alpha1.ProviderConfig{
 				w.config(name+"-basic", w.gw.URL(), passwordFrom(name)),
 				w.config(name+"-bearer", w.gw.URL(), bearerFrom(name)),
 				w.config(name+"-oauth2", w.gw.URL(), oauth2From(name, idp.URL)),
 			} {
-				w.create(c)
+				framework.Create(w.t, w.kube, c)
 				w.says(c, xpv2.TypeReady, corev1.ConditionFalse, fmt.Sprintf("Secret %q", w.ns+"/"+name), tc.cause)
 			}
 		}
@@ -252,7 +253,7 @@ func TestSavedCertificates(t *testing.T) {
 			for _, f := range change {
 				f(c)
 			}
-			w.create(w.binarySecret(name, map[string]string{"ca.crt": ca, "tls.crt": cert, "tls.key": key}), c)
+			framework.Create(w.t, w.kube, w.binarySecret(name, map[string]string{"ca.crt": ca, "tls.crt": cert, "tls.key": key}), c)
 			return c
 		}
 		forms := savedForms(t)
@@ -262,7 +263,7 @@ func TestSavedCertificates(t *testing.T) {
 		w.usable(configured("inline", "", cert, key, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.TLS.CASecretRef, c.Spec.TLS.CABundle = nil, new(forms["notepad"](ca))
 		}))
-		w.create(&corev1.ConfigMap{ObjectMeta: w.named("ca"), BinaryData: map[string][]byte{"ca.crt": []byte(forms["powershell"](ca))}})
+		framework.Create(w.t, w.kube, &corev1.ConfigMap{ObjectMeta: w.named("ca"), BinaryData: map[string][]byte{"ca.crt": []byte(forms["powershell"](ca))}})
 		w.usable(configured("configmap", "", cert, key, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.TLS.CASecretRef, c.Spec.TLS.CAConfigMapRef = nil, &v1alpha1.ConfigMapKeyReference{Name: "ca", Key: "ca.crt"}
 		}))

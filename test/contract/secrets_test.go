@@ -45,6 +45,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // everything there is in the world's namespace, of all kinds.
@@ -236,7 +237,7 @@ func TestNoSecretAnywhere(t *testing.T) {
 		sum := sha256.Sum256([]byte(first))
 		// A refusal lasts until the test has seen it, because the Secret's event can cause a retry at once.
 		accept := w.gw.Inject(emulator.Always(post, emulator.EchoRequest(400).Before()))
-		w.create(w.secret("one", map[string]string{"token": first}), one)
+		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": first}), one)
 		if message := w.refused(one, gatewayv1alpha1.ReasonRefused); !strings.Contains(message, "[redacted]") {
 			t.Errorf("want the gateway's words without the token, got: %s", message)
 		}
@@ -247,7 +248,7 @@ func TestNoSecretAnywhere(t *testing.T) {
 		accept()
 		w.poked(one)
 		w.ready(one)
-		w.create(two)
+		framework.Create(w.t, w.kube, two)
 		w.ready(two)
 		generated := w.token("connection-two")
 		h.secrets["generated token"] = generated
@@ -256,8 +257,8 @@ func TestNoSecretAnywhere(t *testing.T) {
 		second := h.invent("second token")
 		accept = w.gw.Inject(emulator.Always(emulator.Match{Method: "PUT", ID: externalName(one)}, emulator.EchoRequest(400).Before()))
 		w.gw.Inject(emulator.FailOnce(emulator.Match{Method: "PUT", ID: externalName(two)}, emulator.EchoRequest(500).Before()))
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(second)} })
-		edit(w, two, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(second)} })
+		framework.Edit(w.t, w.kube, two, func(s *gatewayv1alpha1.Subscription) {
 			meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "now"})
 		})
 		w.says(one, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse)
@@ -268,7 +269,7 @@ func TestNoSecretAnywhere(t *testing.T) {
 		if w.inPlace {
 			w.poked(one)
 			w.ready(one, two)
-			w.eventually("the generated token is rotated", func() error {
+			framework.Eventually(w.t, patience, "the generated token is rotated", func() error {
 				if w.token("connection-two") == generated {
 					return fmt.Errorf("it is not")
 				}
@@ -280,9 +281,9 @@ func TestNoSecretAnywhere(t *testing.T) {
 		w.polled(externalName(one), 3)
 		w.polled(externalName(two), 3)
 		for _, s := range []*gatewayv1alpha1.Subscription{one, two} {
-			w.delete(s)
+			framework.Delete(w.t, w.kube, s)
 		}
-		w.gone(one, two)
+		framework.Gone(w.t, w.kube, patience, one, two)
 		everywhere := []string{"first token", "second token"}
 		h.look("after a life", map[string][]string{"gateway": {"password"}, "one": everywhere, "connection-one": everywhere, "connection-two": {"generated token", "rotated token"}})
 		if n := len(h.log.all()); n < 100 {
@@ -308,7 +309,7 @@ func TestNoCredentialAnywhere(t *testing.T) {
 		h.secrets["client secret"], h.secrets["access token"], h.secrets["private key"] = clientSecret, "access-1", strings.Split(string(key), "\n")[1]
 		wrong, bearer := h.invent("wrong client secret"), "bearer-"+rand.Text()
 		h.secrets["bearer token"] = bearer
-		w.create(
+		framework.Create(w.t, w.kube,
 			w.secret("oauth2", map[string]string{"secret": wrong}),
 			w.secret("bearer", map[string]string{"token": bearer}),
 			&corev1.Secret{ObjectMeta: w.named("tls"), Type: corev1.SecretTypeTLS, Data: map[string][]byte{"tls.crt": cert, "tls.key": key}},
@@ -331,14 +332,14 @@ func TestNoCredentialAnywhere(t *testing.T) {
 		may := map[string][]string{"oauth2": {"client secret", "wrong client secret"}, "bearer": {"bearer token"}, "tls": {"private key"}}
 		// The authorization server repeats the client secret in its refusal.
 		gw.Inject(emulator.FailOnce(emulator.Match{}, emulator.Raw(403, "text/plain", "no Bearer "+bearer+" here")))
-		w.create(oauth2, token)
+		framework.Create(w.t, w.kube, oauth2, token)
 		s := w.asked("one", through("oauth2"))
 		w.says(oauth2, xpv2.TypeReady, corev1.ConditionFalse, "invalid_client")
 		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, "invalid_client")
 		w.says(token, xpv2.TypeReady, corev1.ConditionFalse)
 		h.look("wrong credentials", may)
 
-		edit(w, w.secret("oauth2", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"secret": []byte(clientSecret)} })
+		framework.Edit(w.t, w.kube, w.secret("oauth2", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"secret": []byte(clientSecret)} })
 		gw.SetUsers(nil, map[string][]emulator.Role{"access-1": admin, bearer: admin})
 		w.usable(oauth2)
 		w.usable(token)
@@ -349,8 +350,8 @@ func TestNoCredentialAnywhere(t *testing.T) {
 		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, "to me, said the gateway")
 		mend()
 		w.ready(s)
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		h.look("after a life", may)
 	})
 }

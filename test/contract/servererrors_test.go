@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A provider config is not Ready while its gateway's database is down, whether or not it has users.
@@ -38,7 +39,7 @@ func TestConfigWithTheDatabaseDown(t *testing.T) {
 			in(t, emulator.Legacy, func(_ *testing.T, w *world) {
 				if inUse {
 					a := w.api("books")
-					w.create(a)
+					framework.Create(w.t, w.kube, a)
 					w.ready(a)
 				}
 				c := w.itsConfig()
@@ -58,7 +59,7 @@ func TestProxyRefusesALargeRequest(t *testing.T) {
 		w.gw.AddAPI("api")
 		w.gw.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.HTML(http.StatusRequestEntityTooLarge)))
 		a, p := w.api("books"), w.plan("gold", "Gold")
-		w.create(a, p)
+		framework.Create(w.t, w.kube, a, p)
 		for _, o := range []resource.Managed{a, p, w.asked("one")} {
 			w.says(o, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse,
 				"request was refused with 413 Request Entity Too Large, probably by a proxy in front of the gateway")

@@ -29,6 +29,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A provider that is stopped at any point of its startup exits at once.
@@ -66,22 +67,22 @@ func TestDefinitionDeleted(t *testing.T) {
 	w := newWorldOn(t, plane, kube, emulator.Options{Generation: emulator.InPlace})
 	w.gw.AddAPI("api")
 	gold := w.plan("gold", "Gold")
-	w.create(gold)
+	framework.Create(w.t, w.kube, gold)
 	s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 	})
 
 	w.stop()
 	definition := &apiextensionsv1.CustomResourceDefinition{ObjectMeta: metav1.ObjectMeta{Name: "subscriptionplans." + gatewayv1alpha1.Group}}
-	w.delete(definition)
+	framework.Delete(w.t, w.kube, definition)
 	w.start(w.ns)
-	edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 	})
 	w.revoked(s)
 	w.says(gold, xpv2.TypeSynced, corev1.ConditionFalse, "the plan is in use by 1 subscription")
-	w.delete(s)
-	w.gone(s, gold, definition)
+	framework.Delete(w.t, w.kube, s)
+	framework.Gone(w.t, w.kube, patience, s, gold, definition)
 	if n := len(w.gw.Plans()); n != 0 {
 		t.Errorf("%d plans are left at the gateway", n)
 	}

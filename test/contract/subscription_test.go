@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A straightforward create is one POST and no PUT, and then nothing is written.
@@ -65,7 +66,7 @@ func TestCreate(t *testing.T) {
 func TestChangeInPlace(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		bronze, gold := w.plan("bronze", "Bronze"), w.plan("gold", "Gold")
-		w.create(bronze, gold)
+		framework.Create(w.t, w.kube, bronze, gold)
 		w.ready(bronze, gold)
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "bronze"}
@@ -80,7 +81,7 @@ func TestChangeInPlace(t *testing.T) {
 			}
 		}
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 		})
 		w.ready(s)
@@ -89,7 +90,7 @@ func TestChangeInPlace(t *testing.T) {
 		}
 		putOnce("switch the plan")
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef = nil })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef = nil })
 		w.ready(s)
 		if got := w.only().SubscriptionPlanID; got != "" {
 			t.Errorf("want no plan, got %q", got)
@@ -98,8 +99,8 @@ func TestChangeInPlace(t *testing.T) {
 
 		for i := range 3 {
 			token := fmt.Sprintf("rotated-%d", i)
-			edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(token + "\n")} })
-			w.eventually("the new token is applied", func() error {
+			framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(token + "\n")} })
+			framework.Eventually(w.t, patience, "the new token is applied", func() error {
 				if !w.gw.LetThrough("api", token) {
 					return fmt.Errorf("it is refused")
 				}
@@ -111,7 +112,7 @@ func TestChangeInPlace(t *testing.T) {
 			t.Error("the first token is still let through")
 		}
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
 		w.ready(s)
@@ -123,8 +124,8 @@ func TestChangeInPlace(t *testing.T) {
 		if got := w.only().ID; got != id {
 			t.Errorf("want the same subscription %q, got %q", id, got)
 		}
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		if all := w.gw.Subscriptions(); len(all) != 0 {
 			t.Errorf("want nothing left, got %+v", all)
 		}
@@ -140,12 +141,12 @@ func TestSameTokenIsNoRotation(t *testing.T) {
 		s := w.subscribed("one")
 		id, writes := externalName(s), w.writes()
 
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Labels = map[string]string{"a": "b"} })
 		w.polled(id, 2)
-		edit(w, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(" token-of-one\n")} })
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(" token-of-one\n")} })
 		w.polled(id, 2)
-		w.create(w.secret("two", map[string]string{"other": "token-of-one"}))
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Create(w.t, w.kube, w.secret("two", map[string]string{"other": "token-of-one"}))
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef = &gatewayv1alpha1.TokenSecretReference{Name: "two", Key: "other"}
 		})
 		w.ready(s)
@@ -169,7 +170,7 @@ func TestImmutableAtAdmission(t *testing.T) {
 			s.Spec.ForProvider.BillingSubscriptionID = ptr("billing")
 		}
 		waiting := w.subscription("waiting", "api", settled)
-		w.create(waiting)
+		framework.Create(w.t, w.kube, waiting)
 		w.refused(waiting, gatewayv1alpha1.ReasonTokenSecretMissing)
 
 		s := w.subscribed("one", settled)
@@ -181,21 +182,21 @@ func TestImmutableAtAdmission(t *testing.T) {
 			"billingCustomerId":     func(p *gatewayv1alpha1.SubscriptionParameters) { p.BillingCustomerID = ptr("changed") },
 			"billingSubscriptionId": func(p *gatewayv1alpha1.SubscriptionParameters) { p.BillingSubscriptionID = ptr("changed") },
 		} {
-			if err := tryEdit(w, waiting, func(s *gatewayv1alpha1.Subscription) { change(&s.Spec.ForProvider) }); err != nil {
+			if err := framework.TryEdit(w.t.Context(), w.kube, waiting, func(s *gatewayv1alpha1.Subscription) { change(&s.Spec.ForProvider) }); err != nil {
 				t.Errorf("%s cannot be changed before there is anything: %v", field, err)
 			}
-			err := tryEdit(w, s, func(s *gatewayv1alpha1.Subscription) { change(&s.Spec.ForProvider) })
+			err := framework.TryEdit(w.t.Context(), w.kube, s, func(s *gatewayv1alpha1.Subscription) { change(&s.Spec.ForProvider) })
 			if err == nil || !strings.Contains(err.Error(), "spec.forProvider."+field) || !strings.Contains(err.Error(), "cannot be changed") {
 				t.Errorf("want a clear refusal of a changed %s, got: %v", field, err)
 			}
 		}
 		// What admission does not see, the controller does: a value taken away.
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = nil })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = nil })
 		message := w.refused(s, gatewayv1alpha1.ReasonImmutableField)
 		if !strings.Contains(message, `spec.forProvider.applicationId cannot be changed from "app-one" to ""`) {
 			t.Errorf("want field, old and new value, got: %s", message)
 		}
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = ptr("app-one") })
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = ptr("app-one") })
 		w.ready(s)
 		if n := w.writes(); n != writes {
 			t.Errorf("want no write at the gateway, got %d", n-writes)

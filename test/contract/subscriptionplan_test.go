@@ -31,6 +31,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // planRequests selects what was asked about plans.
@@ -48,7 +49,7 @@ func TestPlanIdle(t *testing.T) {
 				f := &p.Spec.ForProvider
 				f.StopOnQuotaReach, f.ThrottleLimitCount, f.ThrottleLimitUnit = stop, ptr(int64(1<<53)), ptr(gatewayv1alpha1.ThrottleLimitUnitMonth)
 				f.ExpiryTime = &metav1.Time{Time: time.Date(2031, 1, 2, 3, 4, 5, 0, time.FixedZone("", 19800))}
-				w.create(p)
+				framework.Create(w.t, w.kube, p)
 				w.ready(p)
 				if at := p.Status.AtProvider; externalName(p) != at.ID || at.ID == "" || *at.ThrottleLimitCount != 1<<53 {
 					t.Errorf("external-name %q, at provider %+v", externalName(p), at)
@@ -83,7 +84,7 @@ func TestPlanLostAnswer(t *testing.T) {
 			in(t, emulator.Legacy, func(t *testing.T, w *world) {
 				w.gw.Inject(emulator.FailOnce(planRequests(http.MethodPost), fault))
 				p := w.plan("gold", "Gold")
-				w.create(p)
+				framework.Create(w.t, w.kube, p)
 				w.ready(p)
 				if all := w.gw.Plans(); len(all) != 1 || all[0].ID != externalName(p) {
 					t.Errorf("external-name %q, plans %+v", externalName(p), all)
@@ -101,8 +102,8 @@ func TestPlanRestartDuringCreate(t *testing.T) {
 		held := make(chan struct{})
 		w.gw.Inject(emulator.FailOnce(planRequests(http.MethodPost), emulator.Cut().After().Held(held)))
 		p := w.plan("gold", "Gold")
-		w.create(p)
-		w.eventually("the gateway has it", func() error {
+		framework.Create(w.t, w.kube, p)
+		framework.Eventually(w.t, patience, "the gateway has it", func() error {
 			if n := len(w.gw.Plans()); n != 1 {
 				return fmt.Errorf("%d plans", n)
 			}
@@ -123,14 +124,14 @@ func TestPlanStranger(t *testing.T) {
 		before, _ := w.gw.AddPlan("Gold")
 		p := w.plan("gold", "Gold")
 		p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(5)), ptr(gatewayv1alpha1.ThrottleLimitUnitMin)
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		if m := w.refused(p, gatewayv1alpha1.ReasonConflict); !strings.Contains(m, "IfUnique") {
 			t.Errorf("message %q", m)
 		}
 		if after, _ := w.gw.Plan(before.ID); after.ThrottleLimitCount != 0 || w.writes() != 0 {
 			t.Errorf("touched: %+v", after)
 		}
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
 		})
 		w.ready(p)
@@ -139,10 +140,10 @@ func TestPlanStranger(t *testing.T) {
 		}
 		rival := w.plan("rival", "Gold")
 		rival.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
-		w.create(rival)
+		framework.Create(w.t, w.kube, rival)
 		w.refused(rival, gatewayv1alpha1.ReasonConflict)
-		w.delete(rival)
-		w.gone(rival)
+		framework.Delete(w.t, w.kube, rival)
+		framework.Gone(w.t, w.kube, patience, rival)
 		if _, ok := w.gw.Plan(before.ID); !ok {
 			t.Error("the loser deleted it")
 		}
@@ -157,8 +158,8 @@ func TestPlanImport(t *testing.T) {
 		p := w.plan("gold", "Gold")
 		p.SetAnnotations(map[string]string{"crossplane.io/external-name": made.ID})
 		p.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
-		w.create(p)
-		w.eventually("it is observed", func() error {
+		framework.Create(w.t, w.kube, p)
+		framework.Eventually(w.t, patience, "it is observed", func() error {
 			if err := w.get(p); err != nil {
 				return err
 			}
@@ -167,11 +168,11 @@ func TestPlanImport(t *testing.T) {
 			}
 			return nil
 		})
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
 		})
 		w.ready(p)
-		w.eventually("the spec is filled in", func() error {
+		framework.Eventually(w.t, patience, "the spec is filled in", func() error {
 			if err := w.get(p); err != nil {
 				return err
 			}
@@ -193,14 +194,14 @@ func TestPlanImport(t *testing.T) {
 func TestPlanInUse(t *testing.T) {
 	inEither(t, func(t *testing.T, w *world) {
 		p := w.plan("gold", "Gold")
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.ready(p)
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
-		w.delete(p)
-		w.eventually("it says that it is in use", func() error {
+		framework.Delete(w.t, w.kube, p)
+		framework.Eventually(w.t, patience, "it says that it is in use", func() error {
 			if err := w.get(p); err != nil {
 				return err
 			}
@@ -209,8 +210,8 @@ func TestPlanInUse(t *testing.T) {
 			}
 			return nil
 		})
-		w.delete(s)
-		w.gone(s, p)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s, p)
 		if n := len(w.gw.Plans()); n != 0 {
 			t.Errorf("%d plans left behind", n)
 		}
@@ -229,15 +230,15 @@ func TestPlanNoLongerInUse(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			in(t, emulator.InPlace, func(t *testing.T, w *world) {
 				gold, silver := w.plan("gold", "Gold"), w.plan("silver", "Silver")
-				w.create(gold, silver)
+				framework.Create(w.t, w.kube, gold, silver)
 				w.ready(gold, silver)
 				s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
 					s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 				})
-				w.delete(gold)
+				framework.Delete(w.t, w.kube, gold)
 				w.says(gold, xpv2.TypeSynced, corev1.ConditionFalse, "in use by 1 subscription ")
-				edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef = ref })
-				w.gone(gold)
+				framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanIDRef = ref })
+				framework.Gone(w.t, w.kube, patience, gold)
 				w.ready(s)
 				want := ""
 				if ref != nil {
@@ -256,14 +257,14 @@ func TestPlanRename(t *testing.T) {
 	inEither(t, func(t *testing.T, w *world) {
 		w.gw.AddPlan("Silver")
 		p := w.plan("gold", "Gold")
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.ready(p)
 		id := externalName(p)
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Silver" })
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Silver" })
 		if m := w.refused(p, gatewayv1alpha1.ReasonConflict); !strings.Contains(m, `another plan with the name "Silver"`) {
 			t.Errorf("message %q", m)
 		}
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Platinum" })
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = "Platinum" })
 		w.ready(p)
 		if at, _ := w.gw.Plan(id); at.PlanName != "Platinum" {
 			t.Errorf("plan %+v", at)
@@ -275,17 +276,17 @@ func TestPlanRename(t *testing.T) {
 func TestPlanDrift(t *testing.T) {
 	in(t, emulator.Legacy, func(_ *testing.T, w *world) {
 		p := w.plan("gold", "Gold")
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.ready(p)
 		w.gw.SetPlanStatus(externalName(p), "INACTIVE")
-		w.eventually("it is corrected", func() error {
+		framework.Eventually(w.t, patience, "it is corrected", func() error {
 			if at, _ := w.gw.Plan(externalName(p)); at.Status != "ACTIVE" {
 				return fmt.Errorf("it is %s", at.Status)
 			}
 			return nil
 		})
 		w.gw.DeletePlan(externalName(p))
-		w.eventually("it is back", func() error {
+		framework.Eventually(w.t, patience, "it is back", func() error {
 			if n := len(w.gw.Plans()); n != 1 {
 				return fmt.Errorf("%d plans", n)
 			}
@@ -327,10 +328,10 @@ func TestPlanAdmission(t *testing.T) {
 		p := w.plan("gold", "Gold")
 		p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(5)), ptr(gatewayv1alpha1.ThrottleLimitUnitMin)
 		p.Spec.ForProvider.ExpiryTime = &metav1.Time{Time: time.Now().Add(time.Hour)}
-		w.create(p)
+		framework.Create(w.t, w.kube, p)
 		w.ready(p)
 		later := time.Now().Add(2 * time.Hour).Truncate(time.Second)
-		edit(w, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+		framework.Edit(w.t, w.kube, p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 			p.Spec.ForProvider.ThrottleLimitCount, p.Spec.ForProvider.ExpiryTime = ptr(int64(6)), &metav1.Time{Time: later}
 		})
 		w.ready(p)
@@ -352,9 +353,9 @@ func TestBundle(t *testing.T) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "gold"}
 		})
 		p := w.plan("gold", "Gold")
-		w.create(s, a)
+		framework.Create(w.t, w.kube, s, a)
 		w.refused(a, gatewayv1alpha1.ReasonPlanMissing)
-		w.create(p, w.secret("one", map[string]string{"token": "token-of-one"}))
+		framework.Create(w.t, w.kube, p, w.secret("one", map[string]string{"token": "token-of-one"}))
 		w.ready(p, a, s)
 		if at, _ := w.gw.API("books"); len(at.SubscriptionPlans) != 1 || at.SubscriptionPlans[0] != "Gold" {
 			t.Errorf("plans %v", at.SubscriptionPlans)
@@ -369,17 +370,17 @@ func TestExclusivePlans(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		left, _ := w.gw.AddPlan("Gold")
 		first, second := w.plan("gold", "Gold"), w.plan("copy", "Gold")
-		w.create(first)
+		framework.Create(w.t, w.kube, first)
 		w.says(first, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "spec.ownership to Exclusive")
 
-		edit(w, w.itsConfig(), func(c *v1alpha1.ProviderConfig) { c.Spec.Ownership = v1alpha1.OwnershipExclusive })
+		framework.Edit(w.t, w.kube, w.itsConfig(), func(c *v1alpha1.ProviderConfig) { c.Spec.Ownership = v1alpha1.OwnershipExclusive })
 		w.ready(first)
-		w.create(second)
+		framework.Create(w.t, w.kube, second)
 		if message := w.refused(second, gatewayv1alpha1.ReasonConflict); strings.Contains(message, "Exclusive") {
 			t.Errorf("the advice has been followed already: %s", message)
 		}
-		w.delete(second)
-		w.gone(second)
+		framework.Delete(w.t, w.kube, second)
+		framework.Gone(w.t, w.kube, patience, second)
 		if all := w.gw.Plans(); len(all) != 1 || all[0].ID != left.ID || externalName(first) != left.ID {
 			t.Errorf("want plan %s taken over; got external-name %q and %+v", left.ID, externalName(first), all)
 		}

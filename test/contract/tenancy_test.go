@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
 )
 
@@ -47,11 +48,11 @@ import (
 func (w *world) neighbour() *world {
 	w.t.Helper()
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "contract-neighbour-"}}
-	w.create(ns)
+	framework.Create(w.t, w.kube, ns)
 	w.wide = true
 	n := *w
 	n.ns = ns.GetName()
-	n.create(n.secret("gateway", map[string]string{"password": password}), n.config("gateway", w.gw.URL()))
+	framework.Create(n.t, n.kube, n.secret("gateway", map[string]string{"password": password}), n.config("gateway", w.gw.URL()))
 	w.reconfigure(w.configure, w.ns, n.ns)
 	return &n
 }
@@ -71,7 +72,7 @@ func forged(o client.Object, b *record.Baseline, a *record.Attempt) {
 func (w *world) kept(o resource.Managed) string {
 	w.t.Helper()
 	message := ""
-	w.eventually(fmt.Sprintf("%T %s is refused", o, o.GetName()), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s is refused", o, o.GetName()), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
@@ -119,7 +120,7 @@ func TestNeighbourSubscription(t *testing.T) {
 				s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 				s.Status.Deployed, s.Status.AtProvider = true, victim.Status.AtProvider
 			}}, change...)...)
-			n.create(n.secret(name, map[string]string{"token": "token-of-victim"}), s)
+			framework.Create(n.t, n.kube, n.secret(name, map[string]string{"token": "token-of-victim"}), s)
 			return s
 		}
 		named := func(id string) func(s *gatewayv1alpha1.Subscription) {
@@ -188,10 +189,10 @@ func TestNeighbourSubscription(t *testing.T) {
 		}
 
 		for _, s := range all {
-			n.delete(s)
+			framework.Delete(n.t, n.kube, s)
 		}
 		for _, s := range all {
-			n.gone(s)
+			framework.Gone(n.t, n.kube, patience, s)
 		}
 		untouched("all deleted")
 		if err := w.get(victim); err != nil || victim.GetResourceVersion() != version {
@@ -202,7 +203,7 @@ func TestNeighbourSubscription(t *testing.T) {
 		claims := like("claims", thieves["all"])
 		n.kept(claims)
 		w.gw.DeleteSubscription(id)
-		w.eventually("it is back", func() error {
+		framework.Eventually(w.t, patience, "it is back", func() error {
 			if !w.gw.LetThrough("api", "token-of-victim") {
 				return fmt.Errorf("it is not")
 			}
@@ -213,8 +214,8 @@ func TestNeighbourSubscription(t *testing.T) {
 		if w.inPlace && externalName(victim) != id {
 			t.Errorf("it was %q and is %q", id, externalName(victim))
 		}
-		n.delete(claims)
-		n.gone(claims)
+		framework.Delete(n.t, n.kube, claims)
+		framework.Gone(n.t, n.kube, patience, claims)
 		if at := w.only(); at.ID != externalName(victim) || at.Status != "ACTIVE" {
 			t.Errorf("at the gateway is %+v", at)
 		}
@@ -229,7 +230,7 @@ func TestNeighbourPlan(t *testing.T) {
 		n := w.neighbour()
 		victim := w.plan("gold", "Gold")
 		victim.Spec.ForProvider.ThrottleLimitCount, victim.Spec.ForProvider.ThrottleLimitUnit = ptr(int64(5)), ptr(gatewayv1alpha1.ThrottleLimitUnitMin)
-		w.create(victim)
+		framework.Create(w.t, w.kube, victim)
 		w.ready(victim)
 		id := externalName(victim)
 		before, _ := w.gw.Plan(id)
@@ -243,7 +244,7 @@ func TestNeighbourPlan(t *testing.T) {
 			for _, c := range change {
 				c(p)
 			}
-			n.create(p)
+			framework.Create(n.t, n.kube, p)
 			return p
 		}
 		named := func(id string) func(p *gatewayv1alpha1.SubscriptionPlan) {
@@ -286,17 +287,17 @@ func TestNeighbourPlan(t *testing.T) {
 		s := n.subscription("s", "api", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: "all"}
 		})
-		n.create(n.secret("s", map[string]string{"token": "s"}), s)
+		framework.Create(n.t, n.kube, n.secret("s", map[string]string{"token": "s"}), s)
 		n.kept(s)
 		if k := len(w.gw.Subscriptions()); k != 0 {
 			t.Errorf("%d subscriptions with a plan that is another's", k)
 		}
-		n.delete(s)
+		framework.Delete(n.t, n.kube, s)
 		for _, p := range all {
-			n.delete(p)
+			framework.Delete(n.t, n.kube, p)
 		}
 		for _, p := range all {
-			n.gone(p)
+			framework.Gone(n.t, n.kube, patience, p)
 		}
 		untouched("all deleted")
 		w.ready(victim)
@@ -311,7 +312,7 @@ func TestNeighbourRestApi(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		n := w.neighbour()
 		victim := w.api("books")
-		w.create(victim)
+		framework.Create(w.t, w.kube, victim)
 		w.ready(victim)
 		before, _ := w.gw.API("books")
 		baseline, _ := record.ReadBaseline(victim)
@@ -324,7 +325,7 @@ func TestNeighbourRestApi(t *testing.T) {
 			for _, c := range change {
 				c(a)
 			}
-			n.create(a)
+			framework.Create(n.t, n.kube, a)
 			return a
 		}
 		named := func(a *gatewayv1alpha1.RestApi) { meta.SetExternalName(a, "books") }
@@ -353,7 +354,7 @@ func TestNeighbourRestApi(t *testing.T) {
 		s := n.subscription("s", "", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.APIID, s.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "books"}
 		})
-		n.create(n.secret("s", map[string]string{"token": "s"}), s)
+		framework.Create(n.t, n.kube, n.secret("s", map[string]string{"token": "s"}), s)
 		n.refused(s, gatewayv1alpha1.ReasonAPIMissing)
 		if k := len(w.gw.Subscriptions()); k != 0 {
 			t.Errorf("%d subscriptions to an API that is another's", k)
@@ -368,7 +369,7 @@ func TestNeighbourRestApi(t *testing.T) {
 			if code, answer := w.gw.Do(http.MethodPut, "/rest-apis/books", document); code != http.StatusOK {
 				t.Fatalf("%d %v", code, answer)
 			}
-			w.eventually(fmt.Sprintf("the owner annotation is restored, %d", i), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("the owner annotation is restored, %d", i), func() error {
 				if at, _ := w.gw.API("books"); at.Annotations[gatewayv1alpha1.AnnotationOwner] != before.Annotations[gatewayv1alpha1.AnnotationOwner] {
 					return fmt.Errorf("it is %q", at.Annotations[gatewayv1alpha1.AnnotationOwner])
 				}
@@ -379,12 +380,12 @@ func TestNeighbourRestApi(t *testing.T) {
 			}
 		}
 		w.ready(victim)
-		n.delete(s)
+		framework.Delete(n.t, n.kube, s)
 		for _, a := range all {
-			n.delete(a)
+			framework.Delete(n.t, n.kube, a)
 		}
 		for _, a := range all {
-			n.gone(a)
+			framework.Gone(n.t, n.kube, patience, a)
 		}
 		if at, _ := w.gw.API("books"); at.DisplayName != "books" || at.InternalID != before.InternalID {
 			t.Errorf("all deleted: %+v", at)
@@ -400,23 +401,23 @@ func TestNoSecretOfAnotherNamespace(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		n := w.neighbour()
 		w.gw.AddAPI("api")
-		w.create(w.secret("theirs", map[string]string{"password": password, "token": "their-token"}))
+		framework.Create(w.t, w.kube, w.secret("theirs", map[string]string{"password": password, "token": "their-token"}))
 
 		c := n.config("other", w.gw.URL(), func(c *v1alpha1.ProviderConfig) { c.Spec.Credentials.Basic.PasswordSecretRef.Name = "theirs" })
-		n.create(n.reaching(c, w.ns, "spec", "credentials", "basic", "passwordSecretRef"))
+		framework.Create(n.t, n.kube, n.reaching(c, w.ns, "spec", "credentials", "basic", "passwordSecretRef"))
 		n.says(c, xpv2.TypeReady, corev1.ConditionFalse, fmt.Sprintf("Secret %q does not exist", n.ns+"/theirs"))
 
 		s := n.subscription("s", "api", func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.SubscriptionTokenSecretRef = &gatewayv1alpha1.TokenSecretReference{Name: "theirs"}
 		})
-		n.create(n.reaching(s, w.ns, "spec", "forProvider", "subscriptionTokenSecretRef"))
+		framework.Create(n.t, n.kube, n.reaching(s, w.ns, "spec", "forProvider", "subscriptionTokenSecretRef"))
 		if message := n.refused(s, gatewayv1alpha1.ReasonTokenSecretMissing); !strings.Contains(message, fmt.Sprintf("in namespace %q", n.ns)) {
 			t.Errorf("want its own namespace named, got: %s", message)
 		}
 		// The other namespace has a configuration of that name, and this one has not.
-		w.create(w.config("only-there", w.gw.URL()))
+		framework.Create(w.t, w.kube, w.config("only-there", w.gw.URL()))
 		there := n.subscription("there", "api", through("only-there"))
-		n.create(n.reaching(there, w.ns, "spec", "providerConfigRef"))
+		framework.Create(n.t, n.kube, n.reaching(there, w.ns, "spec", "providerConfigRef"))
 		n.says(there, xpv2.TypeSynced, corev1.ConditionFalse, fmt.Sprintf("ProviderConfig %q", n.ns+"/only-there"), "does not exist")
 		if k := w.writes(); k != 0 {
 			t.Errorf("%d writes at the gateway", k)
@@ -455,7 +456,7 @@ func TestBadNeighbours(t *testing.T) {
 		w.gw.AddAPI("api")
 		closed := w.gateway(emulator.Options{}, emulator.Listen{})
 		closed.Stop()
-		w.create(
+		framework.Create(w.t, w.kube,
 			w.config("missing", w.gw.URL(), func(c *v1alpha1.ProviderConfig) { c.Spec.Credentials.Basic.PasswordSecretRef.Name = "missing" }),
 			w.config("closed", closed.URL()),
 		)
@@ -463,15 +464,15 @@ func TestBadNeighbours(t *testing.T) {
 		for i := range 10 {
 			bad = append(bad, w.asked(fmt.Sprintf("missing-%d", i), through("missing")), w.asked(fmt.Sprintf("closed-%d", i), through("closed")))
 			tokenless := w.subscription(fmt.Sprintf("tokenless-%d", i), "api")
-			w.create(tokenless)
+			framework.Create(w.t, w.kube, tokenless)
 			bad = append(bad, tokenless)
 		}
 		for _, s := range bad {
 			w.says(s, xpv2.TypeSynced, corev1.ConditionFalse)
 		}
 		good := w.subscribed("good")
-		edit(w, w.secret("good", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
-		w.eventually("the rotated token is applied", func() error {
+		framework.Edit(w.t, w.kube, w.secret("good", nil), func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte("rotated")} })
+		framework.Eventually(w.t, patience, "the rotated token is applied", func() error {
 			if !w.gw.LetThrough("api", "rotated") {
 				return fmt.Errorf("it is not")
 			}
@@ -482,10 +483,10 @@ func TestBadNeighbours(t *testing.T) {
 			t.Errorf("%d subscriptions", n)
 		}
 		for _, s := range bad {
-			w.delete(s)
+			framework.Delete(w.t, w.kube, s)
 		}
 		for _, s := range bad {
-			w.gone(s)
+			framework.Gone(w.t, w.kube, patience, s)
 		}
 	})
 }
@@ -524,13 +525,13 @@ func TestAllowedNamespaces(t *testing.T) {
 		w.gw.AddAPI("api")
 		byHand, _ := w.gw.AddSubscription(emulator.Subscription{ID: "by-hand", APIHandle: "api", ApplicationID: "app-forged"}, "secret")
 		label := func(of *world, tier string) {
-			edit(w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: of.ns}}, func(ns *corev1.Namespace) {
+			framework.Edit(w.t, w.kube, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: of.ns}}, func(ns *corev1.Namespace) {
 				ns.Labels = map[string]string{"tier": tier}
 			})
 		}
 		label(w, "gold")
 		c := w.clusterConfig(w.ns, &metav1.LabelSelector{MatchLabels: map[string]string{"tier": "gold"}})
-		w.create(c)
+		framework.Create(w.t, w.kube, c)
 		w.usable(c)
 		allowed, refused := w.asked("one", throughCluster(w.ns)), n.asked("two", throughCluster(w.ns))
 		w.ready(allowed)
@@ -545,12 +546,12 @@ func TestAllowedNamespaces(t *testing.T) {
 		}, nil)
 		// Without it there is nothing that the provider would have to do.
 		meta.AddFinalizer(thief, managed.FinalizerName)
-		n.create(thief)
+		framework.Create(n.t, n.kube, thief)
 		n.says(thief, xpv2.TypeSynced, corev1.ConditionFalse, why)
-		n.delete(thief)
+		framework.Delete(n.t, n.kube, thief)
 		n.says(thief, xpv2.TypeSynced, corev1.ConditionFalse, why, "removing Delete from spec.managementPolicies")
-		edit(n, thief, func(s *gatewayv1alpha1.Subscription) { meta.RemoveAnnotations(s, gatewayv1alpha1.AnnotationBaseline) })
-		n.gone(thief)
+		framework.Edit(n.t, n.kube, thief, func(s *gatewayv1alpha1.Subscription) { meta.RemoveAnnotations(s, gatewayv1alpha1.AnnotationBaseline) })
+		framework.Gone(n.t, n.kube, patience, thief)
 		if is, _ := w.gw.Subscription("by-hand"); is != byHand {
 			t.Errorf("it was %+v and is %+v", byHand, is)
 		}
@@ -559,7 +560,7 @@ func TestAllowedNamespaces(t *testing.T) {
 		n.ready(refused)
 		label(n, "silver")
 		n.says(refused, xpv2.TypeSynced, corev1.ConditionFalse, why)
-		n.delete(refused)
+		framework.Delete(n.t, n.kube, refused)
 		n.says(refused, xpv2.TypeSynced, corev1.ConditionFalse, why, "removing Delete from spec.managementPolicies")
 		if k := len(w.gw.Subscriptions()); k != 3 {
 			t.Errorf("want all kept while the way is closed, got %d", k)
@@ -567,13 +568,13 @@ func TestAllowedNamespaces(t *testing.T) {
 		n.says(refused, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "access has ended")
 
 		// Both namespaces count as users.
-		w.delete(c)
+		framework.Delete(w.t, w.kube, c)
 		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "2 managed resources still refer to this ClusterProviderConfig")
 		label(n, "gold")
-		n.gone(refused)
+		framework.Gone(n.t, n.kube, patience, refused)
 		w.ready(allowed)
-		w.delete(allowed)
-		w.gone(allowed, c)
+		framework.Delete(w.t, w.kube, allowed)
+		framework.Gone(w.t, w.kube, patience, allowed, c)
 		if all := w.gw.Subscriptions(); len(all) != 1 || all[0] != byHand {
 			t.Errorf("left behind: %+v", all)
 		}
@@ -589,12 +590,12 @@ func TestDefaultConfig(t *testing.T) {
 		s := w.asked("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ProviderConfigReference = nil })
 		w.says(s, xpv2.TypeSynced, corev1.ConditionFalse, `ClusterProviderConfig "default"`, "does not exist")
 		c := w.clusterConfig("default", nil)
-		w.create(c)
+		framework.Create(w.t, w.kube, c)
 		w.ready(s)
-		w.delete(s)
-		w.gone(s)
-		w.delete(c)
-		w.gone(c)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
+		framework.Delete(w.t, w.kube, c)
+		framework.Gone(w.t, w.kube, patience, c)
 	})
 }
 
@@ -620,18 +621,18 @@ func TestHandmadeSurvives(t *testing.T) {
 
 		w.restart()
 		p, a := w.plan("silver", "Silver"), w.api("books")
-		w.create(p, a)
+		framework.Create(w.t, w.kube, p, a)
 		// The same application as that of those made by hand.
 		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.ApplicationID = ptr("app-one") })
 		w.ready(p, a)
 		w.polled(externalName(s), 5)
 		w.restart()
 		w.polled(externalName(s), 2)
-		w.delete(s, p, a)
-		w.gone(s, p, a)
+		framework.Delete(w.t, w.kube, s, p, a)
+		framework.Gone(w.t, w.kube, patience, s, p, a)
 		c := w.itsConfig()
-		w.delete(c)
-		w.gone(c)
+		framework.Delete(w.t, w.kube, c)
+		framework.Gone(w.t, w.kube, patience, c)
 		if diff := cmp.Diff(subscriptions, w.gw.Subscriptions()); diff != "" {
 			t.Errorf("subscriptions: -want, +got:\n%s", diff)
 		}

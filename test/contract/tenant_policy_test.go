@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The example admission policy denies tenants the fields with which they could take over or orphan
@@ -60,10 +61,10 @@ func TestTenantPolicy(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, o := range objects {
-			w.create(o)
+			framework.Create(w.t, w.kube, o)
 			t.Cleanup(func() { _ = w.kube.Delete(shared.life, o) })
 		}
-		edit(w, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}}, func(ns *corev1.Namespace) {
+		framework.Edit(w.t, w.kube, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}}, func(ns *corev1.Namespace) {
 			ns.SetLabels(map[string]string{"gateway-tenant": "true"})
 		})
 		cfg := rest.CopyConfig(w.plane.RESTConfig())
@@ -80,7 +81,7 @@ func TestTenantPolicy(t *testing.T) {
 		})
 		refusedFor := func(what string, do func() error) {
 			t.Helper()
-			w.eventually(what+" is refused", func() error {
+			framework.Eventually(w.t, patience, what+" is refused", func() error {
 				if err := do(); !kerrors.IsInvalid(err) || !strings.Contains(err.Error(), what) || !strings.Contains(err.Error(), "gateway-tenants") {
 					return fmt.Errorf("it is answered: %w", err)
 				}
@@ -151,6 +152,6 @@ func TestTenantPolicy(t *testing.T) {
 		if err := tenant.Delete(t.Context(), s); err != nil {
 			t.Fatal(err)
 		}
-		w.gone(s)
+		framework.Gone(w.t, w.kube, patience, s)
 	})
 }

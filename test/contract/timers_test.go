@@ -25,6 +25,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // timerLead is how long before a due time a test last causes a reconcile. From then on, only the
@@ -56,7 +57,7 @@ func (c *steppedClock) approach(due time.Time) { c.step(due.Sub(c.Now()) - timer
 func (w *world) firstChange(what string, after int, due time.Time) {
 	w.t.Helper()
 	var at time.Time
-	w.eventually(what, func() error {
+	framework.Eventually(w.t, patience, what, func() error {
 		writes := w.gw.Requests(emulator.Match{Writes: true})[after:]
 		i := slices.IndexFunc(writes, func(r emulator.Record) bool { return r.Committed })
 		if i < 0 {
@@ -90,7 +91,7 @@ func TestExpiry(t *testing.T) {
 		}
 		// A label causes a reconcile, and does not end a back-off.
 		reconcile := func(s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { s.SetLabels(map[string]string{"try": s.GetResourceVersion()}) })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.SetLabels(map[string]string{"try": s.GetResourceVersion()}) })
 		}
 
 		running := expire("running", func(s *gatewayv1alpha1.Subscription, due time.Time) {
@@ -103,7 +104,7 @@ func TestExpiry(t *testing.T) {
 			w.start(w.ns)
 		})
 		expire("blocked", func(s *gatewayv1alpha1.Subscription, due time.Time) {
-			w.delete(w.secret("blocked", nil))
+			framework.Delete(w.t, w.kube, w.secret("blocked", nil))
 			w.blocked(clock, s)
 			clock.approach(due)
 			reconcile(s)
@@ -111,14 +112,14 @@ func TestExpiry(t *testing.T) {
 
 		for _, s := range []*gatewayv1alpha1.Subscription{running, restarted} {
 			w.tells(s, "Expired")
-			w.eventually("Applied has the reason Expired", func() error {
+			framework.Eventually(w.t, patience, "Applied has the reason Expired", func() error {
 				if w.ready(s); s.GetCondition(gatewayv1alpha1.TypeApplied).Reason != gatewayv1alpha1.ReasonExpired {
 					return fmt.Errorf("conditions: %s", conditionsOf(s))
 				}
 				return nil
 			})
 		}
-		edit(w, running, func(s *gatewayv1alpha1.Subscription) { s.Spec.ExpiresAt = nil })
+		framework.Edit(w.t, w.kube, running, func(s *gatewayv1alpha1.Subscription) { s.Spec.ExpiresAt = nil })
 		if w.ready(running); !w.gw.LetThrough("api", "token-of-running") {
 			t.Error("removing expiresAt did not restore access")
 		}
@@ -134,11 +135,11 @@ func TestScheduledRotation(t *testing.T) {
 		const every = time.Hour
 		s := w.subscribed("one", withGeneratedToken, withPolicy(gatewayv1alpha1.ReplaceZeroDowntime), withEvery(every))
 		nextRotation := func() time.Time {
-			w.eventually("the next rotation is a whole period away", func() error {
+			framework.Eventually(w.t, patience, "the next rotation is a whole period away", func() error {
 				if err := w.get(s); err != nil {
 					return err
 				}
-				if next := s.Status.AtProvider.NextRotationAt; next == nil || (next.Sub(clock.Now())-every).Abs() > 2*patience {
+				if next := s.Status.AtProvider.NextRotationAt; next == nil || (next.Sub(clock.Now())-every).Abs() > 2*patience.Timeout {
 					return fmt.Errorf("it is at %v, and now is %s", next, clock.Now())
 				}
 				return nil

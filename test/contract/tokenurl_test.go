@@ -39,6 +39,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // trustAsPublic makes the certificate of httptest's servers one that this process takes for a
@@ -102,7 +103,7 @@ func TestTokenURLTrust(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		w.create(w.secret("oauth2", map[string]string{"client": clientSecret, "tls.crt": string(cert), "tls.key": string(key)}))
+		framework.Create(w.t, w.kube, w.secret("oauth2", map[string]string{"client": clientSecret, "tls.crt": string(cert), "tls.key": string(key)}))
 		privatePair, privateCA := selfSigned(t)
 		private := func() *tls.Config {
 			return &tls.Config{Certificates: []tls.Certificate{privatePair}, MinVersion: tls.VersionTLS12}
@@ -112,7 +113,7 @@ func TestTokenURLTrust(t *testing.T) {
 		configured := func(name, endpoint string, idp *tokenServer, settings v1alpha1.TLSSettings) *v1alpha1.ProviderConfig {
 			c := w.config(name, endpoint, oauth2From("oauth2", idp.URL+"/token"))
 			c.Spec.TLS = &settings
-			w.create(c)
+			framework.Create(w.t, w.kube, c)
 			return c
 		}
 		pool := func(ca string) *x509.CertPool {
@@ -136,7 +137,7 @@ func TestTokenURLTrust(t *testing.T) {
 		if n := unknown.requests.Load(); n != 0 {
 			t.Errorf("a server with an unknown certificate got the client secret %d times", n)
 		}
-		edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS.CABundle = &privateCA })
+		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS.CABundle = &privateCA })
 		w.usable(c)
 
 		public := newTokenServer(t, &tls.Config{ClientAuth: tls.VerifyClientCertIfGiven, ClientCAs: pool(privateCA), MinVersion: tls.VersionTLS12}, gw.Gateway)

@@ -29,13 +29,14 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // replace an object by its manifest, as kubectl replace does: the provider's annotations
 // and the late-initialised fields go, and status stays.
 func (w *world) replace(manifest resource.Managed) {
 	w.t.Helper()
-	w.eventually("the object is replaced", func() error {
+	framework.Eventually(w.t, patience, "the object is replaced", func() error {
 		stored, _ := manifest.DeepCopyObject().(resource.Managed)
 		if err := w.get(stored); err != nil {
 			return err
@@ -51,7 +52,7 @@ func (w *world) recorded(o resource.Managed) {
 	w.t.Helper()
 	o.SetAnnotations(nil)
 	w.prodded(o)
-	w.eventually("the record is back", func() error {
+	framework.Eventually(w.t, patience, "the record is back", func() error {
 		o.SetAnnotations(nil)
 		if err := w.get(o); err != nil {
 			return err
@@ -85,7 +86,7 @@ func TestCreatePolicyOverwritesNothing(t *testing.T) {
 				a := w.api("books")
 				a.Spec.ManagementPolicies = createOnly
 				takeOver(a)
-				w.create(a)
+				framework.Create(w.t, w.kube, a)
 				w.says(a, gatewayv1alpha1.TypeDrifted, corev1.ConditionTrue, "spec.upstream.main.url")
 				noPUT(t, w)
 			})
@@ -95,14 +96,14 @@ func TestCreatePolicyOverwritesNothing(t *testing.T) {
 		in(t, emulator.Legacy, func(t *testing.T, w *world) {
 			first := w.api("books")
 			first.Spec.ManagementPolicies = createOnly
-			w.create(first)
+			framework.Create(w.t, w.kube, first)
 			w.ready(first)
-			w.delete(first)
-			w.gone(first)
+			framework.Delete(w.t, w.kube, first)
+			framework.Gone(w.t, w.kube, patience, first)
 			a := w.api("second")
 			a.Spec.ManagementPolicies, a.Spec.AdoptionPolicy = createOnly, gatewayv1alpha1.RestApiAdoptionTakeover
 			meta.SetExternalName(a, "books")
-			w.create(a)
+			framework.Create(w.t, w.kube, a)
 			w.says(a, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "add Update to spec.managementPolicies")
 			noPUT(t, w)
 		})
@@ -113,7 +114,7 @@ func TestCreatePolicyOverwritesNothing(t *testing.T) {
 			w.gw.SetPlanStatus(made.ID, "INACTIVE")
 			p := w.plan("gold", "Gold")
 			p.Spec.ManagementPolicies, p.Spec.AdoptionPolicy = createOnly, gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
-			w.create(p)
+			framework.Create(w.t, w.kube, p)
 			w.says(p, gatewayv1alpha1.TypeDrifted, corev1.ConditionTrue, "status")
 			noPUT(t, w)
 		})
@@ -123,7 +124,7 @@ func TestCreatePolicyOverwritesNothing(t *testing.T) {
 			w.gw.AddAPI("api")
 			w.gw.AddSubscription(emulator.Subscription{APIHandle: "api", ApplicationID: "app-one", Status: "REVOKED"}, "token-of-one")
 			s := w.subscription("one", "api", func(s *gatewayv1alpha1.Subscription) { s.Spec.ManagementPolicies = createOnly })
-			w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+			framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 			w.refused(s, gatewayv1alpha1.ReasonConflict)
 			noPUT(t, w)
 		})
@@ -147,7 +148,7 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 				manifest.Spec.ManagementPolicies = policies
 				meta.SetExternalName(manifest, made.ID)
 				p := manifest.DeepCopy()
-				w.create(p)
+				framework.Create(w.t, w.kube, p)
 				w.ready(p)
 
 				w.replace(manifest)
@@ -171,7 +172,7 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 				s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "one"}
 			})
 			s := manifest.DeepCopy()
-			w.create(s)
+			framework.Create(w.t, w.kube, s)
 			w.ready(s)
 
 			w.replace(manifest)
@@ -183,7 +184,7 @@ func TestReplacedImportStaysAsItIs(t *testing.T) {
 			}
 
 			w.gw.SetSubscriptionStatus("there", "ACTIVE")
-			w.eventually("the suspension is still enforced", func() error {
+			framework.Eventually(w.t, patience, "the suspension is still enforced", func() error {
 				if w.only().Status != "INACTIVE" {
 					return errNotYet
 				}
@@ -204,10 +205,10 @@ func TestMistypedImport(t *testing.T) {
 		want int
 	}{
 		"Corrected": {want: 1, cure: func(w *world, s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, id) })
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, id) })
 		}},
 		"AskedFor": {want: 2, cure: func(w *world, s *gatewayv1alpha1.Subscription) {
-			edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+			framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 				s.Spec.ForProvider.ExternalRefID = ptr(externalName(s))
 			})
 		}},
@@ -220,7 +221,7 @@ func TestMistypedImport(t *testing.T) {
 				w.gw.AddAPI("api")
 				w.gw.AddSubscription(emulator.Subscription{ID: id, APIHandle: "api", ApplicationID: "app-one"}, "the-old-token")
 				s := w.subscription("one", "api", func(s *gatewayv1alpha1.Subscription) { meta.SetExternalName(s, strings.ToUpper(id)) })
-				w.create(w.secret("one", map[string]string{"token": "token-of-one"}), s)
+				framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 				w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, strings.ToUpper(id), `"app-one"`, `"api"`, id)
 				if n := w.writes(); n != 0 {
 					t.Fatalf("%d writes", n)

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A token that no revocation reaches shows on the provider config, in a gauge, and on the
@@ -40,7 +41,7 @@ func TestUnownedSubscriptionsAreNeverSilent(t *testing.T) {
 		w.reconfigure(func(o *manager.Options) { o.Registerer = registry })
 		counted := func(want int64) {
 			t.Helper()
-			w.eventually(fmt.Sprintf("%d subscriptions count as unowned", want), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("%d subscriptions count as unowned", want), func() error {
 				pc := &v1alpha1.ProviderConfig{ObjectMeta: w.named("gateway")}
 				if err := w.get(pc); err != nil {
 					return err
@@ -53,7 +54,7 @@ func TestUnownedSubscriptionsAreNeverSilent(t *testing.T) {
 		}
 		hasEvent := func(s *gatewayv1alpha1.Subscription, reason string) {
 			t.Helper()
-			w.eventually("there is the event "+reason, func() error {
+			framework.Eventually(w.t, patience, "there is the event "+reason, func() error {
 				if got := w.events(s); !slices.Contains(got, reason) {
 					return fmt.Errorf("there are %v", got)
 				}
@@ -67,18 +68,18 @@ func TestUnownedSubscriptionsAreNeverSilent(t *testing.T) {
 		counted(1)
 		hasEvent(s, "UnownedSubscription")
 
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 		})
-		w.eventually("Applied names the subscription that stays", func() error {
+		framework.Eventually(w.t, patience, "Applied names the subscription that stays", func() error {
 			if err := w.get(s); err != nil || !strings.Contains(s.GetCondition(gatewayv1alpha1.TypeApplied).Message, twin.ID) {
 				return fmt.Errorf("%s: %w", conditionsOf(s), errNotYet)
 			}
 			return nil
 		})
 
-		w.delete(s)
-		w.gone(s)
+		framework.Delete(w.t, w.kube, s)
+		framework.Gone(w.t, w.kube, patience, s)
 		hasEvent(s, "LeftBehind")
 		counted(1)
 		w.gw.SetSubscriptionStatus(twin.ID, "REVOKED")
@@ -90,11 +91,11 @@ func TestUnownedSubscriptionsAreNeverSilent(t *testing.T) {
 func TestARestApiCountsUnownedSubscriptionsWithoutAnySubscription(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		api := w.api("books")
-		w.create(api)
+		framework.Create(w.t, w.kube, api)
 		w.ready(api)
 		counted := func(want int64) {
 			t.Helper()
-			w.eventually(fmt.Sprintf("%d subscriptions count as unowned", want), func() error {
+			framework.Eventually(w.t, patience, fmt.Sprintf("%d subscriptions count as unowned", want), func() error {
 				if err := w.get(api); err != nil || api.Status.AtProvider.UnownedSubscriptions != want {
 					return fmt.Errorf("status is %+v: %w", api.Status.AtProvider, errNotYet)
 				}

@@ -31,6 +31,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -72,13 +73,13 @@ func (w *world) artifactsToRecord() []resource.Managed {
 	}}}
 
 	source := w.secret(vendorSecret, map[string]string{"key": "first-vendor-key"})
-	w.create(source)
+	framework.Create(w.t, w.kube, source)
 	all := []resource.Managed{w.managedSecret("shared"), withKeys, undeployedAPI, mcp, vendor, sharing, undeployedProvider, key, proxy}
 	for _, o := range all {
 		w.createReady(o)
 	}
 	w.updatesAfter(func() {
-		edit(w, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second-vendor-key") })
+		framework.Edit(w.t, w.kube, source, func(s *corev1.Secret) { s.Data["key"] = []byte("second-vendor-key") })
 	}, map[emulator.Kind]int{emulator.LLMProviders: 3, emulator.MCPProxies: 1})
 	return all
 }
@@ -92,11 +93,11 @@ func (w *world) keysToRecord() []resource.Managed {
 	own.Spec.ForProvider.APIKeySecretRef = &gatewayv1alpha1.APIKeySecretReference{Name: "own-key-value"}
 	own.Spec.ForProvider.ExpiresAt = &metav1.Time{Time: time.Date(2099, time.January, 1, 0, 0, 0, 0, time.UTC)}
 	team := w.apiKey("key-of-team", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProxyKind, ID: new("chat")})
-	w.create(w.secret("own-key-value", map[string]string{"apiKey": "the-value-of-a-key-that-its-owner-has-chosen"}))
+	framework.Create(w.t, w.kube, w.secret("own-key-value", map[string]string{"apiKey": "the-value-of-a-key-that-its-owner-has-chosen"}))
 	w.createReady(rotated, own, team)
 
 	first := w.workingValue(rotated.Name, "")
-	edit(w, rotated, func(k *gatewayv1alpha1.ApiKey) {
+	framework.Edit(w.t, w.kube, rotated, func(k *gatewayv1alpha1.ApiKey) {
 		meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "once"})
 	})
 	w.workingValue(rotated.Name, first)
@@ -116,7 +117,7 @@ func (w *world) keyRotationsToRecord() []resource.Managed {
 		return k
 	}
 	overlapping, overlapped, suspended := add("overlapping-key", time.Hour), add("overlap-ended-key", time.Second), add("suspended-key", time.Second)
-	w.eventually("status records the overlap of "+overlapping.Name, func() error {
+	framework.Eventually(w.t, patience, "status records the overlap of "+overlapping.Name, func() error {
 		err := w.get(overlapping)
 		if at := overlapping.Status.AtProvider; err == nil && (at.Retiring == nil || at.HandledRotation != "once") {
 			return errNotYet
@@ -126,7 +127,7 @@ func (w *world) keyRotationsToRecord() []resource.Managed {
 	w.keyRotated(overlapped, "once")
 	// After a rotation, the value has to return under another name than the ApiKey's.
 	w.keyRotated(suspended, "once")
-	edit(w, suspended, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = true })
+	framework.Edit(w.t, w.kube, suspended, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = true })
 	return []resource.Managed{overlapping, overlapped, suspended}
 }
 
@@ -178,7 +179,7 @@ func (w *world) keyValues() map[string]string {
 func (w *world) certificatesToRecord() []resource.Managed {
 	w.t.Helper()
 	ref := &gatewayv1alpha1.CertificateKeyReference{Name: "ca"}
-	w.create(w.secret("ca", map[string]string{"ca.crt": certtest.CA("a")}),
+	framework.Create(w.t, w.kube, w.secret("ca", map[string]string{"ca.crt": certtest.CA("a")}),
 		&corev1.ConfigMap{ObjectMeta: w.named("ca"), Data: map[string]string{"ca.crt": certtest.CA("b") + certtest.CA("c")}})
 	w.gw.AddCertificate("by-hand", certtest.CA("d"))
 	imported := w.certificate("imported-ca", gatewayv1alpha1.CertificateParameters{Certificate: new(certtest.CA("d"))})
@@ -198,8 +199,8 @@ func (w *world) bundleToRecord(name string, usage gatewayv1alpha1.CertificateUsa
 	remaining := certtest.CA(name+"-1") + certtest.CA(name+"-2")
 	c := w.certificate(name, gatewayv1alpha1.CertificateParameters{Usage: usage, Certificate: new(remaining + certtest.CA(name+"-3"))})
 	w.createReady(c)
-	edit(w, c, func(c *gatewayv1alpha1.Certificate) { c.Spec.ForProvider.Certificate = &remaining })
-	w.eventually("the removed CA has left the gateway", func() error {
+	framework.Edit(w.t, w.kube, c, func(c *gatewayv1alpha1.Certificate) { c.Spec.ForProvider.Certificate = &remaining })
+	framework.Eventually(w.t, patience, "the removed CA has left the gateway", func() error {
 		if err := w.get(c); err != nil {
 			return err
 		}
@@ -229,7 +230,7 @@ func (w *world) mutualTLSToRecord() []resource.Managed {
 	leaf := certtest.Issued("gateways", recordedIdentity, time.Date(2100, time.January, 1, 0, 0, 0, 0, time.UTC))
 	secret := w.secret("identity", map[string]string{corev1.TLSCertKey: leaf, corev1.TLSPrivateKeyKey: certtest.Key(recordedIdentity)})
 	secret.Type = corev1.SecretTypeTLS
-	w.create(secret)
+	framework.Create(w.t, w.kube, secret)
 	api := w.api("mutual-tls")
 	p := &api.Spec.ForProvider
 	p.Policies = []gatewayv1alpha1.Policy{{Name: "mtls-auth", Params: &runtime.RawExtension{Raw: []byte(`{"accept":[{"ca":"callers"}]}`)}}}

@@ -23,6 +23,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // leaksToRecord returns a Subscription and an ApiKey whose generated values have leaked, and were replaced.
@@ -43,19 +44,19 @@ func (w *world) leaksToRecord() (*gatewayv1alpha1.Subscription, *gatewayv1alpha1
 		return map[string]string{gatewayv1alpha1.AnnotationLeaked: leak.Fingerprint(value)}
 	}
 	value := w.workingValue(k.Name, "")
-	edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 		meta.AddAnnotations(s, report(string(connection.Data["token"])))
 	})
-	edit(w, k, func(k *gatewayv1alpha1.ApiKey) { meta.AddAnnotations(k, report(value)) })
+	framework.Edit(w.t, w.kube, k, func(k *gatewayv1alpha1.ApiKey) { meta.AddAnnotations(k, report(value)) })
 	w.workingValue(k.Name, value)
-	w.eventually("the leaked token is replaced", func() error {
+	framework.Eventually(w.t, patience, "the leaked token is replaced", func() error {
 		err := w.get(s)
 		if err == nil && (!isConfirmed(s.Status.Leaks) || s.Status.AtProvider.Status != string(gatewayv1alpha1.SubscriptionActive)) {
 			return errNotYet
 		}
 		return err
 	})
-	w.eventually("the leaked key is replaced", func() error {
+	framework.Eventually(w.t, patience, "the leaked key is replaced", func() error {
 		err := w.get(k)
 		if err == nil && !isConfirmed(k.Status.Leaks) {
 			return errNotYet

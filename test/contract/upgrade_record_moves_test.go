@@ -23,6 +23,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // movesToRecord returns a Subscription and an ApiKey that have left their credentials at a former gateway.
@@ -35,18 +36,18 @@ func (w *world) movesToRecord(former *emulator.Server) (*gatewayv1alpha1.Subscri
 		w.t.Fatal(err)
 	}
 	config.ObjectMeta, config.Spec.Endpoint = w.named(name), former.URL()
-	w.create(config, w.secret(name, map[string]string{"token": "token-of-" + name}))
+	framework.Create(w.t, w.kube, config, w.secret(name, map[string]string{"token": "token-of-" + name}))
 	s := w.subscription(name, api, through(name))
 	k := w.apiKey("moved-key", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: new(api)})
 	k.SetProviderConfigReference(s.GetProviderConfigReference().DeepCopy())
 	w.createReady(s, k)
 
-	edit(w, config, func(c *v1alpha1.ProviderConfig) {
+	framework.Edit(w.t, w.kube, config, func(c *v1alpha1.ProviderConfig) {
 		c.Spec.Endpoint = w.gw.URL()
 		meta.AddAnnotations(c, map[string]string{v1alpha1.AnnotationAcceptGateway: w.gw.URL()})
 	})
 	w.workingValue(k.Name, "")
-	w.eventually("both resources have moved, and name the former gateway", func() error {
+	framework.Eventually(w.t, patience, "both resources have moved, and name the former gateway", func() error {
 		for _, o := range []resource.Managed{s, k} {
 			if err := w.get(o); err != nil {
 				return err
@@ -66,7 +67,7 @@ func (w *world) placeholderToRecord() *gatewayv1alpha1.ApiKey {
 	k := w.apiKey("early-key", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: new("taken-over")})
 	w.useClusterConfig(k) // Its slow event poll keeps the placeholder for ten minutes.
 	w.createReady(k)
-	edit(w, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = true })
+	framework.Edit(w.t, w.kube, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = true })
 	w.placeholdersAre(externalName(k))
 	return k
 }

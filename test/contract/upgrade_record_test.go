@@ -41,6 +41,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
@@ -88,7 +89,7 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	slow := w.clusterConfig(w.ns, nil)
 	// A replacement through this config waits long enough to be recorded.
 	slow.Spec.Gateway = &v1alpha1.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: time.Minute}}
-	w.create(slow)
+	framework.Create(w.t, w.kube, slow)
 	all := w.plansToRecord()
 	all = append(all, w.apisToRecord()...)
 	template := w.template("template")
@@ -181,7 +182,7 @@ func (w *world) plansToRecord() []resource.Managed {
 	observed := w.plan("observed", "Observed")
 	observed.Spec.ForProvider.StopOnQuotaReach = ptr(false)
 	observed.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
-	w.create(gold, silver, imported, notFilled, adopted, observed)
+	framework.Create(w.t, w.kube, gold, silver, imported, notFilled, adopted, observed)
 	all := []resource.Managed{gold, silver, imported, notFilled, adopted, observed}
 
 	// Unstructured, because the Go type would rewrite the time in UTC.
@@ -196,7 +197,7 @@ func (w *world) plansToRecord() []resource.Managed {
 		}
 		o := &unstructured.Unstructured{Object: content}
 		o.SetGroupVersionKind(gatewayv1alpha1.SubscriptionPlanGroupVersionKind)
-		w.create(o)
+		framework.Create(w.t, w.kube, o)
 		all = append(all, plan)
 	}
 	w.well(all...)
@@ -235,7 +236,7 @@ func (w *world) apisToRecord() []resource.Managed {
 		w.t.Fatalf("cannot add an API: %d %v", code, answer)
 	}
 
-	w.create(api, full, imported, takenOver, observed)
+	framework.Create(w.t, w.kube, api, full, imported, takenOver, observed)
 	all := []resource.Managed{api, full, imported, takenOver, observed}
 	w.well(all...)
 	return all
@@ -247,9 +248,9 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 	add := func(name string, change ...func(s *gatewayv1alpha1.Subscription)) *gatewayv1alpha1.Subscription {
 		s := w.subscription(name, "api", change...)
 		if s.Spec.ForProvider.SubscriptionTokenSecretRef != nil {
-			w.create(w.secret(name, map[string]string{"token": "token-of-" + name}))
+			framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}))
 		}
-		w.create(s)
+		framework.Create(w.t, w.kube, s)
 		w.well(s)
 		all = append(all, s)
 		return s
@@ -291,7 +292,7 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 		s.Spec.ForProvider.APIID, s.Spec.ForProvider.Status = ptr("observed"), ptr(gatewayv1alpha1.SubscriptionInactive)
 	})
 	revoked := add("revoked")
-	edit(w, revoked, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(w.t, w.kube, revoked, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 	})
 	w.ready(revoked)
@@ -308,19 +309,19 @@ func (w *world) subscriptionsToRecord() []*gatewayv1alpha1.Subscription {
 	w.rotate(overlapped)
 	w.overlapEnded(overlapped, old)
 	moved := add("plan-changed", replaceable)
-	edit(w, moved, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanName = ptr("Bronze") })
+	framework.Edit(w.t, w.kube, moved, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanName = ptr("Bronze") })
 	w.ready(moved)
 	if !w.inPlace {
 		return all
 	}
 
 	add("edited")
-	edit(w, w.secret("edited", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("edited-token") })
+	framework.Edit(w.t, w.kube, w.secret("edited", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("edited-token") })
 	rotated := add("rotated", generated, published)
-	edit(w, rotated, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(w.t, w.kube, rotated, func(s *gatewayv1alpha1.Subscription) {
 		meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: "once"})
 	})
-	w.eventually("both tokens are rotated", func() error {
+	framework.Eventually(w.t, patience, "both tokens are rotated", func() error {
 		if err := w.get(rotated); err != nil {
 			return err
 		}
@@ -343,9 +344,9 @@ func (w *world) publicOperationToRecord() (*gatewayv1alpha1.RestApi, *gatewayv1a
 	p.Operations[0].Policies = []gatewayv1alpha1.Policy{{Name: "subscription-validation"}}
 	p.Operations = append(p.Operations, gatewayv1alpha1.Operation{Method: p.Operations[0].Method, Path: new("/health")})
 	s := w.subscription("revoked-beside-public", api.Name)
-	w.create(w.secret(s.Name, map[string]string{"token": "token-of-" + s.Name}))
+	framework.Create(w.t, w.kube, w.secret(s.Name, map[string]string{"token": "token-of-" + s.Name}))
 	w.createReady(api, s)
-	edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.Status = new(gatewayv1alpha1.SubscriptionRevoked)
 	})
 	w.says(s, gatewayv1alpha1.TypeApplied, corev1.ConditionTrue, "GET /health")
@@ -362,7 +363,7 @@ func (w *world) takeoversToRecord() (*gatewayv1alpha1.SubscriptionPlan, *gateway
 		w.t.Fatal(err)
 	}
 	config.ObjectMeta, config.Spec.Ownership = w.named(name), v1alpha1.OwnershipExclusive
-	w.create(config)
+	framework.Create(w.t, w.kube, config)
 
 	leftPlan, hasPlan := w.gw.AddPlan("Exclusive")
 	left, hasSubscription := w.gw.AddSubscription(emulator.Subscription{APIHandle: "taken-over", ApplicationID: "app-" + name, SubscriptionPlanID: leftPlan.ID}, "token-of-"+name)
@@ -374,7 +375,7 @@ func (w *world) takeoversToRecord() (*gatewayv1alpha1.SubscriptionPlan, *gateway
 	s.Spec.AdoptionPolicy, s.Spec.ForProvider.SubscriptionPlanIDRef = gatewayv1alpha1.SubscriptionAdoptIfExclusive, &gatewayv1alpha1.Reference{Name: name}
 	plan := w.plan(name, "Exclusive")
 	plan.SetProviderConfigReference(s.GetProviderConfigReference().DeepCopy())
-	w.create(w.secret(name, map[string]string{"token": "token-of-" + name}))
+	framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}))
 	w.createReady(plan, s)
 	w.says(s, gatewayv1alpha1.TypeTokenInForce, corev1.ConditionTrue)
 	if externalName(plan) != leftPlan.ID || externalName(s) != left.ID {
@@ -390,8 +391,8 @@ const replacedToken = "token-of-replacing"
 func (w *world) replacementToRecord() *gatewayv1alpha1.Subscription {
 	w.t.Helper()
 	s := w.subscribed("replacing", withConnectionSecret, withPolicy(gatewayv1alpha1.ReplaceZeroDowntime), withOverlap(time.Second), throughCluster(w.ns))
-	edit(w, w.secret("replacing", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("next-token-of-replacing") })
-	w.eventually("the new token waits for the router", func() error {
+	framework.Edit(w.t, w.kube, w.secret("replacing", nil), func(s *corev1.Secret) { s.Data["token"] = []byte("next-token-of-replacing") })
+	framework.Eventually(w.t, patience, "the new token waits for the router", func() error {
 		if err := w.get(s); err != nil {
 			return err
 		}

@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // unansweredSuffix ends the names of the folders that recordUnanswered writes.
@@ -47,17 +48,17 @@ func recordUnanswered(t *testing.T, g emulator.Generation, dir string) {
 	value := w.rotateAfterMove(k)
 
 	w.loseResponse(s, http.MethodPut, emulator.Subscriptions, func() {
-		edit(w, s, func(s *gatewayv1alpha1.Subscription) {
+		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
 			s.Spec.ForProvider.Status = new(gatewayv1alpha1.SubscriptionRevoked)
 		})
 	})
 	w.loseResponse(api, http.MethodPut, emulator.RestAPIs, func() {
-		edit(w, api, func(a *gatewayv1alpha1.RestApi) {
+		framework.Edit(w.t, w.kube, api, func(a *gatewayv1alpha1.RestApi) {
 			a.Spec.ForProvider.DeploymentState = new(gatewayv1alpha1.DeploymentStateUndeployed)
 		})
 	})
 	w.loseResponse(k, http.MethodDelete, emulator.APIKeys, func() {
-		edit(w, k, func(k *gatewayv1alpha1.ApiKey) {
+		framework.Edit(w.t, w.kube, k, func(k *gatewayv1alpha1.ApiKey) {
 			meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationLeaked: leak.Fingerprint(value)})
 		})
 	})
@@ -74,7 +75,7 @@ func recordUnanswered(t *testing.T, g emulator.Generation, dir string) {
 // rotateAfterMove gives a moved ApiKey a value that its former gateway cannot have, and returns that value.
 func (w *world) rotateAfterMove(k *gatewayv1alpha1.ApiKey) string {
 	w.t.Helper()
-	w.eventually("the second of the move has passed", func() error {
+	framework.Eventually(w.t, patience, "the second of the move has passed", func() error {
 		if err := w.get(k); err != nil {
 			return err
 		}
@@ -88,7 +89,7 @@ func (w *world) rotateAfterMove(k *gatewayv1alpha1.ApiKey) string {
 	w.rotateKey(k, "once")
 	value := w.workingValue(k.Name, first)
 	w.keyRotated(k, "once")
-	w.eventually("the key is too old to leave a placeholder", func() error {
+	framework.Eventually(w.t, patience, "the key is too old to leave a placeholder", func() error {
 		if keys := w.gw.APIKeys(); len(keys) != 1 || time.Since(keys[0].CreatedAt) < 30*shortestEventPoll {
 			return errNotYet
 		}
@@ -115,7 +116,7 @@ func (w *world) loseResponse(mg gatewayv1alpha1.Managed, method string, kind emu
 		return nil
 	}))
 	withdraw()
-	w.eventually("the withdrawal of "+mg.GetName()+" has got no response", func() error {
+	framework.Eventually(w.t, patience, "the withdrawal of "+mg.GetName()+" has got no response", func() error {
 		wasLost := lost.Load()
 		if err := w.get(mg); err != nil {
 			return err

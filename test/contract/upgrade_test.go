@@ -49,6 +49,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
@@ -150,7 +151,7 @@ func onlyObserved(o *unstructured.Unstructured) bool {
 func (w *world) well(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
-		w.eventually(fmt.Sprintf("%T %s is well", o, o.GetName()), func() error {
+		framework.Eventually(w.t, patience, fmt.Sprintf("%T %s is well", o, o.GetName()), func() error {
 			if err := w.get(o); err != nil {
 				return err
 			}
@@ -225,7 +226,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		before.Keys = append(before.Keys, selected(recordingOf(w.gw, nil).Keys, recordedKey.isPlaceholder)...)
 	}
 	all, replacing, observed := w.takenOver(objects)
-	w.eventually("the replaced keys are deleted", func() error {
+	framework.Eventually(w.t, patience, "the replaced keys are deleted", func() error {
 		if slices.ContainsFunc(w.gw.APIKeys(), func(k emulator.APIKey) bool { return slices.Contains(recorded.ReplacedKeys, k.Name) }) {
 			return errNotYet
 		}
@@ -258,10 +259,10 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	}
 
 	for _, mg := range all {
-		w.delete(mg)
+		framework.Delete(w.t, w.kube, mg)
 	}
 	for _, mg := range all {
-		w.gone(mg)
+		framework.Gone(w.t, w.kube, patience, mg)
 	}
 	if diff := cmp.Diff(observed, recordingOf(w.gw, nil).ids()); diff != "" {
 		t.Errorf("deletion must leave exactly what was only observed: -want, +got:\n%s", diff)
@@ -281,7 +282,7 @@ func (w *world) hastenTokenCheck(clock *steppedClock) {
 	if kerrors.IsNotFound(w.get(s)) {
 		return
 	}
-	w.eventually(s.Name+" has been reconciled", func() error {
+	framework.Eventually(w.t, patience, s.Name+" has been reconciled", func() error {
 		err := w.get(s)
 		if err == nil && len(s.Status.Conditions) == 0 {
 			return errNotYet
@@ -332,7 +333,7 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		before[i] = w.gw.Count(m)
 	}
 	for i, m := range reads {
-		w.eventually(objects[i].GetName()+" is read three more times", func() error {
+		framework.Eventually(w.t, patience, objects[i].GetName()+" is read three more times", func() error {
 			if w.gw.Count(m) < before[i]+3 {
 				return errNotYet
 			}
@@ -502,7 +503,7 @@ func (w *world) finishReplacement(s *gatewayv1alpha1.Subscription) {
 		w.t.Errorf("Subscription %s has published its token before the router can know it", s.Name)
 	}
 	w.gw.ResetJournal()
-	edit(w, w.clusterConfig(w.ns, nil), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Gateway.EventPollInterval.Duration = shortestEventPoll })
+	framework.Edit(w.t, w.kube, w.clusterConfig(w.ns, nil), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Gateway.EventPollInterval.Duration = shortestEventPoll })
 	w.prodded(s)
 	w.overlapEnded(s, old)
 	if creates := w.gw.Count(emulator.Match{Method: http.MethodPost}); creates > 0 || w.connection(s)["token"] != next {
@@ -512,7 +513,7 @@ func (w *world) finishReplacement(s *gatewayv1alpha1.Subscription) {
 
 func (w *world) placeholdersAre(names ...string) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("the placeholders are %q", names), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("the placeholders are %q", names), func() error {
 		if got := recordingOf(w.gw, nil).placeholders(); !slices.Equal(got, names) {
 			return fmt.Errorf("they are %q", got)
 		}
@@ -527,7 +528,7 @@ func (w *world) endPlaceholders(clock *steppedClock, all []resource.Managed) {
 		return
 	}
 	// Otherwise the deletion of the resumed key would wait for another slow placeholder.
-	edit(w, w.clusterConfig(w.ns, nil), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Gateway.EventPollInterval.Duration = shortestEventPoll })
+	framework.Edit(w.t, w.kube, w.clusterConfig(w.ns, nil), func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Gateway.EventPollInterval.Duration = shortestEventPoll })
 	clock.step(15 * time.Minute)
 	w.prodded(all...)
 	w.placeholdersAre()
@@ -536,7 +537,7 @@ func (w *world) endPlaceholders(clock *steppedClock, all []resource.Managed) {
 // resumeKey ends a recorded suspension. The gateway must then get the value that the release published.
 func (w *world) resumeKey(k *gatewayv1alpha1.ApiKey, stored []unstructured.Unstructured) {
 	w.t.Helper()
-	edit(w, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = false })
+	framework.Edit(w.t, w.kube, k, func(k *gatewayv1alpha1.ApiKey) { k.Spec.Suspended = false })
 	w.ready(k)
 	name := k.GetWriteConnectionSecretToReference().Name
 	value := base64.StdEncoding.EncodeToString([]byte(w.workingValue(name, "")))
@@ -716,7 +717,7 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 			continue // Its version is referred to.
 		}
 		now := out[i].DeepCopy()
-		edit(w, now, func(now *unstructured.Unstructured) {
+		framework.Edit(w.t, w.kube, now, func(now *unstructured.Unstructured) {
 			now.SetAnnotations(out[i].GetAnnotations())
 			if now.GetKind() == v1alpha1.ProviderConfigKind {
 				now.Object["spec"] = out[i].Object["spec"] // The world made its own.

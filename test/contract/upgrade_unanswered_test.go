@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // upgradeUnanswered takes over withdrawals that got no response. Reads show them as done, and only status
@@ -55,10 +56,10 @@ func upgradeUnanswered(t *testing.T, g emulator.Generation, dir string) {
 		}
 	}
 	for _, o := range objects {
-		w.delete(w.asManaged(o))
+		framework.Delete(w.t, w.kube, w.asManaged(o))
 	}
 	for _, o := range objects {
-		w.gone(w.asManaged(o))
+		framework.Gone(w.t, w.kube, patience, w.asManaged(o))
 	}
 	if left := recordingOf(w.gw, nil).ids(); len(left) > 0 {
 		t.Errorf("deletion has left %v at the gateway", left)
@@ -81,7 +82,7 @@ func (w *world) finishesWithdrawal(mg gatewayv1alpha1.Managed, now time.Time) {
 			}
 		}
 	}
-	w.eventually("the withdrawal of "+mg.GetName()+" has ended", func() error {
+	framework.Eventually(w.t, patience, "the withdrawal of "+mg.GetName()+" has ended", func() error {
 		if err := w.get(mg); err != nil {
 			return err
 		}

@@ -27,6 +27,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // Gateway 1.1.0 works from a bare endpoint and from either base path. Its upgrade to 1.2.0
@@ -44,10 +45,10 @@ func TestGateway110AndItsUpgrade(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t, emulator.Options{Version: emulator.Version110})
 			c := w.itsConfig()
-			edit(w, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = w.gw.URL() + tc.path })
+			framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.Endpoint = w.gw.URL() + tc.path })
 			w.usable(c)
 			a, p := w.api("api"), w.plan("gold", "Gold")
-			w.create(a, p)
+			framework.Create(w.t, w.kube, a, p)
 			w.ready(a, p)
 			s := w.asked("one")
 			w.ready(s)
@@ -64,7 +65,7 @@ func TestGateway110AndItsUpgrade(t *testing.T) {
 					t.Errorf("%s: want the endpoint %s recorded, got %s", v, want, got)
 				}
 			}
-			edit(w, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "Renamed" })
+			framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Spec.ForProvider.DisplayName = "Renamed" })
 			w.ready(a)
 			if got, _ := w.gw.API("api"); got.DisplayName != "Renamed" {
 				t.Errorf("the edit after the upgrade is not at the gateway: %+v", got)
@@ -82,14 +83,14 @@ func TestFieldsThatGateway110Drops(t *testing.T) {
 	}
 	edited, empty := w.api("edited"), w.api("empty")
 	empty.Spec.ForProvider.Resilience = &gatewayv1alpha1.Resilience{}
-	w.create(edited, empty)
+	framework.Create(w.t, w.kube, edited, empty)
 	w.ready(edited, empty)
 	writes := w.writes()
 
 	fresh := w.api("fresh")
 	withTimeout(fresh)
-	w.create(fresh)
-	edit(w, edited, withTimeout)
+	framework.Create(w.t, w.kube, fresh)
+	framework.Edit(w.t, w.kube, edited, withTimeout)
 	for _, a := range []resource.Managed{fresh, edited} {
 		if m := w.refused(a, gatewayv1alpha1.ReasonRefused); !strings.Contains(m, "1.1.0") || !strings.Contains(m, "spec.forProvider.resilience") {
 			t.Errorf("%s: want version and field named, got %q", a.GetName(), m)
@@ -112,7 +113,7 @@ func TestGateway100IsNotSupported(t *testing.T) {
 	w.gw.AddAPI("api")
 	c := w.itsConfig()
 	a, p := w.api("books"), w.plan("gold", "Gold")
-	w.create(a, p)
+	framework.Create(w.t, w.kube, a, p)
 	all := []resource.Managed{a, p, w.asked("one")}
 	w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "1.0.0", "not supported")
 	for _, o := range all {
@@ -134,7 +135,7 @@ func TestGateway100IsNotSupported(t *testing.T) {
 func TestUpgradeToInPlaceIsNoticed(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
-		edit(w, w.secret("one", nil), func(secret *corev1.Secret) { secret.Data["token"] = []byte("rotated-token") })
+		framework.Edit(w.t, w.kube, w.secret("one", nil), func(secret *corev1.Secret) { secret.Data["token"] = []byte("rotated-token") })
 		w.refused(s, gatewayv1alpha1.ReasonLegacyGateway)
 
 		w.gw.SetGeneration(emulator.InPlace)

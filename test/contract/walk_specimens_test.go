@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A specimen is a good spec of a kind. Between them the specimens of a kind have
@@ -322,7 +323,7 @@ func newSetting(w *world) *setting {
 	w.t.Helper()
 	w.allowCertificates()
 	// Whatever happens here is noticed, and need not be found by a poll.
-	w.reconfigure(func(o *manager.Options) { o.Poll = patience / 4 })
+	w.reconfigure(func(o *manager.Options) { o.Poll = patience.Timeout / 4 })
 	secure := w.listening(emulator.Listen{TLS: true, ClientCertificates: true})
 	login := httptest.NewServer(http.HandlerFunc(func(rw http.ResponseWriter, r *http.Request) {
 		rw.Header().Set("Content-Type", "application/json")
@@ -363,14 +364,14 @@ func newSetting(w *world) *setting {
 	)
 
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: w.ns}}
-	edit(w, ns, func(ns *corev1.Namespace) { ns.SetLabels(map[string]string{"walked": "yes-it-is"}) })
+	framework.Edit(w.t, w.kube, ns, func(ns *corev1.Namespace) { ns.SetLabels(map[string]string{"walked": "yes-it-is"}) })
 	gold, iron := w.plan("gold", "Gold"), w.plan("iron", "Wrought")
 	api := w.api("api", "Silver", "Bronze", "Rust")
 	api.Spec.ForProvider.SubscriptionPlanRefs = []gatewayv1alpha1.Reference{{Name: "gold"}}
 	for _, o := range []client.Object{gold, api} {
 		o.SetLabels(map[string]string{"walked": "reference"})
 	}
-	w.create(
+	framework.Create(w.t, w.kube,
 		w.secret("walk", map[string]string{"bearer": "walkers-token", "oauth2": "walks", "ca.crt": string(secure.CA()), "tls.crt": string(cert), "tls.key": string(key)}),
 		&corev1.ConfigMap{ObjectMeta: w.named("walk"), Data: map[string]string{"ca.crt": string(secure.CA())}},
 		w.secret("taken", map[string]string{"token": "token-of-another"}), gold, iron, api,

@@ -45,6 +45,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
@@ -478,7 +479,7 @@ func newWalker(s *setting, of specimen, name string) *walker {
 func prepared(s *setting, of specimen, name string) *walker {
 	s.t.Helper()
 	w := &walker{setting: s, good: s.spec(of, name), step: "its creation"}
-	s.create(s.secret(name+"-token", map[string]string{"token": "token-of-" + name, "blank": " ", "apiKey": "a-value-of-more-than-36-characters-for-" + name}))
+	framework.Create(s.t, s.kube, s.secret(name+"-token", map[string]string{"token": "token-of-" + name, "blank": " ", "apiKey": "a-value-of-more-than-36-characters-for-" + name}))
 	own := s.named(name)
 	switch of.kind {
 	case gatewayv1alpha1.RestApiKind:
@@ -531,7 +532,7 @@ func prepared(s *setting, of specimen, name string) *walker {
 		ref := &xpv2.ProviderConfigReference{Kind: of.kind, Name: own.Name}
 		api.Spec.ProviderConfigReference, sub.Spec.ProviderConfigReference = ref, ref
 		w.managed = []resource.Managed{api, sub}
-		s.create(api, sub)
+		framework.Create(s.t, s.kube, api, sub)
 	}
 	return w
 }
@@ -790,7 +791,7 @@ func (w *walker) settled() {
 // objects here that an API server would have nothing else to do.
 func (w *walker) until(o conditioned, what string, holds func() bool) {
 	w.t.Helper()
-	w.eventually(fmt.Sprintf("after %s, %T %s %s", w.step, o, o.GetName(), what), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("after %s, %T %s %s", w.step, o, o.GetName(), what), func() error {
 		if err := w.cached.Get(w.t.Context(), client.ObjectKeyFromObject(o), o); err != nil {
 			return err
 		}
@@ -867,13 +868,13 @@ func (w *walker) tokenOf(o *gatewayv1alpha1.Subscription) string {
 func (w *walker) leave() {
 	w.t.Helper()
 	for _, o := range w.managed {
-		w.delete(o)
+		framework.Delete(w.t, w.kube, o)
 	}
 	for _, o := range w.managed {
-		w.gone(o)
+		framework.Gone(w.t, w.kube, patience, o)
 	}
 	if w.usesConfig() {
-		w.delete(w.object)
-		w.gone(w.object)
+		framework.Delete(w.t, w.kube, w.object)
+		framework.Gone(w.t, w.kube, patience, w.object)
 	}
 }

@@ -33,7 +33,6 @@ import (
 	"github.com/go-logr/logr"
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
@@ -46,6 +45,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/narrow"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
@@ -53,13 +53,15 @@ import (
 const (
 	// poll is the drift interval of the providers under test.
 	poll = 300 * time.Millisecond
-	// patience is the timeout of eventually.
-	patience = 60 * time.Second
 	// stopPatience is how long a provider may take to stop.
 	stopPatience = 20 * time.Second
 
 	user, password = "admin", "correct horse battery staple"
 )
+
+// patience is how the tests wait. Most checks ask the API server, and a dozen tests wait at a time,
+// so a long wait checks less often.
+var patience = framework.Wait{Timeout: time.Minute, MaxInterval: 250 * time.Millisecond}
 
 func newScheme() *runtime.Scheme {
 	s := runtime.NewScheme()
@@ -162,7 +164,7 @@ func newWorldIn(t *testing.T, plane *controlplane.ControlPlane, kube client.Clie
 		t.Fatal(err)
 	}
 	w.ns = ns.GetName()
-	w.create(w.secret("gateway", map[string]string{"password": password}), &v1alpha1.ProviderConfig{
+	framework.Create(w.t, w.kube, w.secret("gateway", map[string]string{"password": password}), &v1alpha1.ProviderConfig{
 		ObjectMeta: w.named("gateway"),
 		Spec: v1alpha1.ProviderConfigSpec{
 			ConnectionSettings: v1alpha1.ConnectionSettings{Endpoint: gw.URL(), Timeout: &metav1.Duration{Duration: 2 * time.Second}},
@@ -327,61 +329,9 @@ func (w *world) subscribed(name string, change ...func(*gatewayv1alpha1.Subscrip
 		w.gw.AddAPI("api")
 	}
 	s := w.subscription(name, "api", change...)
-	w.create(w.secret(name, map[string]string{"token": "token-of-" + name}), s)
+	framework.Create(w.t, w.kube, w.secret(name, map[string]string{"token": "token-of-" + name}), s)
 	w.ready(s)
 	return s
-}
-
-func (w *world) create(objects ...client.Object) {
-	w.t.Helper()
-	for _, o := range objects {
-		if err := w.kube.Create(w.t.Context(), o); err != nil {
-			w.t.Fatalf("cannot create %T %s: %v", o, o.GetName(), err)
-		}
-	}
-}
-
-// edit changes an object, and retries on a conflict.
-func edit[T client.Object](w *world, o T, change func(T)) {
-	w.t.Helper()
-	if err := tryEdit(w, o, change); err != nil {
-		w.t.Fatalf("cannot edit %T %s: %v", o, o.GetName(), err)
-	}
-}
-
-func tryEdit[T client.Object](w *world, o T, change func(T)) error {
-	for {
-		if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), o); err != nil {
-			return err
-		}
-		change(o)
-		if err := w.kube.Update(w.t.Context(), o); !kerrors.IsConflict(err) {
-			return err
-		}
-	}
-}
-
-func (w *world) delete(objects ...client.Object) {
-	w.t.Helper()
-	for _, o := range objects {
-		if err := w.kube.Delete(w.t.Context(), o); err != nil {
-			w.t.Fatalf("cannot delete %T %s: %v", o, o.GetName(), err)
-		}
-	}
-}
-
-// gone waits until objects are gone.
-func (w *world) gone(objects ...client.Object) {
-	w.t.Helper()
-	for _, o := range objects {
-		w.eventually(fmt.Sprintf("%T %s is gone", o, o.GetName()), func() error {
-			err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), o)
-			if kerrors.IsNotFound(err) {
-				return nil
-			}
-			return fmt.Errorf("it still exists (%w): %v", err, conditionsOf(o))
-		})
-	}
 }
 
 // ready waits until managed resources are Ready, Synced and Applied at their current generation,
@@ -389,7 +339,7 @@ func (w *world) gone(objects ...client.Object) {
 func (w *world) ready(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
-		w.eventually(fmt.Sprintf("%T %s is ready", o, o.GetName()), func() error {
+		framework.Eventually(w.t, patience, fmt.Sprintf("%T %s is ready", o, o.GetName()), func() error {
 			if err := w.get(o); err != nil {
 				return err
 			}
@@ -412,7 +362,7 @@ func (w *world) ready(objects ...resource.Managed) {
 func (w *world) refused(o resource.Managed, reason xpv2.ConditionReason) string {
 	w.t.Helper()
 	message := ""
-	w.eventually(fmt.Sprintf("%T %s is refused: %s", o, o.GetName(), reason), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%T %s is refused: %s", o, o.GetName(), reason), func() error {
 		if err := w.get(o); err != nil {
 			return err
 		}
@@ -430,28 +380,6 @@ func (w *world) get(o client.Object) error {
 	return w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), o)
 }
 
-// eventually waits until check returns nil. The description completes "waiting until".
-func (w *world) eventually(description string, check func() error) {
-	w.t.Helper()
-	deadline := time.NewTimer(patience)
-	defer deadline.Stop()
-	began := time.Now()
-	for {
-		err := check()
-		if err == nil {
-			return
-		}
-		select {
-		case <-deadline.C:
-			w.t.Fatalf("timed out after %s waiting until %s: %v", patience, description, err)
-		case <-w.t.Context().Done():
-			w.t.Fatalf("the test ended while waiting until %s: %v", description, err)
-		// Most checks ask the API server, and a dozen tests wait at a time, so a long wait checks less often.
-		case <-time.After(min(max(time.Since(began)/10, 50*time.Millisecond), 250*time.Millisecond)):
-		}
-	}
-}
-
 // polled waits for a number of further reads of an external resource, by its ID or in a list of its
 // kind. Use it in place of a sleep, to show that a poll causes no write.
 func (w *world) polled(id string, times int) {
@@ -467,7 +395,7 @@ func (w *world) polledAt(gw *emulator.Server, id string, times int) {
 	}
 	match := looks(gw, id)
 	before := gw.Count(match)
-	w.eventually(fmt.Sprintf("%q is read %d more times", id, times), func() error {
+	framework.Eventually(w.t, patience, fmt.Sprintf("%q is read %d more times", id, times), func() error {
 		if n := gw.Count(match) - before; n < times {
 			return fmt.Errorf("it was read %d times", n)
 		}

@@ -24,6 +24,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 func aiJourneys() []journey {
@@ -64,7 +65,7 @@ func aiJourneys() []journey {
 	}
 	editTemplate := func(c *scene) {
 		c.gw.ResetJournal()
-		mustEdit(c, &gatewayv1alpha1.LlmProviderTemplate{ObjectMeta: c.named(theName)}, func(t *gatewayv1alpha1.LlmProviderTemplate) {
+		framework.Edit(c.t, c.kube, &gatewayv1alpha1.LlmProviderTemplate{ObjectMeta: c.named(theName)}, func(t *gatewayv1alpha1.LlmProviderTemplate) {
 			t.Spec.ForProvider.TotalTokens = &gatewayv1alpha1.ExtractionIdentifier{Location: "payload", Identifier: "$.all"}
 		})
 	}

@@ -29,6 +29,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 func apiKeyJourneys() []journey {
@@ -88,7 +89,7 @@ func keyReplaced(c *scene) error {
 
 func rotateKey(c *scene) {
 	c.oldToken, _, _ = c.keyValues()
-	mustEdit(c, c.about[0], func(k resource.ModernManaged) {
+	framework.Edit(c.t, c.kube, c.about[0], func(k resource.ModernManaged) {
 		meta.AddAnnotations(k, map[string]string{gatewayv1alpha1.AnnotationRotateToken: rotation})
 	})
 }

@@ -28,6 +28,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -35,15 +36,15 @@ func certificateJourneys() []journey {
 	const source = "ca"
 	old, renewed := certtest.CA("old"), certtest.CA("renewed")
 	about := func(c *scene) []resource.ModernManaged {
-		mustEdit(c, c.providerConfig(), func(pc *v1alpha1.ProviderConfig) { pc.Spec.Certificates = v1alpha1.CertificatesAllow })
-		c.create(c.secret(source, "ca.crt", old))
+		framework.Edit(c.t, c.kube, c.providerConfig(), func(pc *v1alpha1.ProviderConfig) { pc.Spec.Certificates = v1alpha1.CertificatesAllow })
+		framework.Create(c.t, c.kube, c.secret(source, "ca.crt", old))
 		return []resource.ModernManaged{&gatewayv1alpha1.Certificate{ObjectMeta: c.named(theName), Spec: gatewayv1alpha1.CertificateSpec{
 			ManagedResourceSpec: managed(),
 			ForProvider:         gatewayv1alpha1.CertificateParameters{CertificateSecretRef: &gatewayv1alpha1.CertificateKeyReference{Name: source}},
 		}}}
 	}
 	renew := func(c *scene) {
-		mustEdit(c, &corev1.Secret{ObjectMeta: c.named(source)}, func(s *corev1.Secret) { s.Data["ca.crt"] = []byte(renewed) })
+		framework.Edit(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named(source)}, func(s *corev1.Secret) { s.Data["ca.crt"] = []byte(renewed) })
 	}
 	rotated := func(c *scene) error {
 		if stored := c.gw.Certificates(); len(stored) != 1 || !c.gw.Trusts(renewed) || c.gw.Trusts(old) {
@@ -73,7 +74,7 @@ func withMutualTLS(c *scene) {
 
 // apiWithCertificate returns the API and a Certificate named tls.
 func apiWithCertificate(c *scene, p gatewayv1alpha1.CertificateParameters) []resource.ModernManaged {
-	mustEdit(c, c.providerConfig(), func(pc *v1alpha1.ProviderConfig) { pc.Spec.Certificates = v1alpha1.CertificatesAllow })
+	framework.Edit(c.t, c.kube, c.providerConfig(), func(pc *v1alpha1.ProviderConfig) { pc.Spec.Certificates = v1alpha1.CertificatesAllow })
 	return []resource.ModernManaged{c.a, &gatewayv1alpha1.Certificate{ObjectMeta: c.named("tls"), Spec: gatewayv1alpha1.CertificateSpec{ManagedResourceSpec: managed(), ForProvider: p}}}
 }
 
@@ -93,13 +94,13 @@ func identityJourney() journey {
 	}
 	issue := func(name string) func(*scene) {
 		return func(c *scene) {
-			mustEdit(c, &corev1.Secret{ObjectMeta: c.named("tls")}, func(s *corev1.Secret) { s.Data = pair(name) })
+			framework.Edit(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named("tls")}, func(s *corev1.Secret) { s.Data = pair(name) })
 		}
 	}
 	return journey{
 		name: "IdentityRenew", only: emulator.InPlace, there: withMutualTLS, act: issue("second"), meanwhile: issue("third"),
 		about: func(c *scene) []resource.ModernManaged {
-			c.create(&corev1.Secret{ObjectMeta: c.named("tls"), Data: pair("first")})
+			framework.Create(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named("tls"), Data: pair("first")})
 			p := &c.a.Spec.ForProvider
 			p.Policies, p.Upstream.Main = nil, gatewayv1alpha1.Upstream{Ref: new("ledger")}
 			p.UpstreamDefinitions = []gatewayv1alpha1.UpstreamDefinition{{
@@ -131,14 +132,14 @@ func rolloverJourney() journey {
 	return journey{
 		name: "ClientCARollover", only: emulator.InPlace, there: withMutualTLS,
 		about: func(c *scene) []resource.ModernManaged {
-			c.create(c.secret("tls", "ca.crt", certtest.CA("stays")+certtest.CA("leaves")))
+			framework.Create(c.t, c.kube, c.secret("tls", "ca.crt", certtest.CA("stays")+certtest.CA("leaves")))
 			c.a.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "mtls-auth", Params: &runtime.RawExtension{Raw: []byte(`{"accept":[{"ca":"tls"}]}`)}}}
 			return apiWithCertificate(c, gatewayv1alpha1.CertificateParameters{
 				Usage: gatewayv1alpha1.CertificateUsageDownstream, CertificateSecretRef: &gatewayv1alpha1.CertificateKeyReference{Name: "tls"},
 			})
 		},
 		act: func(c *scene) {
-			mustEdit(c, &corev1.Secret{ObjectMeta: c.named("tls")}, func(s *corev1.Secret) {
+			framework.Edit(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named("tls")}, func(s *corev1.Secret) {
 				s.Data["ca.crt"] = []byte(certtest.CA("one") + certtest.CA("stays") + certtest.CA("two"))
 			})
 		},

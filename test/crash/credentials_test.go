@@ -28,6 +28,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 func credentialJourneys() []journey {
@@ -44,8 +45,8 @@ func credentialJourneys() []journey {
 		return []resource.ModernManaged{c.a, s}
 	}
 	switchSecret := func(c *scene) {
-		c.create(&corev1.Secret{ObjectMeta: c.named("edited"), StringData: map[string]string{"token": editedToken}})
-		mustEdit(c, c.a, func(a *gatewayv1alpha1.RestApi) { takeParameter(a, "edited", "token") })
+		framework.Create(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named("edited"), StringData: map[string]string{"token": editedToken}})
+		framework.Edit(c.t, c.kube, c.a, func(a *gatewayv1alpha1.RestApi) { takeParameter(a, "edited", "token") })
 	}
 	updatedOnce := func(values ...string) func(c *scene) error {
 		return func(c *scene) error {

@@ -30,6 +30,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -170,19 +171,19 @@ func generated(c *scene) {
 }
 
 func editToken(c *scene) {
-	mustEdit(c, &corev1.Secret{ObjectMeta: c.named(tokenSecret)}, func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(editedToken)} })
+	framework.Edit(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named(tokenSecret)}, func(s *corev1.Secret) { s.Data = map[string][]byte{"token": []byte(editedToken)} })
 }
 
 func rotate(c *scene) {
 	c.oldToken = c.published()
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) {
 		meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationRotateToken: rotation})
 	})
 }
 
 // editAPI is refused once the subscription is deployed, and only then.
 func editAPI(c *scene) {
-	err := edit(c, c.s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIID = ptr(anotherAPI) })
+	err := framework.TryEdit(c.t.Context(), c.kube, c.s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.APIID = ptr(anotherAPI) })
 	if err == nil {
 		return
 	}
@@ -193,11 +194,11 @@ func editAPI(c *scene) {
 }
 
 func changePlan(c *scene) {
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr(c.silver) })
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionPlanID = ptr(c.silver) })
 }
 
 func revoke(c *scene) {
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionRevoked)
 	})
 }
@@ -239,7 +240,7 @@ func samePlan(c *scene) {
 }
 
 func changeAPI(c *scene) {
-	mustEdit(c, c.a, func(a *gatewayv1alpha1.RestApi) {
+	framework.Edit(c.t, c.kube, c.a, func(a *gatewayv1alpha1.RestApi) {
 		f := &a.Spec.ForProvider
 		f.DisplayName, f.Context = "Another One", "/another-one"
 		f.Operations = append(f.Operations, gatewayv1alpha1.Operation{Method: ptr(gatewayv1alpha1.HTTPMethod("POST")), Path: ptr("/two")})
@@ -247,14 +248,14 @@ func changeAPI(c *scene) {
 }
 
 func changeThePlan(c *scene) {
-	mustEdit(c, c.p, func(p *gatewayv1alpha1.SubscriptionPlan) {
+	framework.Edit(c.t, c.kube, c.p, func(p *gatewayv1alpha1.SubscriptionPlan) {
 		f := &p.Spec.ForProvider
 		f.BillingPlan, f.ThrottleLimitCount, f.ThrottleLimitUnit = ptr("PAID"), ptr(int64(7)), ptr(gatewayv1alpha1.ThrottleLimitUnitHour)
 	})
 }
 
 func renameTo(c *scene, name string) {
-	mustEdit(c, c.p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = name })
+	framework.Edit(c.t, c.kube, c.p, func(p *gatewayv1alpha1.SubscriptionPlan) { p.Spec.ForProvider.PlanName = name })
 }
 
 func renamePlan(c *scene) { renameTo(c, renamedPlan) }

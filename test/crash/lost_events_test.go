@@ -30,6 +30,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A loss is an event that the provider does not get to see, and what must come of
@@ -165,23 +166,23 @@ func (c *scene) discard(o client.Object) {
 
 func deleteToken(c *scene) { c.discard(theToken(c)) }
 
-func createToken(c *scene) { c.create(c.secret(tokenSecret, "token", firstToken)) }
+func createToken(c *scene) { framework.Create(c.t, c.kube, c.secret(tokenSecret, "token", firstToken)) }
 
 func deletePublished(c *scene) { c.discard(thePublished(c)) }
 
 func setPassword(c *scene, to string) {
-	mustEdit(c, &corev1.Secret{ObjectMeta: c.named("gateway")}, func(s *corev1.Secret) { s.Data = map[string][]byte{"password": []byte(to)} })
+	framework.Edit(c.t, c.kube, &corev1.Secret{ObjectMeta: c.named("gateway")}, func(s *corev1.Secret) { s.Data = map[string][]byte{"password": []byte(to)} })
 }
 
 func mendPassword(c *scene) { setPassword(c, password) }
 
 func setUser(c *scene, to string) {
-	mustEdit(c, &v1alpha1.ProviderConfig{ObjectMeta: c.named("gateway")}, func(pc *v1alpha1.ProviderConfig) { pc.Spec.Credentials.Basic.Username = to })
+	framework.Edit(c.t, c.kube, &v1alpha1.ProviderConfig{ObjectMeta: c.named("gateway")}, func(pc *v1alpha1.ProviderConfig) { pc.Spec.Credentials.Basic.Username = to })
 }
 
 func mendConfig(c *scene) { setUser(c, user) }
 
-func createConfig(c *scene) { c.create(c.providerConfig()) }
+func createConfig(c *scene) { framework.Create(c.t, c.kube, c.providerConfig()) }
 
 // tokenMissing: what the gateway has stays as it is.
 func tokenMissing(c *scene) error {

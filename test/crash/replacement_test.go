@@ -31,6 +31,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -124,8 +125,8 @@ func overlap(d time.Duration) func(c *scene) {
 // changeTokenAndPlan names another Secret, so that a single edit changes both.
 func changeTokenAndPlan(c *scene) {
 	const name = "second-token"
-	c.create(c.secret(name, "token", editedToken))
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Create(c.t, c.kube, c.secret(name, "token", editedToken))
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.SubscriptionPlanID, s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = ptr(c.silver), name
 	})
 }
@@ -150,7 +151,7 @@ func startOverlap(c *scene) {
 // reportLeak reports the published token, which so becomes the old token of the journey.
 func reportLeak(c *scene) {
 	c.oldToken = c.published()
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) {
 		meta.AddAnnotations(s, map[string]string{gatewayv1alpha1.AnnotationLeaked: leak.Fingerprint(c.oldToken)})
 	})
 }
@@ -178,13 +179,13 @@ func leakEnded(c *scene) error {
 }
 
 func suspend(c *scene) {
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.Status = ptr(gatewayv1alpha1.SubscriptionInactive)
 	})
 }
 
 func resumeAndEndOverlap(c *scene) {
-	mustEdit(c, c.s, func(s *gatewayv1alpha1.Subscription) {
+	framework.Edit(c.t, c.kube, c.s, func(s *gatewayv1alpha1.Subscription) {
 		s.Spec.ForProvider.Status, s.Spec.Rotation.Overlap = ptr(gatewayv1alpha1.SubscriptionActive), &metav1.Duration{}
 	})
 	c.eventually("the overlap is over", func() error { return generatedTokenRotated(c) })

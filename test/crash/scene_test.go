@@ -43,6 +43,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -172,11 +173,11 @@ func newScene(t *testing.T, g emulator.Generation) *scene {
 	}
 	c.toGateway = newRelay(t, relay{to: gatewayName, trap: c.trap, target: target, transport: c.audit.around(&http.Transport{}), counts: isWrite, looks: looksFor})
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{GenerateName: "crash-"}}
-	c.create(ns)
+	framework.Create(c.t, c.kube, ns)
 	c.ns = ns.GetName()
 	c.watchRelay = newWatchRelay(c.ns)
 	c.toPlane = newRelay(t, relay{to: "API server", trap: c.trap, target: shared.server, transport: c.audit.around(shared.transport), counts: changesCluster, watchRelay: c.watchRelay, shown: c.ns})
-	c.create(c.secret("gateway", "password", password), c.secret(tokenSecret, "token", firstToken), c.providerConfig())
+	framework.Create(c.t, c.kube, c.secret("gateway", "password", password), c.secret(tokenSecret, "token", firstToken), c.providerConfig())
 	c.addForeignObjects()
 	c.s, c.a, c.p = c.subscription(), c.restAPI(), c.plan()
 	return c
@@ -241,24 +242,11 @@ func (c *scene) start(p point) {
 	c.trap.arm(p.n, p.moment, c.kill)
 	c.mu.Lock()
 	defer c.mu.Unlock()
-	c.provider, err = process.Start(c.t.Context(), process.Options{
-		Name:    "the provider",
-		Path:    shared.provider,
-		Dir:     c.dir,
-		Env:     []string{"KUBECONFIG=" + kubeconfig},
-		LogPath: filepath.Join(c.dir, "provider.log"),
-		Args: []string{
-			"--debug",
-			"--poll=1s",
-			"--min-poll=1s",
-			"--watch-namespaces=" + c.ns,
-			"--metrics-bind-address=0",
-			"--health-probe-bind-address=0",
-		},
-	})
-	if err != nil {
-		c.t.Fatal(err)
-	}
+	c.provider, err = framework.Provider{
+		Binary: shared.provider, Kubeconfig: kubeconfig, Dir: c.dir,
+		Args: []string{"--debug", "--poll=1s", "--min-poll=1s", "--watch-namespaces=" + c.ns},
+	}.Start(c.t.Context())
+	framework.Must(c.t, err)
 }
 
 // kill the provider.
@@ -372,15 +360,6 @@ func (c *scene) secret(name, key, value string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: c.named(name), StringData: map[string]string{key: value}}
 }
 
-func (c *scene) create(objects ...client.Object) {
-	c.t.Helper()
-	for _, o := range objects {
-		if err := c.kube.Create(c.t.Context(), o); err != nil {
-			c.t.Fatalf("cannot create %T %s: %v", o, o.GetName(), err)
-		}
-	}
-}
-
 func (c *scene) get(o client.Object) error {
 	return c.kube.Get(c.t.Context(), client.ObjectKeyFromObject(o), o)
 }
@@ -401,27 +380,7 @@ func (c *scene) isAbout(mg resource.ModernManaged) bool { return slices.Contains
 func (c *scene) createResources() {
 	c.t.Helper()
 	for _, mg := range c.about {
-		c.create(mg)
-	}
-}
-
-// edit updates an object, and retries on a conflict.
-func edit[T client.Object](c *scene, o T, change func(T)) error {
-	for {
-		if err := c.get(o); err != nil {
-			return err
-		}
-		change(o)
-		if err := c.kube.Update(c.t.Context(), o); !kerrors.IsConflict(err) {
-			return err
-		}
-	}
-}
-
-func mustEdit[T client.Object](c *scene, o T, change func(T)) {
-	c.t.Helper()
-	if err := edit(c, o, change); err != nil {
-		c.t.Fatalf("cannot edit %T %s: %v", o, o.GetName(), err)
+		framework.Create(c.t, c.kube, mg)
 	}
 }
 
@@ -429,9 +388,7 @@ func mustEdit[T client.Object](c *scene, o T, change func(T)) {
 func (c *scene) delete() {
 	c.t.Helper()
 	for _, mg := range c.about {
-		if err := c.kube.Delete(c.t.Context(), mg); client.IgnoreNotFound(err) != nil {
-			c.t.Fatal(err)
-		}
+		framework.DeleteIfExists(c.t, c.kube, mg)
 	}
 }
 
@@ -448,26 +405,7 @@ func (c *scene) published() string {
 // eventually waits for a condition, and fails on any violation meanwhile.
 func (c *scene) eventually(what string, holds func() error) {
 	c.t.Helper()
-	deadline := time.NewTimer(patience)
-	defer deadline.Stop()
-	ticker := time.NewTicker(tick)
-	defer ticker.Stop()
-	for {
-		err := holds()
-		if violation := c.violation(); violation != nil {
-			c.t.Fatalf("while the test waited until %s: %v", what, violation)
-		}
-		if err == nil {
-			return
-		}
-		select {
-		case <-deadline.C:
-			c.t.Fatalf("waited %s in vain until %s: %v", patience, what, err)
-		case <-c.t.Context().Done():
-			c.t.Fatalf("the test ended while it waited until %s: %v", what, err)
-		case <-ticker.C:
-		}
-	}
+	framework.Eventually(c.t, framework.Wait{Timeout: patience, Interval: tick, Invariant: c.violation}, what, holds)
 }
 
 // tearDown stops the scene. A test's cleanup would run only after its slow subtests.

@@ -24,6 +24,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // formerToken is the token that consumers had when the cluster was lost.
@@ -57,7 +58,7 @@ func takeoverJourneys() []journey {
 }
 
 func exclusive(c *scene) {
-	mustEdit(c, &v1alpha1.ProviderConfig{ObjectMeta: c.named("gateway")}, func(pc *v1alpha1.ProviderConfig) {
+	framework.Edit(c.t, c.kube, &v1alpha1.ProviderConfig{ObjectMeta: c.named("gateway")}, func(pc *v1alpha1.ProviderConfig) {
 		pc.Spec.Ownership = v1alpha1.OwnershipExclusive
 	})
 }
@@ -82,7 +83,7 @@ func restoredOverlap(c *scene) {
 		"apiId": theAPI, "subscriptionId": c.addUnowned(firstToken), "token": firstToken, "previousToken": formerToken,
 	}}
 	s.Annotations = map[string]string{gatewayv1alpha1.AnnotationSecondSubscription: c.oldID}
-	c.create(s)
+	framework.Create(c.t, c.kube, s)
 }
 
 func takenOver(token string) func(c *scene) error {

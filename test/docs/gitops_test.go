@@ -87,7 +87,7 @@ func conditionsOf(o *unstructured.Unstructured) map[string]map[string]any {
 // until an object says something of itself. It is as it was then.
 func (w *world) until(ctx context.Context, o *unstructured.Unstructured, says func(map[string]map[string]any) bool) (*unstructured.Unstructured, error) {
 	got := &unstructured.Unstructured{}
-	return got, eventually(ctx, o.GetKind()+" "+o.GetName(), func() error {
+	return got, errors.Wrap(patience.Until(ctx, func() error {
 		got.SetGroupVersionKind(o.GroupVersionKind())
 		if err := w.kube.Get(ctx, client.ObjectKeyFromObject(o), got); err != nil {
 			return err
@@ -96,7 +96,7 @@ func (w *world) until(ctx context.Context, o *unstructured.Unstructured, says fu
 			return errors.Errorf("it says %v", c)
 		}
 		return nil
-	})
+	}), o.GetKind()+" "+o.GetName())
 }
 
 // says that a condition has a status and a reason.

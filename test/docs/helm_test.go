@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const consumerToken, consumerKey = "the-token-of-the-chart-in-this-test", "the-key-of-the-chart-in-this-test-is-long"
@@ -105,7 +106,7 @@ func TestHelm(t *testing.T) {
 	}
 	answers := func(path, header, value string, passes bool) {
 		t.Helper()
-		if err := eventually(ctx, path, func() error {
+		framework.Eventually(t, patience, "the router has the change for "+path, func() error {
 			req, err := http.NewRequestWithContext(ctx, http.MethodGet, env["ROUTER"]+path, http.NoBody)
 			if err != nil {
 				return err
@@ -119,9 +120,7 @@ func TestHelm(t *testing.T) {
 				return fmt.Errorf("the router answers %d", resp.StatusCode)
 			}
 			return nil
-		}); err != nil {
-			t.Fatal(err)
-		}
+		})
 	}
 	token := func(passes bool) { t.Helper(); answers("/books/books", "Subscription-Key", consumerToken, passes) }
 	key := func(passes bool) { t.Helper(); answers("/keyed/", "X-API-Key", consumerKey, passes) }

@@ -25,7 +25,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -36,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
@@ -118,49 +118,23 @@ spec:
 func TestStuckNamespace(t *testing.T) {
 	nightly.Only(t, "it needs another cluster; TestDeleteNamespaceWithoutProvider of test/contract has the stuck namespace")
 	ctx := t.Context()
-	must := func(err error) {
-		t.Helper()
-		if err != nil {
-			t.Fatal(err)
-		}
-	}
 	// The sandbox's provider ignores the teams' namespaces. They get one that the test can stop.
 	w, err := newWorld(ctx, t.TempDir(), sandbox.Options{Generation: emulator.Legacy, ProviderArgs: []string{"--watch-namespaces=default"}})
-	must(err)
+	framework.Must(t, err)
 	t.Cleanup(w.box.Stop)
 	kubeconfig := "KUBECONFIG=" + w.box.ControlPlane.Kubeconfig()
 	startProvider := func() *process.Process {
 		binary, err := provider()
-		must(err)
-		p, err := process.Start(ctx, process.Options{
-			Name: "the teams' provider", Path: binary, Env: []string{kubeconfig}, LogPath: filepath.Join(t.TempDir(), "provider.log"),
-			Args: []string{"--poll=2s", "--min-poll=1s", "--health-probe-bind-address=0", "--metrics-bind-address=0"},
-		})
-		must(err)
-		t.Cleanup(func() {
-			p.Stop(0)
-			if t.Failed() {
-				t.Logf("The provider's last lines:\n%s", p.Tail(8))
-			}
-		})
-		return p
+		framework.Must(t, err)
+		return framework.StartProvider(t, framework.Provider{Binary: binary, Kubeconfig: w.box.ControlPlane.Kubeconfig(), Args: []string{"--poll=2s", "--min-poll=1s"}})
 	}
 	create := func(manifests string) []*unstructured.Unstructured {
 		objects, err := yamlfile.Parse([]byte(manifests))
-		must(err)
+		framework.Must(t, err)
 		for _, o := range objects {
-			must(w.kube.Create(ctx, o))
+			framework.Create(t, w.kube, o)
 		}
 		return objects
-	}
-	waitGone := func(o client.Object) {
-		t.Helper()
-		must(eventually(ctx, fmt.Sprintf("%T %s is deleted", o, client.ObjectKeyFromObject(o)), func() error {
-			if err := w.kube.Get(ctx, client.ObjectKeyFromObject(o), o); !kerrors.IsNotFound(err) {
-				return errors.Join(err, errors.Errorf("it is still %v", o))
-			}
-			return nil
-		}))
 	}
 	namespace := func(name string) client.Object { return &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}} }
 	credentials := func(team string) client.Object {
@@ -197,15 +171,15 @@ func TestStuckNamespace(t *testing.T) {
 	}
 	for _, o := range created {
 		if o.GetAPIVersion() != "v1" {
-			must(eventually(ctx, "create the teams' resources", func() error { return w.ready(ctx, o) }))
+			framework.Eventually(t, patience, "the teams' resources are ready", func() error { return w.ready(ctx, o) })
 		}
 	}
 	first.Stop(0)
 	for _, team := range teams {
-		must(w.kube.Delete(ctx, namespace(team)))
+		framework.Delete(t, w.kube, namespace(team))
 	}
 	for _, team := range teams {
-		waitGone(credentials(team))
+		framework.Gone(t, w.kube, patience, credentials(team))
 	}
 	if err := w.kube.Create(ctx, credentials("rescued")); !kerrors.HasStatusCause(err, corev1.NamespaceTerminatingCause) {
 		t.Fatalf("want a terminating namespace to refuse the Secret, got %v", err)
@@ -228,7 +202,7 @@ func TestStuckNamespace(t *testing.T) {
 	recipe("providerConfigRef", "no-config")
 	recipe("managementPolicies", "observed")
 	for _, team := range teams {
-		waitGone(namespace(team))
+		framework.Gone(t, w.kube, patience, namespace(team))
 	}
 
 	left := map[string][]string{}

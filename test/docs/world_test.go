@@ -47,6 +47,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -57,6 +58,8 @@ const (
 	// settles is how long the provider may take for what it does at once.
 	settles = 30 * time.Second
 )
+
+var patience = framework.Wait{Timeout: settles, Interval: 100 * time.Millisecond}
 
 // managedKinds are the kinds of the managed resources, in an order in which they can be deleted.
 func managedKinds() (all []string) {
@@ -168,28 +171,9 @@ func ours(kinds []string, group string) []schema.GroupVersionKind {
 	return out
 }
 
-// eventually something is so.
-func eventually(ctx context.Context, what string, so func() error) error {
-	ctx, cancel := context.WithTimeout(ctx, settles)
-	defer cancel()
-	ticker := time.NewTicker(100 * time.Millisecond)
-	defer ticker.Stop()
-	for {
-		err := so()
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Errorf("%s: not within %s: %v", what, settles, err)
-		case <-ticker.C:
-		}
-	}
-}
-
 // gone deletes all objects of some kinds, and waits until they are.
 func (w *world) gone(ctx context.Context, kinds []schema.GroupVersionKind) error {
-	return eventually(ctx, "delete what a page left", func() error {
+	return errors.Wrap(patience.Until(ctx, func() error {
 		left := ""
 		for _, gvk := range kinds {
 			items, err := w.list(ctx, gvk)
@@ -211,7 +195,7 @@ func (w *world) gone(ctx context.Context, kinds []schema.GroupVersionKind) error
 			return errors.Errorf("there are still%s", left)
 		}
 		return nil
-	})
+	}), "cannot delete what a page left")
 }
 
 // clean away what a page left, so that the next one finds what make sandbox starts.
@@ -285,8 +269,8 @@ func (w *world) quickstart(ctx context.Context) error {
 		if o.GetKind() == "Secret" {
 			continue
 		}
-		if err := eventually(ctx, "apply the quickstart", func() error { return w.ready(ctx, o) }); err != nil {
-			return err
+		if err := patience.Until(ctx, func() error { return w.ready(ctx, o) }); err != nil {
+			return errors.Wrap(err, "cannot apply the quickstart")
 		}
 	}
 	return nil

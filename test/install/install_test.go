@@ -18,6 +18,7 @@ package install
 
 import (
 	"errors"
+	"fmt"
 	"io/fs"
 	"os"
 	"os/exec"
@@ -36,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -50,7 +52,7 @@ func TestBuilt(t *testing.T) {
 	alone := func(t *testing.T, name string) string {
 		t.Helper()
 		built, err := controlplane.BuildProgram(t.Context(), name)
-		must(t, err)
+		framework.Must(t, err)
 		dir := t.TempDir()
 		run(t, dir, os.Environ(), "cp", built, name)
 		return filepath.Join(dir, name)
@@ -68,7 +70,7 @@ func TestInstalled(t *testing.T) {
 			nightly.Only(t, "TestBuilt runs the same programs, and test/xpkg checks the archives")
 			t.Parallel()
 			root, err := controlplane.FindRoot()
-			must(t, err)
+			framework.Must(t, err)
 			bin := t.TempDir()
 			install(t, root, bin)
 			provider, sandbox := filepath.Join(bin, "provider"), filepath.Join(bin, "sandbox")
@@ -79,7 +81,7 @@ func TestInstalled(t *testing.T) {
 				}
 			}
 			t.Run("ProviderGetsItsCRDs", func(t *testing.T) { providerGetsItsCRDs(t, provider, version) })
-			must(t, os.Remove(provider))
+			framework.Must(t, os.Remove(provider))
 			// Each installation runs the demo on another generation of gateways.
 			generation := map[string]string{"GoInstall": "in-place", "Archive": "legacy"}[name]
 			t.Run("DemoRunsAlone", func(t *testing.T) { demoRunsAlone(t, sandbox, generation) })
@@ -99,12 +101,12 @@ func goInstall(t *testing.T, root, bin string) {
 		if file == "" || errors.Is(err, fs.ErrNotExist) {
 			continue
 		}
-		must(t, err)
-		must(t, os.MkdirAll(filepath.Dir(filepath.Join(repository, file)), 0o700))
-		must(t, os.WriteFile(filepath.Join(repository, file), content, 0o600))
+		framework.Must(t, err)
+		framework.Must(t, os.MkdirAll(filepath.Dir(filepath.Join(repository, file)), 0o700))
+		framework.Must(t, os.WriteFile(filepath.Join(repository, file), content, 0o600))
 	}
 	config := filepath.Join(t.TempDir(), "gitconfig")
-	must(t, os.WriteFile(config, []byte("[user]\nname = test\nemail = test@example.org\n[url \"file://"+repository+"\"]\ninsteadOf = https://"+module+"\n"), 0o600))
+	framework.Must(t, os.WriteFile(config, []byte("[user]\nname = test\nemail = test@example.org\n[url \"file://"+repository+"\"]\ninsteadOf = https://"+module+"\n"), 0o600))
 	goEnv := func(name string) string { return run(t, root, os.Environ(), "go", "env", name) }
 	env := append(os.Environ(), "GIT_CONFIG_GLOBAL="+config, "GIT_CONFIG_NOSYSTEM=1", "GOBIN="+bin, "GOPRIVATE="+module, "GONOPROXY="+module, "GOSUMDB=off",
 		// A module cache of its own keeps the invented version out of the user's, which serves the dependencies.
@@ -130,8 +132,8 @@ func withoutGo(t *testing.T) []string {
 	assets := t.TempDir()
 	for _, name := range []string{binaries.Etcd, binaries.APIServer, binaries.Kubectl} {
 		path, err := binaries.Find(t.Context(), name)
-		must(t, err)
-		must(t, os.Symlink(path, filepath.Join(assets, name)))
+		framework.Must(t, err)
+		framework.Must(t, os.Symlink(path, filepath.Join(assets, name)))
 	}
 	return []string{"HOME=" + t.TempDir(), "XDG_CACHE_HOME=", "TOOLS_CACHE=", "PATH=" + t.TempDir(), "KUBEBUILDER_ASSETS=" + assets}
 }
@@ -158,7 +160,7 @@ func sandboxRunsAlone(t *testing.T, sandbox string) {
 	t.Helper()
 	dir := t.TempDir()
 	p, err := process.Start(t.Context(), process.Options{Name: "sandbox", Path: sandbox, Args: []string{"sandbox"}, Dir: dir, LogPath: filepath.Join(dir, "log"), Env: withoutGo(t)})
-	must(t, err)
+	framework.Must(t, err)
 	defer p.Stop(time.Minute)
 	logs(t, p, "Running without kube-controller-manager", "The quickstart is applied", "export PATH=")
 }
@@ -168,17 +170,10 @@ func providerGetsItsCRDs(t *testing.T, provider, version string) {
 	const crd, remedy = "subscriptions.gateway.apiplatform.crossplane.io", "provider --print-crds | kubectl apply --server-side -f -"
 
 	plane, err := controlplane.Start(t.Context(), controlplane.Options{NoControllers: true})
-	must(t, err)
+	framework.Must(t, err)
 	t.Cleanup(plane.Stop)
 	start := func(kubeconfig string) *process.Process {
-		dir := t.TempDir()
-		p, err := process.Start(t.Context(), process.Options{
-			Name: "provider", Path: provider, Dir: dir, LogPath: filepath.Join(dir, "log"), Env: []string{"KUBECONFIG=" + kubeconfig},
-			Args: []string{"--metrics-bind-address=0", "--health-probe-bind-address=0", "--cluster-id=test"},
-		})
-		must(t, err)
-		t.Cleanup(func() { p.Stop(0) })
-		return p
+		return framework.StartProvider(t, framework.Provider{Binary: provider, Kubeconfig: kubeconfig, Args: []string{"--cluster-id=test"}})
 	}
 
 	logs(t, start(os.DevNull), "set KUBECONFIG, or run the provider in a pod")
@@ -187,7 +182,7 @@ func providerGetsItsCRDs(t *testing.T, provider, version string) {
 	p := start(plane.Kubeconfig())
 	logs(t, p, version, "Waiting for CRDs", crd, remedy)
 	kubectl, err := binaries.Find(t.Context(), binaries.Kubectl)
-	must(t, err)
+	framework.Must(t, err)
 	path := filepath.Dir(provider) + ":" + filepath.Dir(kubectl)
 	run(t, t.TempDir(), []string{"HOME=" + t.TempDir(), "PATH=" + path, "KUBECONFIG=" + plane.Kubeconfig()}, "sh", "-c", remedy)
 	logs(t, p, "All CRDs are installed", "Starting workers")
@@ -201,48 +196,43 @@ func mayNotWatchCRDs(t *testing.T, plane *controlplane.ControlPlane) string {
 	t.Helper()
 	const user = "limited"
 	rbac, err := rbacclient.NewForConfig(plane.RESTConfig())
-	must(t, err)
+	framework.Must(t, err)
 	name := metav1.ObjectMeta{Name: user}
 	_, err = rbac.ClusterRoles().Create(t.Context(), &rbacv1.ClusterRole{
 		ObjectMeta: name,
 		Rules:      []rbacv1.PolicyRule{{APIGroups: []string{"apiplatform.crossplane.io"}, Resources: []string{"*"}, Verbs: []string{"*"}}},
 	}, metav1.CreateOptions{})
-	must(t, err)
+	framework.Must(t, err)
 	_, err = rbac.ClusterRoleBindings().Create(t.Context(), &rbacv1.ClusterRoleBinding{
 		ObjectMeta: name,
 		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: user},
 		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: user}},
 	}, metav1.CreateOptions{})
-	must(t, err)
+	framework.Must(t, err)
 
 	config, err := clientcmd.LoadFromFile(plane.Kubeconfig())
-	must(t, err)
+	framework.Must(t, err)
 	for _, auth := range config.AuthInfos {
 		auth.Impersonate = user
 	}
 	file := filepath.Join(t.TempDir(), "kubeconfig")
-	must(t, clientcmd.WriteToFile(*config, file))
+	framework.Must(t, clientcmd.WriteToFile(*config, file))
 	return file
 }
 
 // logs waits until the log of a process has all the texts.
 func logs(t *testing.T, p *process.Process, texts ...string) {
 	t.Helper()
-	deadline := time.After(time.Minute)
-	for _, text := range texts {
-		for {
-			log, err := os.ReadFile(p.LogPath())
-			must(t, err)
-			if strings.Contains(string(log), text) {
-				break
-			}
-			select {
-			case <-deadline:
-				t.Fatalf("want %q in the log:\n%s", text, log)
-			case <-time.After(50 * time.Millisecond):
+	framework.Eventually(t, framework.Wait{Timeout: time.Minute}, "the log has all texts", func() error {
+		log, err := os.ReadFile(p.LogPath())
+		framework.Must(t, err)
+		for _, text := range texts {
+			if !strings.Contains(string(log), text) {
+				return fmt.Errorf("want %q in the log:\n%s", text, log)
 			}
 		}
-	}
+		return nil
+	})
 }
 
 func run(t *testing.T, dir string, env []string, name string, args ...string) string {
@@ -255,11 +245,4 @@ func run(t *testing.T, dir string, env []string, name string, args ...string) st
 		t.Fatalf("%s: %v\n%s%s", cmd, err, out, &stderr)
 	}
 	return strings.TrimSpace(string(out))
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
 }

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // An adoption is a life that begins with a working credential, which the resource names and does not own yet.
@@ -145,8 +146,8 @@ func newAdoption(t *rapid.T, s setup, origin string) *adoption {
 func (a *adoption) replaceAPI(waits bool) {
 	old := a.apiOf(a.c)
 	old.Finalizers = nil
-	a.must(a.Kube.Update(a.t.Context(), old))
-	a.must(a.Kube.Delete(a.t.Context(), old))
+	framework.Must(a.t, a.Kube.Update(a.t.Context(), old))
+	framework.Must(a.t, a.Kube.Delete(a.t.Context(), old))
 	api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: old.Name}, Spec: old.Spec}
 	meta.SetExternalName(api, old.Name)
 	api.Spec.AdoptionPolicy, api.Spec.ForProvider.Policies = v1alpha1.RestApiAdoptionTakeover, old.Spec.ForProvider.Policies[:1]
@@ -226,7 +227,7 @@ func TestAdoptedLife(t *testing.T) {
 			"lose status": func(*rapid.T) {
 				o := a.get(a.c)
 				a.kind.clearStatus(o)
-				a.must(a.Kube.Status().Update(t.Context(), o))
+				framework.Must(a.t, a.Kube.Status().Update(t.Context(), o))
 				a.restart()
 			},
 		})

@@ -41,6 +41,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/function"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // wantOneAnswer checks that whose, the owner's list, doctor and the alert say the same of a resource, and returns
@@ -90,7 +91,7 @@ var timestamp = regexp.MustCompile(`\d{4}-\d\d-\d\dT\d\d:\d\d:\d\dZ`)
 // onRealClock moves the times in a resource from the life's clock to the one that the plugin and the function read.
 func (w *world) onRealClock(o object) object {
 	offset, shifted := time.Since(w.Now()), w.kind.Empty()
-	w.must(json.Unmarshal([]byte(timestamp.ReplaceAllStringFunc(w.describe(o), func(text string) string {
+	framework.Must(w.t, json.Unmarshal([]byte(timestamp.ReplaceAllStringFunc(w.describe(o), func(text string) string {
 		at := grant.ParseInstant(text).Time()
 		if at.After(w.Now()) {
 			at = at.Add(time.Hour) // The real clock does not stand still.
@@ -100,7 +101,7 @@ func (w *world) onRealClock(o object) object {
 	// Nobody compares the annotations' times with a clock, and status.accessCheck has a digest of one.
 	shifted.SetAnnotations(o.GetAnnotations())
 	kind, err := w.Kube.GroupVersionKindFor(o)
-	w.must(err)
+	framework.Must(w.t, err)
 	shifted.GetObjectKind().SetGroupVersionKind(kind)
 	return shifted
 }
@@ -118,10 +119,10 @@ func (w *world) askOwnersList(o object) grant.State {
 		Observed:          &fnv1.State{Composite: &fnv1.Resource{Resource: fnresource.MustStructJSON(product)}},
 		RequiredResources: map[string]*fnv1.Resources{"accesses": {Items: []*fnv1.Resource{{Resource: fnresource.MustStructJSON(w.describe(o))}}}},
 	})
-	w.must(err)
+	framework.Must(w.t, err)
 	var roster grant.Roster
 	text, _, _ := unstructured.NestedString(rsp.GetDesired().GetResources()["roster"].GetResource().AsMap(), "data", grant.RosterKey)
-	w.must(json.Unmarshal([]byte(text), &roster))
+	framework.Must(w.t, json.Unmarshal([]byte(text), &roster))
 	return roster.Accesses[0].State
 }
 
@@ -132,7 +133,7 @@ func (w *world) askDoctor(o object) bool {
 	}
 	var cluster teamsCluster
 	var out strings.Builder
-	w.must(cluster.only.UnmarshalJSON([]byte(w.describe(o))))
+	framework.Must(w.t, cluster.only.UnmarshalJSON([]byte(w.describe(o))))
 	if code := command.Run(w.t.Context(), &commands, command.Process{
 		Args: []string{"doctor", "-n", team}, Cluster: cluster, Stdout: &out, Stderr: io.Discard, Getenv: func(string) string { return "" },
 	}); code > 1 {

@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // obstacles are the reasons why the gateway does not get an edit of an API.
@@ -51,7 +52,7 @@ func (w *world) addAPI(c *consumer) {
 
 func (w *world) apiOf(c *consumer) *v1alpha1.RestApi {
 	api := &v1alpha1.RestApi{}
-	w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: c.api}, api))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: c.api}, api))
 	return api
 }
 
@@ -67,7 +68,7 @@ func (w *world) applyAPI(c *consumer, obstacle func(*v1alpha1.RestApi)) {
 	api.Spec.ForProvider.Upstream.Main.URL = new("http://backend.example.com")
 	obstacle(api)
 	api.Generation++
-	w.must(w.Kube.Update(w.t.Context(), api))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), api))
 	w.Step(v1alpha1.RestApiKind)
 }
 
@@ -111,7 +112,7 @@ func (w *world) loseAPIStatus() bool {
 		return false
 	}
 	api.Status = v1alpha1.RestApiStatus{}
-	w.must(w.Kube.Status().Update(w.t.Context(), api))
+	framework.Must(w.t, w.Kube.Status().Update(w.t.Context(), api))
 	w.restart()
 	w.step()
 	for _, key := range []string{"apiUrl", "header"} {

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The steps in this file are those of a gateway that fails, loses its data, or has other clients.
@@ -220,7 +221,7 @@ func (w *world) loseCreateInBurst() bool {
 	w.Gateway.AddAPI(others)
 	for range 5 {
 		_, err := w.Connection().CreateSubscription(w.t.Context(), gateway.SubscriptionCreate{APIID: others, SubscriptionToken: gateway.Secret(w.newName("token"))})
-		w.must(err)
+		framework.Must(w.t, err)
 	}
 	w.Gateway.DeleteAPI(others)
 	w.ahead.Store(int64(rapid.SampledFrom([]time.Duration{3 * time.Second, 40 * time.Second}).Draw(w.t, "ahead")))

@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // endings are the ways in which access ends while the resource stays, each with the edit that resumes it.
@@ -36,7 +37,7 @@ var endings = map[string]struct{ end, resume func(*world) bool }{
 	"LeakedWithoutSecret": {func(w *world) bool {
 		w.report(w.own())
 		w.catchUp()
-		w.must(w.Kube.Delete(w.t.Context(), w.secret(ownSecret)))
+		framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.secret(ownSecret)))
 		return true
 	}, func(w *world) bool {
 		w.Add(w.newOwnSecret(w.newValue()))
@@ -98,7 +99,7 @@ func TestRestingResourceFollowsItsConfig(t *testing.T) {
 				liveOnce(t, kind+ending+name+"Deleted", s, func(w *world, c *consumer) {
 					rest(w, c)
 					w.consumers = nil
-					w.must(w.Kube.Delete(w.t.Context(), w.get(c)))
+					framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.get(c)))
 					if w.Run(deadline); w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(c.git), w.kind.Empty()) == nil {
 						w.fail(c, "the resource is not deleted")
 					}
@@ -131,7 +132,7 @@ func TestExcludedResourceKeepsWatching(t *testing.T) {
 func TestSuspendedKeyIsPostedAgain(t *testing.T) {
 	liveOnce(t, "WithoutItsSecret", ownValues["Key"], func(w *world, c *consumer) {
 		value := w.own()
-		w.must(w.Kube.Delete(w.t.Context(), w.secret(ownSecret)))
+		framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.secret(ownSecret)))
 		w.suspend()
 		w.catchUp()
 		if w.Gateway.AddAPIKey("/rest-apis/"+c.api, c.git.GetName(), value); !w.passes(c, value) {

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // steps are what users and outages do. A step that does not apply returns false, and changes nothing.
@@ -111,13 +112,13 @@ func (w *world) revertSecret() bool {
 func (w *world) setOwn(value string) {
 	s := w.secret(ownSecret)
 	s.Data[w.kind.SecretKey()] = []byte(value)
-	w.must(w.Kube.Update(w.t.Context(), s))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), s))
 }
 
 func (w *world) labelSecrets() bool {
 	for _, s := range w.secrets() {
 		s.Labels = map[string]string{"label": w.newName("label")}
-		w.must(w.Kube.Update(w.t.Context(), &s))
+		framework.Must(w.t, w.Kube.Update(w.t.Context(), &s))
 	}
 	return true
 }
@@ -209,7 +210,7 @@ func (w *world) rename() bool {
 	meta.RemoveAnnotations(c.git, meta.AnnotationKeyExternalName)
 	c.good = nil
 	w.Add(clone(c.git))
-	w.must(w.Kube.Delete(w.t.Context(), old))
+	framework.Must(w.t, w.Kube.Delete(w.t.Context(), old))
 	key := client.ObjectKeyFromObject(old)
 	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.Empty()) == nil; i++ {
 		if w.Run(round); i == 12 {
@@ -263,7 +264,7 @@ func (w *world) upgrade() bool {
 		for leaks, i := w.kind.view(o).leaks, 0; i < len(leaks); i++ {
 			leaks[i].State, leaks[i].Confirmed = v1alpha1.LeakRemoved, false
 		}
-		w.must(w.Kube.Status().Update(w.t.Context(), o))
+		framework.Must(w.t, w.Kube.Status().Update(w.t.Context(), o))
 	}
 	return w.restart()
 }
@@ -272,7 +273,7 @@ func (w *world) upgrade() bool {
 func (w *world) restoreSecrets() bool {
 	w.giveCause()
 	for _, s := range w.clusterBackup.secrets {
-		w.must(client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: s.Name}})))
+		framework.Must(w.t, client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: s.Name}})))
 		w.recreate(s.DeepCopy())
 	}
 	for _, c := range w.consumers {
@@ -304,7 +305,7 @@ func (w *world) loseCluster() {
 		w.lose(c)
 	}
 	for _, s := range w.secrets() {
-		w.must(w.Kube.Delete(w.t.Context(), &s))
+		framework.Must(w.t, w.Kube.Delete(w.t.Context(), &s))
 	}
 	w.restart()
 }
@@ -341,7 +342,7 @@ func (w *world) restore() bool {
 		w.recreate(o)
 		stored.SetUID(o.GetUID())
 		stored.SetResourceVersion(o.GetResourceVersion())
-		w.must(w.Kube.Status().Update(w.t.Context(), stored))
+		framework.Must(w.t, w.Kube.Status().Update(w.t.Context(), stored))
 		w.noteLostReports(c)
 		w.noteSecretsRestored(c)
 		if b.caughtUp && !w.down {

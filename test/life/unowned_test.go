@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // TestUnownedAccess has the lives of TestAdoptedLife that promise more than its invariants.
@@ -134,7 +135,7 @@ func endsWhileAPIWaits(a *adoption) {
 	// A paused RestApi has no status, even if this cluster owns its API.
 	api := a.apiOf(a.c)
 	obstacles["a pause"](api)
-	a.must(a.Kube.Update(a.t.Context(), api))
+	framework.Must(a.t, a.Kube.Update(a.t.Context(), api))
 	a.judge()
 	a.suspend()
 	a.wantAccess(false)
@@ -188,7 +189,7 @@ func othersStayQuiet(a *adoption) {
 		edit(o)
 		a.Add(o)
 		a.judge()
-		a.must(a.Kube.Get(a.t.Context(), client.ObjectKeyFromObject(o), o))
+		framework.Must(a.t, a.Kube.Get(a.t.Context(), client.ObjectKeyFromObject(o), o))
 		if a.pending(o) != "" || !a.passes(a.c, a.value) {
 			a.t.Fatalf("%s raises an alarm, or has ended another resource's access: %s", name, a.describe(o))
 		}
@@ -214,7 +215,7 @@ func undeploysWhileAPIWaits(a *adoption) {
 	a.toggle(apiWaits)
 	api := a.apiOf(a.c)
 	api.Spec.ForProvider.DeploymentState = new(v1alpha1.DeploymentStateUndeployed)
-	a.must(a.Kube.Update(a.t.Context(), api))
+	framework.Must(a.t, a.Kube.Update(a.t.Context(), api))
 	for _, serves := range []bool{true, false} {
 		a.judge()
 		if api = a.apiOf(a.c); a.passes(a.c, a.value) != serves || (api.Status.PendingWithdrawal != "") != serves {

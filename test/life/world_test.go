@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -226,13 +227,6 @@ func (w *world) newOwnSecret(value string) *corev1.Secret {
 	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: ownSecret}, Data: map[string][]byte{w.kind.SecretKey(): []byte(value)}}
 }
 
-func (w *world) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-}
-
 func clone(o object) object {
 	copied, _ := o.DeepCopyObject().(object)
 	return copied
@@ -247,7 +241,7 @@ func (w *world) applyGit() {
 // get returns a consumer's resource in the cluster.
 func (w *world) get(c *consumer) object {
 	o := w.kind.Empty()
-	w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(c.git), o))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(c.git), o))
 	return o
 }
 
@@ -258,12 +252,12 @@ func (w *world) patch(c *consumer, change func(object)) {
 	if change(o); w.specOf(o) != before {
 		o.SetGeneration(o.GetGeneration() + 1)
 	}
-	w.must(w.Kube.Update(w.t.Context(), o))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), o))
 }
 
 func (w *world) specOf(o object) string {
 	var parts struct{ Spec json.RawMessage }
-	w.must(json.Unmarshal([]byte(w.describe(o)), &parts))
+	framework.Must(w.t, json.Unmarshal([]byte(w.describe(o)), &parts))
 	return string(parts.Spec)
 }
 
@@ -275,14 +269,14 @@ func (w *world) commit(c *consumer, change func(object)) {
 
 func (w *world) secrets() []corev1.Secret {
 	l := &corev1.SecretList{}
-	w.must(w.Kube.List(w.t.Context(), l))
+	framework.Must(w.t, w.Kube.List(w.t.Context(), l))
 	return l.Items
 }
 
 // secret returns a Secret, which is empty if it does not exist.
 func (w *world) secret(name string) *corev1.Secret {
 	s := &corev1.Secret{}
-	w.must(client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: name}, s)))
+	framework.Must(w.t, client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: name}, s)))
 	return s
 }
 
@@ -316,14 +310,14 @@ func (w *world) passes(c *consumer, value string) bool {
 func (w *world) lose(c *consumer) {
 	w.deleteTokenChecks(c)
 	w.patch(c, func(o object) { o.SetFinalizers(nil) })
-	w.must(w.Kube.Delete(w.t.Context(), w.get(c)))
+	framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.get(c)))
 }
 
 // collectGarbage deletes the Secrets of a resource that is gone.
 func (w *world) collectGarbage(gone object) {
 	for _, s := range w.secrets() {
 		if metav1.IsControlledBy(&s, gone) {
-			w.must(w.Kube.Delete(w.t.Context(), &s))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), &s))
 		}
 	}
 }
@@ -414,7 +408,7 @@ func (w *world) fingerprint() string {
 
 func (w *world) describe(o object) string {
 	text, err := json.Marshal(o)
-	w.must(err)
+	framework.Must(w.t, err)
 	return string(text)
 }
 

@@ -37,6 +37,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -159,8 +160,8 @@ func (s *story) healthyPair(t *testing.T) {
 	for i := range subscriptions {
 		s.await(t, &v1alpha1.Subscription{ObjectMeta: named(fmt.Sprint("app-", i))}, xpv2.TypeReady, xpv2.ReasonAvailable)
 	}
-	eventually(t, "both overlaps have begun", func() error {
-		must(t, errors.Join(s.kube.Get(t.Context(), client.ObjectKeyFromObject(token), token), s.kube.Get(t.Context(), client.ObjectKeyFromObject(key), key)))
+	framework.Eventually(t, patience, "both overlaps have begun", func() error {
+		framework.Must(t, errors.Join(s.kube.Get(t.Context(), client.ObjectKeyFromObject(token), token), s.kube.Get(t.Context(), client.ObjectKeyFromObject(key), key)))
 		if token.Status.AtProvider.Retiring == nil || key.Status.AtProvider.Retiring == nil {
 			return errors.Errorf("the conditions are %v and %v", token.Status.Conditions, key.Status.Conditions)
 		}
@@ -168,7 +169,7 @@ func (s *story) healthyPair(t *testing.T) {
 	})
 
 	_, standby := s.leaderAndStandby(t)
-	eventually(t, "the standby replica has a long queue", func() error {
+	framework.Eventually(t, patience, "the standby replica has a long queue", func() error {
 		if depth := total(s.scrape(t)[standby.metrics], `workqueue_depth\{controller="managed/subscription\.`); depth <= subscriptions {
 			return errors.Errorf("it has %v items", depth)
 		}
@@ -211,7 +212,7 @@ func (s *story) missedDeadlines(t *testing.T) {
 		s.patch(t, fault.mg, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
 		s.await(t, fault.mg, xpv2.TypeSynced, xpv2.ReasonReconcilePaused)
 		if patch := fmt.Sprintf(fault.patch, past); fault.patch == overlap {
-			must(t, s.kube.Status().Patch(t.Context(), fault.mg, client.RawPatch(types.MergePatchType, []byte(patch))))
+			framework.Must(t, s.kube.Status().Patch(t.Context(), fault.mg, client.RawPatch(types.MergePatchType, []byte(patch))))
 		} else {
 			s.patch(t, fault.mg, patch)
 		}
@@ -232,7 +233,7 @@ func (s *story) gatewayDown(t *testing.T) {
 	s.gateway.Stop()
 	s.awaitAlerts(t, "ApiPlatformGatewayUnreachable")
 	again, err := s.gateway.Serve(t.Context(), emulator.Listen{Address: s.gateway.Address()})
-	must(t, err)
+	framework.Must(t, err)
 	s.gateway = again
 	s.awaitSilence(t)
 }
@@ -240,12 +241,12 @@ func (s *story) gatewayDown(t *testing.T) {
 // loginDeleted stops a revocation in a way that no alert on a cause sees. Meanwhile the leader crashes.
 func (s *story) loginDeleted(t *testing.T) {
 	connection := &corev1.Secret{}
-	must(t, s.kube.Get(t.Context(), client.ObjectKey{Namespace: metav1.NamespaceDefault, Name: "app-1"}, connection))
+	framework.Must(t, s.kube.Get(t.Context(), client.ObjectKey{Namespace: metav1.NamespaceDefault, Name: "app-1"}, connection))
 	passes := func() bool { return s.gateway.LetThrough("books-v1", string(connection.Data["token"])) }
 
 	leader, _ := s.leaderAndStandby(t)
-	must(t, s.kube.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: "gateway-admin"}}))
-	eventually(t, "the provider config has no series, and only the resources show the fault", func() error {
+	framework.Must(t, s.kube.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: "gateway-admin"}}))
+	framework.Eventually(t, patience, "the provider config has no series, and only the resources show the fault", func() error {
 		now := s.scrape(t)
 		if strings.Contains(now[leader.metrics], "apiplatform_gateway_authenticated{") {
 			return errors.New("it has")
@@ -279,7 +280,7 @@ func (s *story) loginDeleted(t *testing.T) {
 	}
 
 	s.apply(t, fmt.Sprintf(login, "changed"))
-	eventually(t, "the alert clears", func() error {
+	framework.Eventually(t, patience, "the alert clears", func() error {
 		return wantAlerts(s.replay(t, phase{faultLasts, after}, phase{30 * time.Second, s.scrape(t)})[1].Firing)
 	})
 	if passes() {
@@ -290,9 +291,9 @@ func (s *story) loginDeleted(t *testing.T) {
 
 func (s *story) leaseForbidden(t *testing.T) {
 	role := &rbacv1.ClusterRole{}
-	must(t, s.kube.Get(t.Context(), client.ObjectKey{Name: "provider-apiplatform"}, role))
+	framework.Must(t, s.kube.Get(t.Context(), client.ObjectKey{Name: "provider-apiplatform"}, role))
 	role.Rules = slices.DeleteFunc(role.Rules, func(r rbacv1.PolicyRule) bool { return slices.Contains(r.Resources, "leases") })
-	must(t, s.kube.Update(t.Context(), role))
+	framework.Must(t, s.kube.Update(t.Context(), role))
 
 	fault, _ := s.awaitAlerts(t, noLeader)
 	for _, r := range s.replicas {
@@ -308,7 +309,7 @@ func (s *story) leaseForbidden(t *testing.T) {
 
 	s.apply(t, read(t, "examples", "cluster", "rbac.yaml"))
 	for _, r := range s.replicas {
-		eventually(t, "the replica is ready again", func() error { return r.ready(t.Context()) })
+		framework.Eventually(t, patience, "the replica is ready again", func() error { return r.ready(t.Context()) })
 	}
 	s.awaitSilence(t)
 }
@@ -331,8 +332,8 @@ func named(name string) metav1.ObjectMeta {
 
 func (s *story) await(t *testing.T, mg resource.Managed, condition xpv2.ConditionType, reason xpv2.ConditionReason) {
 	t.Helper()
-	eventually(t, fmt.Sprintf("%s is %s", mg.GetName(), reason), func() error {
-		must(t, s.kube.Get(t.Context(), client.ObjectKeyFromObject(mg), mg))
+	framework.Eventually(t, patience, fmt.Sprintf("%s is %s", mg.GetName(), reason), func() error {
+		framework.Must(t, s.kube.Get(t.Context(), client.ObjectKeyFromObject(mg), mg))
 		if c := mg.GetCondition(condition); c.Reason != reason {
 			return errors.Errorf("it has %v and %v", c, mg.GetCondition(xpv2.TypeSynced))
 		}
@@ -352,7 +353,7 @@ func (s *story) replay(t *testing.T, phases ...phase) []outcome {
 // awaitAlerts waits for a scrape that fires exactly these alerts if it lasts, and none in its first five minutes.
 func (s *story) awaitAlerts(t *testing.T, want ...string) (fault scrapes, descriptions map[string]string) {
 	t.Helper()
-	eventually(t, fmt.Sprint(want, " fire"), func() error {
+	framework.Eventually(t, patience, fmt.Sprint(want, " fire"), func() error {
 		fault = s.scrape(t)
 		o := s.replay(t, phase{time.Minute, s.healthy}, phase{5 * time.Minute, fault}, phase{faultLasts - 5*time.Minute, fault})
 		descriptions = o[2].Descriptions
@@ -367,7 +368,7 @@ func (s *story) awaitAlerts(t *testing.T, want ...string) (fault scrapes, descri
 // awaitSilence waits for a scrape that fires no alert, however long it lasts.
 func (s *story) awaitSilence(t *testing.T) {
 	t.Helper()
-	eventually(t, "no alert fires", func() error {
+	framework.Eventually(t, patience, "no alert fires", func() error {
 		s.healthy = s.scrape(t)
 		// A provider that has not begun to work is silent too.
 		everything := strings.Join(slices.Collect(maps.Values(s.healthy)), "")
@@ -390,7 +391,7 @@ func wantAlerts(got []string, want ...string) error {
 func shown(t *testing.T, title string, scraped scrapes) []float64 {
 	t.Helper()
 	d := dashboard{}
-	must(t, json.Unmarshal([]byte(read(t, "cluster", "monitoring", "dashboard.json")), &d))
+	framework.Must(t, json.Unmarshal([]byte(read(t, "cluster", "monitoring", "dashboard.json")), &d))
 	i := slices.IndexFunc(d.Panels, func(p panel) bool { return p.Title == title })
 	if i < 0 {
 		t.Fatalf("the dashboard has no panel %q", title)

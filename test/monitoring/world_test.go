@@ -22,6 +22,7 @@ import (
 	"io"
 	"net"
 	"net/http"
+	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -36,7 +37,6 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
@@ -48,14 +48,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
-const (
-	// system is the namespace of the provider's ServiceAccount, its Lease and the login Secret.
-	system = "crossplane-system"
-	// patience is generous, because other suites share the machine.
-	patience = 2 * time.Minute
-)
+// system is the namespace of the provider's ServiceAccount, its Lease and the login Secret.
+const system = "crossplane-system"
+
+// patience is generous, because other suites share the machine.
+var patience = framework.Wait{Timeout: 2 * time.Minute, Interval: 500 * time.Millisecond}
 
 // A world is a control plane, a gateway and the provider's replicas.
 type world struct {
@@ -73,13 +73,6 @@ type replica struct {
 	metrics, probes string
 }
 
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
-}
-
 // newWorld starts all but the replicas, which get the permissions of examples/cluster/rbac.yaml.
 func newWorld(t *testing.T) *world {
 	t.Helper()
@@ -87,24 +80,24 @@ func newWorld(t *testing.T) *world {
 	log.SetLogger(logr.Discard())
 	w := &world{dir: t.TempDir()}
 	root, err := controlplane.FindRoot()
-	must(t, err)
+	framework.Must(t, err)
 	w.binary, err = controlplane.BuildProgram(t.Context(), "provider")
-	must(t, err)
+	framework.Must(t, err)
 	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: []string{filepath.Join(root, "package", "crds")}, NoControllers: true})
-	must(t, err)
+	framework.Must(t, err)
 	t.Cleanup(plane.Stop)
 
 	scheme := runtime.NewScheme()
-	must(t, errors.Join(clientgoscheme.AddToScheme(scheme), apis.AddToScheme(scheme)))
+	framework.Must(t, errors.Join(clientgoscheme.AddToScheme(scheme), apis.AddToScheme(scheme)))
 	w.kube, err = client.New(plane.RESTConfig(), client.Options{Scheme: scheme})
-	must(t, err)
-	must(t, w.kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: system}}))
+	framework.Must(t, err)
+	framework.Must(t, w.kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: system}}))
 	w.apply(t, read(t, "examples", "cluster", "rbac.yaml"))
 
 	account, err := plane.ConfigFor("system:serviceaccount:" + system + ":provider-apiplatform")
-	must(t, err)
+	framework.Must(t, err)
 	w.kubeconfig = filepath.Join(w.dir, "kubeconfig")
-	must(t, clientcmd.WriteToFile(clientcmdapi.Config{
+	framework.Must(t, clientcmd.WriteToFile(clientcmdapi.Config{
 		Clusters:       map[string]*clientcmdapi.Cluster{"test": {Server: account.Host, CertificateAuthorityData: account.CAData}},
 		AuthInfos:      map[string]*clientcmdapi.AuthInfo{"test": {ClientCertificateData: account.CertData, ClientKeyData: account.KeyData}},
 		Contexts:       map[string]*clientcmdapi.Context{"test": {Cluster: "test", AuthInfo: "test"}},
@@ -112,7 +105,7 @@ func newWorld(t *testing.T) *world {
 	}, w.kubeconfig))
 
 	w.gateway, err = emulator.Start(t.Context(), emulator.Options{Version: emulator.Version2026100, Users: admin("admin")})
-	must(t, err)
+	framework.Must(t, err)
 	t.Cleanup(func() {
 		for _, r := range w.replicas {
 			if t.Failed() {
@@ -132,15 +125,15 @@ func admin(password string) []emulator.User {
 func (w *world) apply(t *testing.T, manifests string) {
 	t.Helper()
 	objects, err := yamlfile.Parse([]byte(manifests))
-	must(t, err)
+	framework.Must(t, err)
 	for _, o := range objects {
-		must(t, w.kube.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test"), client.ForceOwnership))
+		framework.Must(t, w.kube.Apply(t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("test"), client.ForceOwnership))
 	}
 }
 
 func (w *world) patch(t *testing.T, o client.Object, patch string) {
 	t.Helper()
-	must(t, w.kube.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, []byte(patch))))
+	framework.Must(t, w.kube.Patch(t.Context(), o, client.RawPatch(types.MergePatchType, []byte(patch))))
 }
 
 // startReplica returns once the replica is ready.
@@ -148,19 +141,20 @@ func (w *world) startReplica(t *testing.T, args ...string) {
 	t.Helper()
 	address := func() string {
 		port, err := controlplane.FreePort(t.Context())
-		must(t, err)
+		framework.Must(t, err)
 		return net.JoinHostPort("127.0.0.1", strconv.Itoa(port))
 	}
 	r := &replica{metrics: address(), probes: address()}
-	var err error
-	r.Process, err = process.Start(t.Context(), process.Options{
-		Name: "the provider", Path: w.binary, Env: []string{"KUBECONFIG=" + w.kubeconfig}, LogPath: filepath.Join(w.dir, r.metrics+".log"),
+	dir, err := os.MkdirTemp(w.dir, "replica-")
+	framework.Must(t, err)
+	r.Process, err = framework.Provider{
+		Binary: w.binary, Kubeconfig: w.kubeconfig, Dir: dir,
 		Args: append([]string{"--poll=1s", "--metrics-bind-address=" + r.metrics, "--health-probe-bind-address=" + r.probes}, args...),
-	})
-	must(t, err)
+	}.Start(t.Context())
+	framework.Must(t, err)
 	w.replicas = append(w.replicas, r)
-	eventually(t, "the replica is ready", func() error {
-		must(t, r.Err())
+	framework.Eventually(t, patience, "the replica is ready", func() error {
+		framework.Must(t, r.Err())
 		return r.ready(t.Context())
 	})
 }
@@ -191,7 +185,7 @@ func (w *world) scrape(t *testing.T) scrapes {
 // leaderAndStandby returns the two replicas of a pair.
 func (w *world) leaderAndStandby(t *testing.T) (leader, standby *replica) {
 	t.Helper()
-	eventually(t, "one of two replicas leads", func() error {
+	framework.Eventually(t, patience, "one of two replicas leads", func() error {
 		s := w.scrape(t)
 		leads := func(r *replica) bool { return total(s[r.metrics], "leader_election_master_status") == 1 }
 		if leader, standby = w.replicas[0], w.replicas[1]; leads(standby) {
@@ -231,15 +225,4 @@ func get(ctx context.Context, url string) (string, error) {
 		return "", fmt.Errorf("%s answered %s: %s", url, rsp.Status, strings.TrimSpace(string(body)))
 	}
 	return string(body), err
-}
-
-func eventually(t *testing.T, what string, check func() error) {
-	t.Helper()
-	var last error
-	if err := wait.PollUntilContextTimeout(t.Context(), 500*time.Millisecond, patience, true, func(context.Context) (bool, error) {
-		last = check()
-		return last == nil, nil
-	}); err != nil {
-		t.Fatalf("gave up waiting until %s: %v", what, last)
-	}
 }

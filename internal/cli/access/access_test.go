@@ -38,6 +38,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // These tests give the commands a fixed roster. test/crossplane runs them with the function, the provider and
@@ -71,7 +72,7 @@ func newWorld(t *testing.T, metadata, spec string, listings ...string) *world {
 	}
 	scheme := runtime.NewScheme()
 	w := &world{T: t, kube: fake.NewClientBuilder().WithScheme(scheme).WithObjects(product).Build()}
-	w.must(corev1.AddToScheme(scheme))
+	framework.Must(w.T, corev1.AddToScheme(scheme))
 	w.setRoster(roster)
 	w.intercept.Create = func(_ context.Context, _ client.WithWatch, review client.Object, _ ...client.CreateOption) error {
 		return unstructured.SetNestedField(review.(*unstructured.Unstructured).Object, "ada", "status", "userInfo", "username")
@@ -79,20 +80,13 @@ func newWorld(t *testing.T, metadata, spec string, listings ...string) *world {
 	return w
 }
 
-func (w *world) must(err error) {
-	w.Helper()
-	if err != nil {
-		w.Fatal(err)
-	}
-}
-
 func (w *world) setRoster(roster grant.Roster) {
 	w.Helper()
 	text, err := json.Marshal(roster)
-	w.must(err)
+	framework.Must(w.T, err)
 	stored := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: music.Namespace, Name: grant.RosterName(music.Name)}, Data: map[string]string{grant.RosterKey: string(text)}}
-	w.must(client.IgnoreNotFound(w.kube.Delete(w.Context(), stored)))
-	w.must(w.kube.Create(w.Context(), stored))
+	framework.Must(w.T, client.IgnoreNotFound(w.kube.Delete(w.Context(), stored)))
+	framework.Must(w.T, w.kube.Create(w.Context(), stored))
 }
 
 func (w *world) run(args ...string) clitest.Result {
@@ -107,7 +101,7 @@ func (w *world) run(args ...string) clitest.Result {
 func (w *world) entries() (lines []string) {
 	w.Helper()
 	p, err := readProduct(w.Context(), w.kube, music)
-	w.must(err)
+	framework.Must(w.T, err)
 	for _, in := range []list{approvals, denials} {
 		for _, e := range p.entries[in] {
 			if lines = append(lines, strings.Join(strings.Fields(fmt.Sprintln(in.noun(), nameOf(e.Request), e.Plan, e.By, e.ExpiresAt, e.Reason, e.Note)), " ")); (e.By == "ada") != (e.At != "") {
@@ -286,7 +280,7 @@ func TestTextStaysText(t *testing.T) {
 		}
 		denied := w.run("deny", "no/0123", "--note", text)
 		asJSON, err := yaml.YAMLToJSON([]byte(denied.Stdout))
-		w.must(errors.Join(err, json.Unmarshal(asJSON, &printed)))
+		framework.Must(w.T, errors.Join(err, json.Unmarshal(asJSON, &printed)))
 		for field, want := range map[string]string{"namespace": r.Namespace, "name": r.Name, "note": text} {
 			var got string
 			if len(printed.Spec.Denials) != 1 || json.Unmarshal(printed.Spec.Denials[0][field], &got) != nil || got != want {
@@ -295,7 +289,7 @@ func TestTextStaysText(t *testing.T) {
 		}
 
 		var report Report
-		w.must(json.Unmarshal([]byte(w.run("list", "-o", "json").Stdout), &report))
+		framework.Must(w.T, json.Unmarshal([]byte(w.run("list", "-o", "json").Stdout), &report))
 		if got := report.Accesses[0]; got.Application != text || got.Decision.Note != text {
 			t.Errorf("%q is listed as %+v", text, got)
 		}

@@ -28,6 +28,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const expired, expiring = "expiresAt: '2020-01-01T00:00:00Z'", "expiresAt: '2200-01-01T00:00:00Z'"
@@ -47,8 +48,8 @@ func (w *world) follow(output string) bool {
 	_, rest, found := strings.Cut(output, " --type json -p ")
 	if arguments, _, _ := strings.Cut(rest, "\n"); found {
 		operations, err := exec.CommandContext(w.Context(), "sh", "-c", "set -- "+arguments+`; printf %s "$1"`).Output()
-		w.must(err)
-		w.must(w.kube.Patch(w.Context(), emptyProduct(music), client.RawPatch(types.JSONPatchType, operations)))
+		framework.Must(w.T, err)
+		framework.Must(w.T, w.kube.Patch(w.Context(), emptyProduct(music), client.RawPatch(types.JSONPatchType, operations)))
 	}
 	return found
 }

@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -68,7 +69,7 @@ spec:
 
 func (w *world) list(apiVersion, kind string, opts ...client.ListOption) []unstructured.Unstructured {
 	list := &unstructured.UnstructuredList{Object: fields{"apiVersion": apiVersion, "kind": kind + "List"}}
-	w.must(w.Kube.List(w.t.Context(), list, opts...))
+	framework.Must(w.t, w.Kube.List(w.t.Context(), list, opts...))
 	return list.Items
 }
 
@@ -79,9 +80,9 @@ func (w *world) put(o *unstructured.Unstructured) {
 	err := w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), stored)
 	if err == nil {
 		o.Object, err = applied(stored, o.Object)
-		w.must(err)
+		framework.Must(w.t, err)
 	}
-	w.must(o.UnmarshalJSON([]byte(compact(o.Object))))
+	framework.Must(w.t, o.UnmarshalJSON([]byte(compact(o.Object))))
 	status, gvk := o.Object["status"], o.GroupVersionKind()
 	if kind := schema.OfComposite(gvk.Group, gvk.Kind); kind != nil {
 		kind.Admit(w.t.Context(), o.Object)
@@ -95,7 +96,7 @@ func (w *world) put(o *unstructured.Unstructured) {
 	if o.Object["status"] = status; compact(o.Object["spec"]) != compact(stored.Object["spec"]) {
 		o.SetGeneration(o.GetGeneration() + 1)
 	}
-	w.must(w.Kube.Update(w.t.Context(), o))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), o))
 }
 
 // offer applies manifests, and lets the function and the provider work on the cluster in turns.
@@ -145,7 +146,7 @@ func (w *world) composeOnce(c *composite) {
 		}
 		return found, nil
 	})
-	w.must(err)
+	framework.Must(w.t, err)
 	for role, desired := range r.composed {
 		o := &unstructured.Unstructured{Object: desired}
 		if group := o.GroupVersionKind().Group; group != v1alpha1.Group && group != groupUsage {
@@ -160,13 +161,13 @@ func (w *world) composeOnce(c *composite) {
 	}
 	for role, o := range observed {
 		if r.composed[role] == nil {
-			w.must(w.Kube.Delete(w.t.Context(), &unstructured.Unstructured{Object: o.fields}))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), &unstructured.Unstructured{Object: o.fields}))
 		}
 	}
 	c.stored["status"] = r.statusFields()
-	w.must(w.Kube.Update(w.t.Context(), &unstructured.Unstructured{Object: c.stored}))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), &unstructured.Unstructured{Object: c.stored}))
 	if c.Kind == kindProduct {
-		w.must(w.Products.Set(&unstructured.Unstructured{Object: c.stored}))
+		framework.Must(w.t, w.Products.Set(&unstructured.Unstructured{Object: c.stored}))
 	}
 }
 
@@ -175,7 +176,7 @@ func (w *world) lockedOut(kind emulator.Kind, credential, handle string, accesse
 	for _, access := range accesses {
 		s := &corev1.Secret{}
 		namespace, name, _ := strings.Cut(access, "/")
-		w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, s))
+		framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: namespace, Name: name}, s))
 		if w.Gateway.CallWith(kind, string(s.Data[handle]), string(s.Data[credential])).Status != 200 {
 			names = append(names, "APIAccess/"+name)
 		}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // The examples have no rivals, no faults and one variable at a time, so these commits get the same oracle.
@@ -73,7 +74,7 @@ func TestVariablesInCommits(t *testing.T) {
 			w, base := newWorld(t, emulator.InPlace), t.TempDir()
 			if tc.before != "" {
 				w.sync("", tc.before)
-				w.must(os.WriteFile(filepath.Join(base, "base.yaml"), []byte(tc.before), 0o600))
+				framework.Must(w.t, os.WriteFile(filepath.Join(base, "base.yaml"), []byte(tc.before), 0o600))
 			}
 			truth, got := w.outputOf(values.Replace(tc.after), "--base", base), w.outputOf(tc.after, "--base", base)
 			if faults := got.beyond(truth, tc.after, values); len(faults) > 0 || truth.Code != got.Code || (got.Code == 1) != tc.fails {

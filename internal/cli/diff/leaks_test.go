@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // credentialOf returns the token or key in a resource's Secret, or "".
@@ -62,28 +63,28 @@ func (w *world) backUp() (restore func(withStatus bool)) {
 	for _, o := range saved {
 		for _, path := range [][]string{{"metadata", "annotations", v1alpha1.AnnotationTokenIssuedAt}, {"status", "atProvider", "tokenIssuedAt"}} {
 			if issued, _ := time.Parse(time.RFC3339, textAt(o.Object, path...)); issued.After(w.Now()) {
-				w.must(unstructured.SetNestedField(o.Object, w.Now().Add(-time.Hour).Format(time.RFC3339), path...))
+				framework.Must(w.t, unstructured.SetNestedField(o.Object, w.Now().Add(-time.Hour).Format(time.RFC3339), path...))
 			}
 		}
 	}
 	return func(withStatus bool) {
 		for _, o := range saved {
 			now := o.DeepCopy()
-			w.must(w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(now), now))
+			framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(now), now))
 			if withStatus && now.GetResourceVersion() == o.GetResourceVersion() {
 				continue
 			}
 			status := o.Object["status"]
 			o.SetResourceVersion(now.GetResourceVersion())
-			if w.must(w.Kube.Update(w.t.Context(), &o)); o.GetKind() == kindSecret {
+			if framework.Must(w.t, w.Kube.Update(w.t.Context(), &o)); o.GetKind() == kindSecret {
 				continue
 			}
 			if o.Object["status"] = status; !withStatus {
 				o.Object["status"] = fields{}
 			}
 			typed, _ := w.Kube.Scheme().New(o.GroupVersionKind())
-			w.must(json.Unmarshal([]byte(compact(o.Object)), typed))
-			w.must(w.Kube.Status().Update(w.t.Context(), typed.(client.Object)))
+			framework.Must(w.t, json.Unmarshal([]byte(compact(o.Object)), typed))
+			framework.Must(w.t, w.Kube.Status().Update(w.t.Context(), typed.(client.Object)))
 		}
 		w.Restart()
 		w.restored = true

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
@@ -105,13 +106,13 @@ func (w *world) has(d *draft) bool { return w.get(d.kind, d.name) != nil }
 // only the config's status shows the generation that the provider has detected.
 func (w *world) recordGeneration() {
 	c := &configs.ClusterProviderConfig{}
-	w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Name: scenario.ConfigName}, c))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKey{Name: scenario.ConfigName}, c))
 	c.Status.Gateway = &configs.GatewayStatus{ID: w.Gateway.GatewayID(), Generation: configs.GatewayGenerationInPlace}
 	if w.generation == emulator.Legacy {
 		c.Status.Gateway.Generation = configs.GatewayGenerationLegacy
 	}
 	c.Status.SetConditions(xpv2.Condition{Type: configs.TypeReachable, Status: corev1.ConditionTrue, ObservedGeneration: c.Generation})
-	w.must(w.Kube.Update(w.t.Context(), c))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), c))
 }
 
 // hiddenTokens returns the Subscriptions whose Secret has changed since the gateway got their token. Only the
@@ -124,7 +125,7 @@ func (w *world) hiddenTokens(all drafts) (names []string) {
 			continue
 		}
 		ref, secret := s.Spec.ForProvider.SubscriptionTokenSecretRef, &corev1.Secret{}
-		w.must(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: s.Namespace, Name: ref.Name}, secret))
+		framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: s.Namespace, Name: ref.Name}, secret))
 		if sent := s.Status.AtProvider.Token; sent == nil || sent.Key != ref.Key || sent.ResourceVersion != secret.ResourceVersion {
 			names = append(names, d.String())
 		}

@@ -58,6 +58,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -108,18 +109,11 @@ func subscriptionKind(kube client.Client) *scheduling.Kind[*v1alpha1.Subscriptio
 	return k
 }
 
-func (w *world) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-}
-
 // apply does what kubectl and the API server do, with kubectl's own merge.
 func (w *world) apply(manifests string) {
 	w.t.Helper()
 	for doc, err := range input.Parse("manifests", manifests) {
-		w.must(err)
+		framework.Must(w.t, err)
 		given := &unstructured.Unstructured{Object: doc.Object()}
 		given.SetNamespace("default")
 		if given.GetKind() == kindSecret {
@@ -128,7 +122,7 @@ func (w *world) apply(manifests string) {
 		}
 		stored := given.DeepCopy()
 		err := w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(given), stored)
-		w.must(client.IgnoreNotFound(err))
+		framework.Must(w.t, client.IgnoreNotFound(err))
 		annotations := map[string]string{corev1.LastAppliedConfigAnnotation: compact(given.Object)}
 		for key, value := range given.GetAnnotations() {
 			annotations[key] = value
@@ -142,17 +136,17 @@ func (w *world) apply(manifests string) {
 		}
 		current := []byte(compact(stored.Object))
 		patch, err := jsonmergepatch.CreateThreeWayJSONMergePatch([]byte(stored.GetAnnotations()[corev1.LastAppliedConfigAnnotation]), []byte(compact(given.Object)), current)
-		w.must(err)
+		framework.Must(w.t, err)
 		if string(patch) == "{}" {
 			continue
 		}
 		merged, err := jsonpatch.MergePatch(current, patch)
-		w.must(err)
-		w.must(given.UnmarshalJSON(merged))
+		framework.Must(w.t, err)
+		framework.Must(w.t, given.UnmarshalJSON(merged))
 		if w.admit(given); !reflect.DeepEqual(given.Object["spec"], stored.Object["spec"]) {
 			given.SetGeneration(stored.GetGeneration() + 1)
 		}
-		w.must(w.Kube.Update(w.t.Context(), given))
+		framework.Must(w.t, w.Kube.Update(w.t.Context(), given))
 	}
 }
 
@@ -175,7 +169,7 @@ func (w *world) applySecret(given *unstructured.Unstructured) {
 		w.Add(s)
 	case !reflect.DeepEqual(s.Data, data):
 		s.Data = data
-		w.must(w.Kube.Update(w.t.Context(), s))
+		framework.Must(w.t, w.Kube.Update(w.t.Context(), s))
 	}
 }
 
@@ -213,7 +207,7 @@ func watchingSubscriptionKind(kube client.Client) *scheduling.Kind[*v1alpha1.Sub
 
 func (w *world) reconcileUntil(kind, name string, done func() bool) {
 	w.t.Helper()
-	w.must(wait.PollUntilContextTimeout(w.t.Context(), 50*time.Millisecond, 30*time.Second, true, func(context.Context) (bool, error) {
+	framework.Must(w.t, wait.PollUntilContextTimeout(w.t.Context(), 50*time.Millisecond, 30*time.Second, true, func(context.Context) (bool, error) {
 		w.Advance(time.Second)
 		w.reconcile(kind, name)
 		return done(), nil
@@ -262,7 +256,7 @@ func (w *world) get(kind, name string) managedResource {
 		return nil
 	}
 	if err := w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: "default", Name: name}, mg); err != nil {
-		w.must(client.IgnoreNotFound(err))
+		framework.Must(w.t, client.IgnoreNotFound(err))
 		return nil
 	}
 	return mg

@@ -38,6 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -74,7 +75,7 @@ func withoutNames(lines []string, names ...string) []string {
 func (w *world) objects(manifests string) map[string]*unstructured.Unstructured {
 	all := map[string]*unstructured.Unstructured{}
 	for doc, err := range input.Parse("manifests", manifests) {
-		w.must(err)
+		framework.Must(w.t, err)
 		o := &unstructured.Unstructured{Object: doc.Object()}
 		if o.GetNamespace() == "" && o.GetKind() != kindNamespace {
 			o.SetNamespace("default")
@@ -91,7 +92,7 @@ func (w *world) sync(base, files string) map[string]Action {
 	kept, pruned := w.objects(files), w.objects(base)
 	maps.DeleteFunc(pruned, func(name string, _ *unstructured.Unstructured) bool { return kept[name] != nil })
 	for _, o := range pruned {
-		w.must(w.Kube.Delete(w.t.Context(), o))
+		framework.Must(w.t, w.Kube.Delete(w.t.Context(), o))
 	}
 	// A subscription or key goes before its parent, which would take it along.
 	for _, kind := range slices.Backward(gateway.ManagedKinds()) {
@@ -118,7 +119,7 @@ func (w *world) sync(base, files string) map[string]Action {
 	for _, o := range pruned {
 		// Kubernetes collects the connection Secret of a resource that is gone.
 		if name := textAt(o.Object, "spec", "writeConnectionSecretToRef", "name"); name != "" && w.get(o.GetKind(), o.GetName()) == nil {
-			w.must(client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}})))
+			framework.Must(w.t, client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}})))
 		}
 	}
 	writes := map[string]Action{}
@@ -270,18 +271,18 @@ func TestWhatGoesWithAPrunedObject(t *testing.T) {
 	run(strings.ReplaceAll(books, "name: books", "name: never"), "", 0, "the cluster does not have it")
 	run(config, "", 0, "ClusterProviderConfig default: refused", "and 6 more")
 
-	w.must(client.IgnoreAlreadyExists(w.Kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "default"}})))
+	framework.Must(w.t, client.IgnoreAlreadyExists(w.Kube.Create(t.Context(), &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: "default"}})))
 	run(namespace+books, "", 1, "Namespace default: delete", "LlmProxy default/chat: delete")
 
 	w.Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "login"}, Data: map[string][]byte{"token": []byte("SECRET-8")}})
 	w.EditConfig(func(c *v1alpha1.ClusterProviderConfig) {
-		w.must(json.Unmarshal([]byte(`{"source": "BearerToken", "bearerToken": {"secretRef": {"namespace": "default", "name": "login", "key": "token"}}}`), &c.Spec.Credentials))
+		framework.Must(w.t, json.Unmarshal([]byte(`{"source": "BearerToken", "bearerToken": {"secretRef": {"namespace": "default", "name": "login", "key": "token"}}}`), &c.Spec.Credentials))
 	})
 	run(login, "", 1, "Secret default/login: delete", "still read by ClusterProviderConfig default")
 
 	api := w.get("RestApi", "books")
 	api.SetLabels(map[string]string{"crossplane.io/in-use": "true"})
-	w.must(w.Kube.Update(t.Context(), api))
+	framework.Must(w.t, w.Kube.Update(t.Context(), api))
 	w.Add(w.objects(usage)["Usage/keep"])
 	run(books+usage, usage, 0, "RestApi default/books: refused", `the Usage "keep"`)
 	run(books+usage, "", 1, "RestApi default/books: delete")

@@ -38,6 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
@@ -163,7 +164,7 @@ func (w *world) outputOf(files string, args ...string) (o output) {
 	o.Result = clitest.Run[Command](w.t, clitest.Options{Cluster: w.Kube, Stdin: files}, append(args, "-f", "-", "-o", "json", "--fail-on", "refused,conflict")...)
 	o.Stdout = generatedID.ReplaceAllString(o.Stdout, "ID")
 	if o.Code != 2 {
-		w.must(json.Unmarshal([]byte(o.Stdout), &o.Report))
+		framework.Must(w.t, json.Unmarshal([]byte(o.Stdout), &o.Report))
 	}
 	return o
 }
@@ -237,7 +238,7 @@ func scalarsOf(object int, path fieldpath.Segments, value any) (all []scalar) {
 func (w *world) fileWith(objects []fields, s scalar, text string) string {
 	objects = slices.Clone(objects)
 	objects[s.object] = runtime.DeepCopyJSON(objects[s.object])
-	w.must(fieldpath.Pave(objects[s.object]).SetString(s.path, text))
+	framework.Must(w.t, fieldpath.Pave(objects[s.object]).SetString(s.path, text))
 	return asFile(objects)
 }
 

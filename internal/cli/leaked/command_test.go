@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential/credentialtest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A world is a cluster whose provider answers each annotation at once.
@@ -98,16 +99,9 @@ func (w *world) run(t *testing.T, stdin string, args ...string) clitest.Result {
 func (w *world) annotatePartner(t *testing.T, annotations map[string]string) {
 	t.Helper()
 	s := &v1alpha1.Subscription{}
-	must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "partner"}, s))
+	framework.Must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: "partner"}, s))
 	s.Annotations = annotations
-	must(t, w.Update(t.Context(), s))
-}
-
-func must(t *testing.T, err error) {
-	t.Helper()
-	if err != nil {
-		t.Fatal(err)
-	}
+	framework.Must(t, w.Update(t.Context(), s))
 }
 
 func sums(values ...string) string {
@@ -148,7 +142,7 @@ func TestLeaked(t *testing.T) {
 			given: func(t *testing.T, w *world) {
 				s := &v1alpha1.Subscription{}
 				s.Namespace, s.Name = "default", "partner"
-				must(t, w.Patch(t.Context(), s, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":[{"type":"Applied","status":"False","reason":"PlanMissing"}]}}`))))
+				framework.Must(t, w.Patch(t.Context(), s, client.RawPatch(types.MergePatchType, []byte(`{"status":{"conditions":[{"type":"Applied","status":"False","reason":"PlanMissing"}]}}`))))
 			},
 		},
 		"AccessByName": {
@@ -239,21 +233,21 @@ func TestLeaked(t *testing.T) {
 
 func TestOnlyADeviceMeansNoValue(t *testing.T) {
 	pipe, end, err := os.Pipe()
-	must(t, err)
+	framework.Must(t, err)
 	null, err := os.Open(os.DevNull)
-	must(t, err)
+	framework.Must(t, err)
 	if !isPipeOrFile(pipe) || isPipeOrFile(null) {
 		t.Errorf("a pipe counts as input: %t; %s does: %t", isPipeOrFile(pipe), os.DevNull, isPipeOrFile(null))
 	}
-	must(t, errors.Join(pipe.Close(), end.Close(), null.Close()))
+	framework.Must(t, errors.Join(pipe.Close(), end.Close(), null.Close()))
 }
 
 func setSecret(t *testing.T, w *world, name, key, value string) {
 	t.Helper()
 	s := &corev1.Secret{}
-	must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: name}, s))
+	framework.Must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: name}, s))
 	s.Data[key] = []byte(value)
-	must(t, w.Update(t.Context(), s))
+	framework.Must(t, w.Update(t.Context(), s))
 }
 
 // contract: I3

@@ -35,12 +35,13 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // addSecret adds a Secret with an own token.
 func (w *world) addSecret(t *testing.T, namespace, name, token string) {
 	t.Helper()
-	must(t, w.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{"token": []byte(token)}}))
+	framework.Must(t, w.Create(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, Data: map[string][]byte{"token": []byte(token)}}))
 }
 
 // addReader adds a Subscription that takes its token from a key of a Secret, and has no connection Secret.
@@ -48,15 +49,15 @@ func (w *world) addReader(t *testing.T, namespace, name, secret, key string) {
 	t.Helper()
 	s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	s.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: secret, Key: key}
-	must(t, w.Create(t.Context(), s))
+	framework.Must(t, w.Create(t.Context(), s))
 }
 
 func (w *world) edit(t *testing.T, name string, edit func(*v1alpha1.Subscription)) {
 	t.Helper()
 	s := &v1alpha1.Subscription{}
-	must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: name}, s))
+	framework.Must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "default", Name: name}, s))
 	edit(s)
-	must(t, w.Update(t.Context(), s))
+	framework.Must(t, w.Update(t.Context(), s))
 }
 
 // newSharedWorld has the Subscriptions north and south, which read one Secret.
@@ -114,8 +115,8 @@ func TestLeakHoldsForEveryHolder(t *testing.T) {
 				t.Helper()
 				w.addSecret(t, "shop", "copy", "s3cret-shared")
 				access := credential.NewRef(credential.AccessKind, "shop", "waiting").Empty()
-				must(t, w.Create(t.Context(), access))
-				must(t, w.Patch(t.Context(), access, requestToken))
+				framework.Must(t, w.Create(t.Context(), access))
+				framework.Must(t, w.Patch(t.Context(), access, requestToken))
 			},
 			want: want{0, "APIAccess shop/waiting", []string{north, patch("APIAccess waiting", "s3cret-shared"), south}},
 		},
@@ -124,7 +125,7 @@ func TestLeakHoldsForEveryHolder(t *testing.T) {
 			given: func(t *testing.T, w *world) {
 				t.Helper()
 				w.addSecret(t, "shop", "copy", "s3cret-shared")
-				must(t, w.Patch(t.Context(), credential.NewRef(credential.AccessKind, "shop", "jukebox").Empty(), requestToken))
+				framework.Must(t, w.Patch(t.Context(), credential.NewRef(credential.AccessKind, "shop", "jukebox").Empty(), requestToken))
 			},
 			want: want{0, "new value into Secret copy", []string{north, south, patch("APIAccess jukebox", "s3cret-shared"), patch("Subscription jukebox-x1", "s3cret-shared")}},
 		},
@@ -242,7 +243,7 @@ func TestUnrecordedReportIsCalledSo(t *testing.T) {
 				t.Helper()
 				w.answer = ""
 				earlier := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationLeaked, sums("s3cret-old"))
-				must(t, w.Patch(t.Context(), credential.NewRef(credential.AccessKind, "shop", "jukebox").Empty(), client.RawPatch(types.MergePatchType, earlier)))
+				framework.Must(t, w.Patch(t.Context(), credential.NewRef(credential.AccessKind, "shop", "jukebox").Empty(), client.RawPatch(types.MergePatchType, earlier)))
 			},
 		},
 	}
@@ -303,8 +304,8 @@ func TestWaitingAccess(t *testing.T) {
 	w.answer = v1alpha1.LeakReported
 	w.addSecret(t, "shop", "later", "s3cret-later")
 	access := credential.NewRef(credential.AccessKind, "shop", "waiting").Empty()
-	must(t, w.Create(t.Context(), access))
-	must(t, w.Patch(t.Context(), access, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"tokenSecretRef":{"name":"later"}}}`))))
+	framework.Must(t, w.Create(t.Context(), access))
+	framework.Must(t, w.Patch(t.Context(), access, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"tokenSecretRef":{"name":"later"}}}`))))
 	if got := w.run(t, "s3cret-later"); got.Code != 0 || !strings.Contains(got.Stdout, "has no token or key yet") {
 		t.Errorf("got %+v", got)
 	}

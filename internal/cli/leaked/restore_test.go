@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // After a restore, a claim can have a second Subscription without the Secret, while the restored Subscription
@@ -31,12 +32,12 @@ import (
 // contract: A15
 func TestReportReachesRestoredSubscription(t *testing.T) {
 	w, restored := newWorld(), &v1alpha1.Subscription{}
-	must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "mobile", Name: "player-x1"}, restored))
+	framework.Must(t, w.Get(t.Context(), client.ObjectKey{Namespace: "mobile", Name: "player-x1"}, restored))
 	second := restored.DeepCopy()
 	second.Name, second.UID, second.ResourceVersion = "player-a1", "second", ""
-	must(t, w.Create(t.Context(), second))
+	framework.Must(t, w.Create(t.Context(), second))
 	restored.OwnerReferences, restored.Labels["crossplane.io/claim-name"] = nil, "player"
-	must(t, w.Update(t.Context(), restored))
+	framework.Must(t, w.Update(t.Context(), restored))
 
 	got, leaked := w.run(t, "", "-n", "mobile", "apiaccess/player"), sums("s3cret-player")
 	if got.Code != 0 || !slices.Equal(w.patches, []string{"APIAccess player " + leaked, "Subscription player-x1 " + leaked}) {

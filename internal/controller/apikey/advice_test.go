@@ -23,6 +23,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -33,7 +34,7 @@ func TestSuspendedKeyOfAnOpenParent(t *testing.T) {
 	api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "api"}}
 	w := startWith(t, scenario.Options{Unrecorded: true}, k, api)
 	api.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: w.Gateway.Endpoint()}
-	w.must(w.Kube.Status().Update(t.Context(), api))
+	framework.Must(w.t, w.Kube.Status().Update(t.Context(), api))
 	w.Settle(k)
 	w.Edit(k, func(k key) { k.Spec.Suspended = true })
 	if c := w.Settle(k).GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonSuspended || !strings.Contains(c.Message, "does not ask callers for a key") {

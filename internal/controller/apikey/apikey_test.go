@@ -32,6 +32,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -238,7 +239,7 @@ func TestRotateGeneratedValue(t *testing.T) {
 		wantNew(next)
 	}
 
-	w.must(w.Kube.Delete(t.Context(), w.secret("shop")))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), w.secret("shop")))
 	wantNew(w.ready(k, 1))
 }
 

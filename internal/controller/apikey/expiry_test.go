@@ -26,6 +26,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -146,11 +147,11 @@ func TestLostValueRenewsNoExpiredKey(t *testing.T) {
 	manifest := func() key { return newKey(overlap(time.Hour), expiresIn(1), rotate("in Git")) }
 	for name, lose := range map[string]func(world, key){
 		"Rebuild":       func(w world, _ key) { w.rebuild(manifest(), false) },
-		"SecretDeleted": func(w world, _ key) { w.must(w.Kube.Delete(w.t.Context(), w.secret("shop"))) },
+		"SecretDeleted": func(w world, _ key) { framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.secret("shop"))) },
 		"RestoreThenSecretDeleted": func(w world, k key) {
 			w.rebuild(manifest(), true)
 			w.Settle(k)
-			w.must(w.Kube.Delete(w.t.Context(), w.secret("shop")))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.secret("shop")))
 		},
 		"SuspendedThenRebuild": func(w world, k key) {
 			w.Edit(k, suspended(true))

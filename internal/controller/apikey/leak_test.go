@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -203,8 +204,8 @@ func TestLeakOvertakesOtherProblems(t *testing.T) {
 		"Issuer":    func(w world, k key) { w.Edit(k, func(k key) { k.Spec.ForProvider.Issuer = "other" }) },
 		"OwnSecret": func(w world, _ key) { w.setOwn("short") },
 		"NoSecrets": func(w world, _ key) {
-			w.must(w.Kube.Delete(w.t.Context(), w.secret("own")))
-			w.must(w.Kube.Delete(w.t.Context(), w.secret("shop")))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.secret("own")))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.secret("shop")))
 		},
 		"ForeignSecret": func(w world, k key) {
 			w.Edit(k, func(k key) { k.Spec.WriteConnectionSecretToReference.Name = "own" })
@@ -275,7 +276,7 @@ func TestLeakOfUnknownValue(t *testing.T) {
 
 	// An old leak does not cost a lost value its overlap.
 	w.wantOnly(k, previous)
-	w.must(w.Kube.Delete(t.Context(), w.secret("shop")))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), w.secret("shop")))
 	w.skim(k, 3*routerWait, current)
 
 	// A new one may be that value.

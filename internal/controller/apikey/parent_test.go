@@ -31,6 +31,7 @@ import (
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
@@ -50,7 +51,7 @@ func TestParentReference(t *testing.T) {
 			w.refused(k, 0, v1alpha1.ReasonParentMissing, "to be deployed")
 			deploy := func(endpoint string) {
 				api.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: endpoint}
-				w.must(w.Kube.Status().Update(t.Context(), api))
+				framework.Must(w.t, w.Kube.Status().Update(t.Context(), api))
 			}
 			deploy("https://elsewhere.example.org")
 			w.refused(k, 0, v1alpha1.ReasonParentMissing, "the same endpoint")
@@ -64,13 +65,13 @@ func TestParentReference(t *testing.T) {
 				t.Errorf("the note is %q", got)
 			}
 			api.Spec.ForProvider.Operations = []v1alpha1.Operation{{Policies: []v1alpha1.Policy{{Name: "api-key-auth"}}}}
-			w.must(w.Kube.Update(t.Context(), api))
+			framework.Must(w.t, w.Kube.Update(t.Context(), api))
 			if got := note(0); got != "" {
 				t.Errorf("the note is %q", got)
 			}
 
 			// Without its parent's resource, a key can still be rotated and deleted.
-			w.must(w.Kube.Delete(t.Context(), api))
+			framework.Must(w.t, w.Kube.Delete(t.Context(), api))
 			w.Edit(k, rotate("1"))
 			w.refused(k, 1, v1alpha1.ReasonParentMissing, "spec.forProvider.parent.id")
 			w.holder(w.published())
@@ -137,10 +138,10 @@ func TestSecretFollowsTheGateway(t *testing.T) {
 	})
 	commit := func(name string, more ...v1alpha1.Policy) {
 		w.Advance(time.Second)
-		w.must(w.Kube.Get(t.Context(), client.ObjectKeyFromObject(api), api))
+		framework.Must(w.t, w.Kube.Get(t.Context(), client.ObjectKeyFromObject(api), api))
 		api.Generation++
 		api.Spec.ForProvider.Context, api.Spec.ForProvider.Policies = "/"+name+"/$version", append(more, life.Keys.Policy(name))
-		w.must(w.Kube.Update(t.Context(), api))
+		framework.Must(w.t, w.Kube.Update(t.Context(), api))
 		w.Beside[v1alpha1.RestApiKind](client.ObjectKeyFromObject(api))
 	}
 	readsOfAPI := emulator.Match{Method: http.MethodGet, Kind: emulator.RestAPIs}

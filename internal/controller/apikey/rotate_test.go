@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -128,7 +129,7 @@ func (w world) rebuild(manifest key, keepSecret bool) {
 	if keepSecret {
 		w.editSecret("shop", func(s *corev1.Secret) { s.OwnerReferences = nil })
 	} else {
-		w.must(client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "shop"}})))
+		framework.Must(w.t, client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: "shop"}})))
 	}
 	w.Restart()
 	w.Add(manifest)
@@ -426,7 +427,7 @@ func TestRenamedKeyGetsNewValue(t *testing.T) {
 				for i, step := range []func(){
 					func() { w.Delete(k) },
 					func() { w.ReconcileUntilGone(k) },
-					func() { w.must(w.Kube.Delete(t.Context(), w.secret("shop"))) }, // The garbage collector.
+					func() { framework.Must(w.t, w.Kube.Delete(t.Context(), w.secret("shop"))) }, // The garbage collector.
 					func() {},
 				} {
 					if i == steps {

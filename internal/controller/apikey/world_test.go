@@ -38,6 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -113,7 +114,7 @@ func (w world) wantPublishedValueWorks(reconciled key) {
 		return
 	}
 	s := &corev1.Secret{}
-	w.must(client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: k.Namespace, Name: k.Spec.WriteConnectionSecretToReference.Name}, s)))
+	framework.Must(w.t, client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: k.Namespace, Name: k.Spec.WriteConnectionSecretToReference.Name}, s)))
 	value := string(s.Data["apiKey"])
 	if value == "" {
 		return
@@ -182,18 +183,11 @@ func rotate(request string) func(key) {
 	return func(k key) { meta.AddAnnotations(k, map[string]string{v1alpha1.AnnotationRotateToken: request}) }
 }
 
-func (w world) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
-}
-
 // secret returns a Secret of the team, which is empty if it does not exist.
 func (w world) secret(name string) *corev1.Secret {
 	w.t.Helper()
 	s := &corev1.Secret{}
-	w.must(client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: name}, s)))
+	framework.Must(w.t, client.IgnoreNotFound(w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: name}, s)))
 	return s
 }
 
@@ -201,7 +195,7 @@ func (w world) editSecret(name string, change func(*corev1.Secret)) {
 	w.t.Helper()
 	s := w.secret(name)
 	change(s)
-	w.must(w.Kube.Update(w.t.Context(), s))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), s))
 }
 
 func (w world) setOwn(value string) {
@@ -313,7 +307,7 @@ func (w world) wantEvents(reason event.Reason, want int) {
 func (w world) wantNoLeak(shown ...any) {
 	w.t.Helper()
 	raw, err := json.Marshal(shown)
-	w.must(err)
+	framework.Must(w.t, err)
 	for _, part := range []string{"-value-of-", "***", "crossplane:"} {
 		if strings.Contains(string(raw), part) {
 			w.t.Errorf("%q shows in %s", part, raw)

@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -128,9 +129,9 @@ func TestBundleOutlastsLoss(t *testing.T) {
 	}
 	w.setSource(partners, "no PEM")
 	w.wantProblem(partners, v1alpha1.ReasonRefused, "goes on using the former certificates")
-	w.must(w.Kube.Get(t.Context(), keyOf(partners), partners))
+	framework.Must(w.t, w.Kube.Get(t.Context(), keyOf(partners), partners))
 	partners.Status = v1alpha1.CertificateStatus{}
-	w.must(w.Kube.Status().Update(t.Context(), partners))
+	framework.Must(w.t, w.Kube.Status().Update(t.Context(), partners))
 	w.settle()
 
 	w.orphan(partners)
@@ -290,7 +291,7 @@ func TestDeletedCertificatesAreRenewedWhileInUse(t *testing.T) {
 	partners, backends := ca("partners", forCallers), ca("backends", forBackends)
 	w.apply(identity, partners, backends, api)
 	for _, c := range []*v1alpha1.Certificate{identity, partners, backends} {
-		w.must(w.Kube.Delete(t.Context(), c))
+		framework.Must(w.t, w.Kube.Delete(t.Context(), c))
 	}
 	w.always = func() { w.wantCall("partners", http.StatusOK) }
 	w.edit(secret, func() { secret.Data = keyPair("second") })
@@ -304,12 +305,12 @@ func TestDeletedCertificatesAreRenewedWhileInUse(t *testing.T) {
 		t.Errorf("status is %+v", identity.Status)
 	}
 
-	w.must(w.Kube.Delete(t.Context(), secret))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), secret))
 	w.settle()
 	w.wantProblem(identity, v1alpha1.ReasonCertificateInUse, "cannot renew")
 
 	w.always = func() {}
-	w.must(w.Kube.Delete(t.Context(), api))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), api))
 	w.settle()
 	w.wantEntries(0)
 }
@@ -319,7 +320,7 @@ func TestDeletedBundleStaysWholeForAnAPIWithoutAccept(t *testing.T) {
 	w, partners, api := start(t, emulator.Version2026100), ca("partners", forCallers), payments(accept())
 	partners.Spec.ForProvider.Certificate = new(certtest.CA("one") + certtest.CA("two"))
 	w.apply(partners, api)
-	w.must(w.Kube.Delete(t.Context(), partners))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), partners))
 	w.always = func() {
 		w.wantCall("one", http.StatusOK)
 		w.wantCall("two", http.StatusOK)
@@ -336,9 +337,9 @@ func TestOlderReplicaDeletesNothingInUse(t *testing.T) {
 			identity, _ := w.identity()
 			partners, backends := ca("partners", forCallers), ca("backends", forBackends)
 			w.apply(identity, partners, backends, api)
-			w.must(w.Kube.Get(t.Context(), keyOf(backends), backends))
+			framework.Must(w.t, w.Kube.Get(t.Context(), keyOf(backends), backends))
 			backends.Spec.ForProvider.Certificate = new(certtest.Until("backends", in(2110)))
-			w.must(w.Kube.Update(t.Context(), backends))
+			framework.Must(w.t, w.Kube.Update(t.Context(), backends))
 
 			w.Gateway.SetVersion(emulator.Version120)
 			w.Advance(time.Hour)

@@ -23,6 +23,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -113,7 +114,7 @@ func TestExpiredCertificateNoticesTheLossOfItsBundle(t *testing.T) {
 	m.WantLongBackoff(expired)
 	w.Gateway.Clear()
 	m.RunOnePoll()
-	if w.must(w.Kube.Get(t.Context(), keyOf(expired), expired)); expired.Status.AtProvider.ID != "" {
+	if framework.Must(w.t, w.Kube.Get(t.Context(), keyOf(expired), expired)); expired.Status.AtProvider.ID != "" {
 		t.Error("status still names the bundle")
 	}
 }

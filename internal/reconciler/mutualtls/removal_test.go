@@ -30,16 +30,17 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // setAccept edits the API's accept list, and reconciles the API once.
 func (w *world) setAccept(api *v1alpha1.RestApi, cas ...string) {
 	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), keyOf(api), api))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(api), api))
 	api.Spec.ForProvider.Policies[0] = accept(cas...)
 	api.Generation++
-	w.must(w.Kube.Update(w.t.Context(), api))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), api))
 	w.reconcileAfter(0, api)
 }
 
@@ -47,7 +48,7 @@ func (w *world) reconcileAfter(d time.Duration, api *v1alpha1.RestApi) {
 	w.t.Helper()
 	w.Advance(d)
 	w.Reconcile["RestApi"](keyOf(api))
-	w.must(w.Kube.Get(w.t.Context(), keyOf(api), api))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(api), api))
 	w.always()
 }
 

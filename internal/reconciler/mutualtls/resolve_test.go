@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -55,12 +56,12 @@ func TestAPIWaitsForItsCertificatesAndKeepsThem(t *testing.T) {
 	w.wantCall("strangers", http.StatusUnauthorized)
 	w.wantCall("", http.StatusUnauthorized)
 
-	w.must(w.Kube.Delete(t.Context(), partners))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), partners))
 	w.settle()
 	w.wantProblem(partners, v1alpha1.ReasonCertificateInUse, "payments")
 	w.wantCall("partners", http.StatusOK)
 
-	w.must(w.Kube.Delete(t.Context(), api))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), api))
 	w.settle()
 	if w.Gateway.TrustsClients(certtest.CA("partners")) {
 		t.Error("the CA outlives its last API")
@@ -229,7 +230,7 @@ func TestRenamedCertificateRefusesNoCall(t *testing.T) {
 	renamed.Name = "renamed"
 	w.apply(api, old, renamed)
 	w.always = func() { w.wantCall("partners", http.StatusOK) }
-	w.must(w.Kube.Delete(t.Context(), old))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), old))
 	w.edit(api, func() { api.Spec.ForProvider.Policies[0] = accept("renamed") })
 	if n := len(w.Gateway.Certificates()); n != 1 {
 		t.Errorf("the gateway has %d certificates, want only the renamed one", n)

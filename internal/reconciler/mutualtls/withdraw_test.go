@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -66,11 +67,11 @@ func obstacles() map[string]obstacle {
 		"InvalidHandle": {renaming("a/b"), v1alpha1.ReasonRefused},
 		"FailingDelete": {add: func(w *world, api *v1alpha1.RestApi) {
 			w.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodDelete, Kind: emulator.RestAPIs}, emulator.Status(http.StatusInternalServerError, "failed")))
-			w.must(w.Kube.Delete(w.t.Context(), api))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), api))
 		}},
 		"HeldDeletion": {add: func(w *world, api *v1alpha1.RestApi) {
 			w.edit(api, func() { meta.AddFinalizer(api, "example.org/hold") })
-			w.must(w.Kube.Delete(w.t.Context(), api))
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), api))
 		}},
 	}
 }
@@ -107,7 +108,7 @@ func (w *world) wantNoAcceptedWrite() {
 
 func (w *world) wantPending(c *v1alpha1.Certificate, pending bool) {
 	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), keyOf(c), c))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(c), c))
 	if got := withdrawal.Judge(c, "", w.Now()).Pending; (got != "") != pending {
 		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, pending)
 	}
@@ -149,7 +150,7 @@ func TestCertificateLeavesAcceptOfAStuckAPI(t *testing.T) {
 			w.edit(api, func() { api.Spec.ForProvider.Policies[0] = accept("good") })
 			w.wantCall("stolen", http.StatusUnauthorized)
 
-			w.must(w.Kube.Delete(t.Context(), stolen))
+			framework.Must(w.t, w.Kube.Delete(t.Context(), stolen))
 			w.wantNoAcceptedWrite()
 			w.wantOpenCall("stolen", http.StatusUnauthorized)
 		})
@@ -168,7 +169,7 @@ func TestWithdrawalKeepsTheRestOfTheAPI(t *testing.T) {
 	w.apply(partners, api)
 	w.wantCall("stolen", http.StatusOK)
 
-	w.must(w.Kube.Delete(t.Context(), secret))
+	framework.Must(w.t, w.Kube.Delete(t.Context(), secret))
 	w.setSource(partners, certtest.CA("one")+certtest.CA("two"))
 	w.wantProblem(api, v1alpha1.ReasonValueSecretMissing, "")
 	w.wantCall("stolen", http.StatusForbidden)
@@ -230,10 +231,10 @@ func TestSuccessorThatNeverArrives(t *testing.T) {
 func (w *world) applyWithEdit(api *v1alpha1.RestApi, policy v1alpha1.Policy, c *v1alpha1.Certificate) {
 	w.t.Helper()
 	w.add(c)
-	w.must(w.Kube.Get(w.t.Context(), keyOf(api), api))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(api), api))
 	api.Spec.ForProvider.Policies[0] = policy
 	api.Generation++
-	w.must(w.Kube.Update(w.t.Context(), api))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), api))
 	w.Reconcile["RestApi"](keyOf(api))
 	w.Advance(10 * time.Second)
 	w.always()
@@ -374,7 +375,7 @@ func TestWithdrawalErasesNoFieldOfAnImport(t *testing.T) {
 		t.Fatal(body)
 	}
 	w.Gateway.Inject(emulator.Always(emulator.Match{Method: http.MethodGet, Kind: emulator.RestAPIs, ID: "payments"}, emulator.Rewrite(func(api map[string]any) {
-		w.must(unstructured.SetNestedField(api, "on", "spec", "firewall"))
+		framework.Must(w.t, unstructured.SetNestedField(api, "on", "spec", "firewall"))
 	})))
 	meta.SetExternalName(api, "payments")
 	api.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate}

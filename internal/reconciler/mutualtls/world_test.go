@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/certificate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
@@ -63,13 +64,6 @@ func start(t *testing.T, version emulator.Version) *world {
 		Certificate: certtest.Issued("backends", backendHost, in(2090)), PrivateKey: certtest.Key(backendHost), ClientCAs: certtest.CA("gateways"),
 	})
 	return &world{Provider: p, t: t, always: func() {}}
-}
-
-func (w *world) must(err error) {
-	w.t.Helper()
-	if err != nil {
-		w.t.Fatal(err)
-	}
 }
 
 func (w *world) apply(resources ...resource.ModernManaged) {
@@ -104,10 +98,10 @@ func (w *world) settle() {
 
 func (w *world) edit(o client.Object, change func()) {
 	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), keyOf(o), o))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(o), o))
 	change()
 	o.SetGeneration(o.GetGeneration() + 1)
-	w.must(w.Kube.Update(w.t.Context(), o))
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), o))
 	w.settle()
 }
 
@@ -115,14 +109,14 @@ func (w *world) edit(o client.Object, change func()) {
 func (w *world) orphan(c *v1alpha1.Certificate) {
 	w.t.Helper()
 	w.edit(c, func() { c.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve} })
-	w.must(w.Kube.Delete(w.t.Context(), c))
+	framework.Must(w.t, w.Kube.Delete(w.t.Context(), c))
 	w.settle()
 }
 
 func (w *world) wantReady(resources ...resource.ModernManaged) {
 	w.t.Helper()
 	for _, mg := range resources {
-		w.must(w.Kube.Get(w.t.Context(), keyOf(mg), mg))
+		framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(mg), mg))
 		if ready := mg.GetCondition(xpv2.TypeReady); ready.Status != corev1.ConditionTrue {
 			w.t.Fatalf("%s is not Ready: %+v, %+v", mg.GetName(), ready, mg.GetCondition(xpv2.TypeSynced))
 		}
@@ -131,7 +125,7 @@ func (w *world) wantReady(resources ...resource.ModernManaged) {
 
 func (w *world) wantProblem(mg resource.ModernManaged, reason xpv2.ConditionReason, text string) {
 	w.t.Helper()
-	w.must(w.Kube.Get(w.t.Context(), keyOf(mg), mg))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(mg), mg))
 	applied, ready := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady)
 	if applied.Reason != reason || !strings.Contains(applied.Message, text) || ready.Status == corev1.ConditionTrue {
 		w.t.Fatalf("%s has %+v and Ready=%s, want %s with %q", mg.GetName(), applied, ready.Status, reason, text)

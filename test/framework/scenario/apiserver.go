@@ -37,16 +37,17 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 func (e *Env) startAPIServer(index func(client.FieldIndexer) error) {
 	e.t.Helper()
 	s := runtime.NewScheme()
-	e.must(apis.AddToScheme(s))
-	e.must(corev1.AddToScheme(s))
+	framework.Must(e.t, apis.AddToScheme(s))
+	framework.Must(e.t, corev1.AddToScheme(s))
 	objects := newStore(s)
-	e.must(index(objects))
-	e.must(scheduling.IndexConfigs(e.t.Context(), objects))
+	framework.Must(e.t, index(objects))
+	framework.Must(e.t, scheduling.IndexConfigs(e.t.Context(), objects))
 	e.tracker = objects.objects
 	e.Kube = interceptor.NewClient(objects.client(), interceptor.Funcs{Create: e.create})
 
@@ -78,7 +79,7 @@ func (e *Env) create(ctx context.Context, c client.WithWatch, o client.Object, o
 func (e *Env) Add(objects ...client.Object) {
 	e.t.Helper()
 	for _, o := range objects {
-		e.must(e.Kube.Create(e.t.Context(), o))
+		framework.Must(e.t, e.Kube.Create(e.t.Context(), o))
 	}
 }
 

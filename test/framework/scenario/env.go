@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -201,7 +202,7 @@ func (e *Env) Serve(g *emulator.Gateway, l emulator.Listen) *emulator.Server {
 	e.t.Helper()
 	l.Middleware = e.recording.middleware
 	s, err := g.Serve(e.t.Context(), l)
-	e.must(err)
+	framework.Must(e.t, err)
 	e.t.Cleanup(s.Close)
 	e.recording.nameAddress(s.Address())
 	return s
@@ -223,10 +224,10 @@ func (e *Env) FailedWrites() int { return int(e.failedWrites.Load()) }
 func (e *Env) EditConfig(change func(*v1alpha1.ClusterProviderConfig)) {
 	e.t.Helper()
 	c := &v1alpha1.ClusterProviderConfig{}
-	e.must(e.Kube.Get(e.t.Context(), client.ObjectKey{Name: ConfigName}, c))
+	framework.Must(e.t, e.Kube.Get(e.t.Context(), client.ObjectKey{Name: ConfigName}, c))
 	change(c)
 	c.Generation++
-	e.must(e.Kube.Update(e.t.Context(), c))
+	framework.Must(e.t, e.Kube.Update(e.t.Context(), c))
 }
 
 // Use points the provider config at a gateway.
@@ -247,13 +248,6 @@ func (e *Env) AcceptGateway() {
 func (e *Env) Connection() *connection.Gateway {
 	e.t.Helper()
 	gw, err := e.Pool.ForConfig(e.t.Context(), connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: ConfigName})
-	e.must(err)
+	framework.Must(e.t, err)
 	return gw
-}
-
-func (e *Env) must(err error) {
-	e.t.Helper()
-	if err != nil {
-		e.t.Fatal(err)
-	}
 }

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/metricstest"
 )
 
@@ -229,7 +230,7 @@ func (h *Harness[T]) Find(key client.ObjectKey) (T, bool) {
 		var none T
 		return none, false
 	}
-	h.must(err)
+	framework.Must(h.t, err)
 	return mg, true
 }
 
@@ -258,7 +259,7 @@ func (h *Harness[T]) Edit(mg T, changes ...func(T)) {
 		change(stored)
 	}
 	stored.SetGeneration(stored.GetGeneration() + 1)
-	h.must(h.Kube.Update(h.t.Context(), stored))
+	framework.Must(h.t, h.Kube.Update(h.t.Context(), stored))
 }
 
 // EditStatus changes the status, as a restore or an earlier provider may have.
@@ -266,14 +267,14 @@ func (h *Harness[T]) EditStatus(mg T, change func(T)) {
 	h.t.Helper()
 	stored := h.Get(mg)
 	change(stored)
-	h.must(h.Kube.Status().Update(h.t.Context(), stored))
+	framework.Must(h.t, h.Kube.Status().Update(h.t.Context(), stored))
 }
 
 // Delete the resource, as a user does. It stays while it has a finalizer.
 func (h *Harness[T]) Delete(mg T) {
 	h.t.Helper()
 	stored := h.Get(mg)
-	h.must(h.Kube.Delete(h.t.Context(), stored))
+	framework.Must(h.t, h.Kube.Delete(h.t.Context(), stored))
 	if !h.Exists(mg) {
 		h.forget(stored)
 	}

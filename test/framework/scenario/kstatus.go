@@ -30,15 +30,16 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // KStatus returns what Helm and Flux make of a resource. It uses their library.
 func (e *Env) KStatus(mg resource.Managed) *status.Result {
 	e.t.Helper()
 	content, err := runtime.DefaultUnstructuredConverter.ToUnstructured(mg)
-	e.must(err)
+	framework.Must(e.t, err)
 	result, err := status.Compute(&unstructured.Unstructured{Object: content})
-	e.must(err)
+	framework.Must(e.t, err)
 	return result
 }
 

@@ -34,6 +34,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -84,7 +85,7 @@ func Scheduled[T resource.ModernManaged](newKind func(client.Client) *scheduling
 		start: func(e *Env, o scheduling.Options) runningKind {
 			k, kube := newKind(e.provider), shims.SkipUnchangedStatus(e.provider, isManaged)
 			existing := k.NewList()
-			e.must(e.Kube.List(e.t.Context(), existing))
+			framework.Must(e.t, e.Kube.List(e.t.Context(), existing))
 			for _, mg := range existing.GetItems() {
 				e.tracker.changes = append(e.tracker.changes, change{after: mg, initial: true})
 			}
@@ -100,7 +101,7 @@ func NewManager(t TB, o Options, kinds ...ScheduledKind) *Manager {
 	e := newEnv(t, o)
 	e.start(o, func(i client.FieldIndexer) error {
 		for _, k := range kinds {
-			e.must(k.index(e, i))
+			framework.Must(e.t, k.index(e, i))
 		}
 		return nil
 	})
@@ -152,13 +153,13 @@ func (m *Manager) Settle() {
 func (m *Manager) WantLongBackoff(mg resource.Managed) {
 	m.t.Helper()
 	m.Run(400 * time.Second)
-	m.must(m.Kube.Patch(m.t.Context(), mg, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"labels":{"at":"%d"}}}`, m.Now().Unix()))))
+	framework.Must(m.t, m.Kube.Patch(m.t.Context(), mg, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"labels":{"at":"%d"}}}`, m.Now().Unix()))))
 	if mg.GetCondition(xpv2.TypeSynced).Reason != xpv2.ReasonReconcileError {
 		m.t.Fatalf("%s has no problem: %v", mg.GetName(), conditionsOf(mg))
 	}
 	writes, events, version := m.GatewayWrites(), m.Events.len(), mg.GetResourceVersion()
 	m.Run(2 * Poll)
-	m.must(m.Kube.Get(m.t.Context(), client.ObjectKeyFromObject(mg), mg))
+	framework.Must(m.t, m.Kube.Get(m.t.Context(), client.ObjectKeyFromObject(mg), mg))
 	if m.GatewayWrites() != writes || m.Events.len() != events || mg.GetResourceVersion() != version {
 		m.t.Fatalf("%s does not wait: %d writes, the events %v, and the version %s after %s", mg.GetName(), m.GatewayWrites()-writes, m.Events.All()[events:], mg.GetResourceVersion(), version)
 	}
@@ -182,7 +183,7 @@ func (m *Manager) startKinds() {
 	m.running, m.tracker.changes = nil, nil
 	for _, k := range m.kinds {
 		r := k.start(m.Env, o)
-		m.must(r.Source.Start(m.t.Context(), r.queue))
+		framework.Must(m.t, r.Source.Start(m.t.Context(), r.queue))
 		m.running = append(m.running, r)
 	}
 }

@@ -22,6 +22,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // AllowNamespace limits the provider config to the namespaces with the label team: "true", and sets or
@@ -33,7 +34,7 @@ func (e *Env) AllowNamespace(name string, allowed bool) {
 		c.Spec.AllowedNamespaces = &metav1.LabelSelector{MatchLabels: labels}
 	})
 	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: name}}
-	e.must(client.IgnoreNotFound(e.Kube.Delete(e.t.Context(), ns)))
+	framework.Must(e.t, client.IgnoreNotFound(e.Kube.Delete(e.t.Context(), ns)))
 	if allowed {
 		ns.Labels = labels
 	}

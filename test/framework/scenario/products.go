@@ -23,6 +23,7 @@ import (
 	"sigs.k8s.io/yaml"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // ComposeFor marks a resource as that of the APIAccess "app", to the APIProduct that SetProduct sets.
@@ -37,10 +38,10 @@ func (e *Env) SetProduct(fields ...string) {
 	e.t.Helper()
 	spec := map[string]any{}
 	for _, text := range fields {
-		e.must(yaml.Unmarshal([]byte(text), &spec))
+		framework.Must(e.t, yaml.Unmarshal([]byte(text), &spec))
 	}
 	product := &unstructured.Unstructured{Object: map[string]any{"spec": spec, "status": spec["status"]}}
 	product.SetNamespace("platform")
 	product.SetName("books")
-	e.must(e.Products.Set(product))
+	framework.Must(e.t, e.Products.Set(product))
 }

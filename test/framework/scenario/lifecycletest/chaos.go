@@ -35,6 +35,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -320,7 +321,7 @@ func (c *Chaos[T]) WantIdle() {
 func (c *Chaos[T]) contentOf(mg T) string {
 	mg.SetResourceVersion("")
 	raw, err := json.Marshal(mg)
-	c.must(err)
+	framework.Must(c.t, err)
 	return string(raw)
 }
 

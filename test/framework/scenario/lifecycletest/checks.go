@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // WantReady checks that a resource is ready, synced, applied and deployed.
@@ -74,7 +75,7 @@ func (s *Scenario[T]) wantNotTrue(got T, typ xpv2.ConditionType) {
 func (s *Scenario[T]) WantSuccess(mg T) T {
 	s.t.Helper()
 	got, err := s.Reconcile(mg)
-	s.must(err)
+	framework.Must(s.t, err)
 	return got
 }
 

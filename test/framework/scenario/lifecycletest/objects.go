@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // An object is the gateway's JSON of one object.
@@ -159,7 +160,7 @@ func (s *Scenario[T]) SetOwner(handle, owner string) {
 		}
 		unstructured.RemoveNestedField(doc, "metadata", "annotations")
 		if owner != "" {
-			s.must(unstructured.SetNestedField(doc, owner, "metadata", "annotations", v1alpha1.AnnotationOwner))
+			framework.Must(s.t, unstructured.SetNestedField(doc, owner, "metadata", "annotations", v1alpha1.AnnotationOwner))
 		}
 	})
 }

@@ -29,6 +29,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // FaultPolicies is a value for RunOptInField.
@@ -55,17 +56,17 @@ func (o optInField) inSpec() string { return "spec.forProvider." + o.path }
 func (s *Scenario[T]) setJSON(doc fields, path, value string) {
 	s.t.Helper()
 	var decoded any
-	s.must(json.Unmarshal([]byte(value), &decoded))
-	s.must(unstructured.SetNestedField(doc, decoded, strings.Split(path, ".")...))
+	framework.Must(s.t, json.Unmarshal([]byte(value), &decoded))
+	framework.Must(s.t, unstructured.SetNestedField(doc, decoded, strings.Split(path, ".")...))
 }
 
 func (s *Scenario[T]) setInSpec(mg T, o optInField, value string) {
 	s.t.Helper()
 	s.Edit(mg, func(mg T) {
 		doc, err := runtime.DefaultUnstructuredConverter.ToUnstructured(mg)
-		s.must(err)
+		framework.Must(s.t, err)
 		s.setJSON(doc, o.inSpec(), value)
-		s.must(runtime.DefaultUnstructuredConverter.FromUnstructured(doc, mg))
+		framework.Must(s.t, runtime.DefaultUnstructuredConverter.FromUnstructured(doc, mg))
 	})
 }
 

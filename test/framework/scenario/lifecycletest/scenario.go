@@ -36,6 +36,7 @@ import (
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -167,7 +168,7 @@ func (s *Scenario[T]) answerAsEmpty(id string) {
 	s.t.Helper()
 	code, answer := emulator.New(emulator.Options{Version: emulator.Version2026100}).Do(http.MethodGet, s.path(id), nil)
 	body, err := json.Marshal(answer)
-	s.must(err)
+	framework.Must(s.t, err)
 	match := emulator.Match{Method: http.MethodGet, Kind: s.f.Collection, ID: id, Lists: id == ""}
 	s.Gateway.Inject(emulator.FailOnce(match, emulator.Raw(code, "application/json", string(body))))
 }
@@ -220,8 +221,8 @@ func (s *Scenario[T]) statusOf(mg T) status {
 	s.t.Helper()
 	var out status
 	raw, err := json.Marshal(statusField(mg).Interface())
-	s.must(err)
-	s.must(json.Unmarshal(raw, &out))
+	framework.Must(s.t, err)
+	framework.Must(s.t, json.Unmarshal(raw, &out))
 	return out
 }
 
@@ -232,19 +233,12 @@ type fields = map[string]any
 func (s *Scenario[T]) patchStatus(mg T, patch fields) {
 	s.t.Helper()
 	raw, err := json.Marshal(fields{"status": patch})
-	s.must(err)
-	s.must(s.Kube.Status().Patch(s.t.Context(), s.Get(mg), client.RawPatch(types.MergePatchType, raw)))
+	framework.Must(s.t, err)
+	framework.Must(s.t, s.Kube.Status().Patch(s.t.Context(), s.Get(mg), client.RawPatch(types.MergePatchType, raw)))
 }
 
 // dropStatus empties the stored status, as a restore from a backup does.
 func (s *Scenario[T]) dropStatus(mg T) {
 	s.t.Helper()
 	s.EditStatus(mg, func(mg T) { statusField(mg).SetZero() })
-}
-
-func (s *Scenario[T]) must(err error) {
-	s.t.Helper()
-	if err != nil {
-		s.t.Fatal(err)
-	}
 }

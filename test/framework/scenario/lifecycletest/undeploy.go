@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -249,7 +250,9 @@ func (s undeployScenario[T]) takeOthersName() {
 	}
 }
 
-func (s undeployScenario[T]) deleteSecret() { s.must(s.Kube.Delete(s.t.Context(), backendSecret())) }
+func (s undeployScenario[T]) deleteSecret() {
+	framework.Must(s.t, s.Kube.Delete(s.t.Context(), backendSecret()))
+}
 
 func (s undeployScenario[T]) deleteGatewaySecrets() {
 	for _, secret := range s.Gateway.Secrets() {

@@ -31,6 +31,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -57,7 +58,7 @@ func (s *Scenario[T]) addUnknownField() {
 	s.editByHand(s.f.Name, func(doc fields) {
 		// An API's default hosts would be a difference once an update has stored them.
 		unstructured.RemoveNestedField(doc, "spec", "vhosts")
-		s.must(unstructured.SetNestedField(doc, fields{"statusCodes": []any{float64(unknownValue)}}, strings.Split(unknownPath, ".")...))
+		framework.Must(s.t, unstructured.SetNestedField(doc, fields{"statusCodes": []any{float64(unknownValue)}}, strings.Split(unknownPath, ".")...))
 	})
 	s.Gateway.ResetJournal()
 }
@@ -72,7 +73,7 @@ func (s *Scenario[T]) wantUnknownField(want bool) {
 func (s *Scenario[T]) wantUnknownInStatus(got T, want ...string) {
 	s.t.Helper()
 	doc, err := runtime.DefaultUnstructuredConverter.ToUnstructured(got)
-	s.must(err)
+	framework.Must(s.t, err)
 	paths, _, _ := unstructured.NestedStringSlice(doc, "status", "atProvider", "unknownFields")
 	if !slices.Equal(paths, want) {
 		s.t.Errorf("status has the unknown fields %q, want %q", paths, want)
@@ -86,7 +87,7 @@ func (s *Scenario[T]) wantUnknownInStatus(got T, want ...string) {
 
 func (s *Scenario[T]) allowErasure(mg T) {
 	s.t.Helper()
-	s.Edit(mg, func(mg T) { s.must(json.Unmarshal([]byte(`{"spec": {"unknownFields": "Erase"}}`), mg)) })
+	s.Edit(mg, func(mg T) { framework.Must(s.t, json.Unmarshal([]byte(`{"spec": {"unknownFields": "Erase"}}`), mg)) })
 }
 
 func (f *Fixture[T]) firstWriteIsRefused(t *testing.T, changes ...func(T)) {
