@@ -266,7 +266,13 @@ func conclude(o metav1.Object, outcome Outcome) bool {
 	return true
 }
 
-func read(o metav1.Object, key string, into any) (bool, error) {
+// A versioned record is an Attempt or a Baseline.
+type versioned interface{ version() int }
+
+func (a *Attempt) version() int  { return a.Version }
+func (b *Baseline) version() int { return b.Version }
+
+func read(o metav1.Object, key string, into versioned) (bool, error) {
 	raw, ok := o.GetAnnotations()[key]
 	if !ok {
 		return false, nil
@@ -274,17 +280,20 @@ func read(o metav1.Object, key string, into any) (bool, error) {
 	return decode(raw, into)
 }
 
-func decode(raw string, into any) (bool, error) {
-	var version struct {
-		V int `json:"v"`
+// decode reports whether raw is a valid record. A malformed record counts as absent.
+func decode(raw string, into versioned) (bool, error) {
+	// The cache's indexes read the records at each watch event, so a valid record is parsed only once.
+	if json.Unmarshal([]byte(raw), into) == nil && into.version() <= Version {
+		return into.version() >= 1, nil
 	}
-	if err := json.Unmarshal([]byte(raw), &version); err != nil || version.V < 1 {
-		return false, nil //nolint:nilerr // A malformed record counts as absent.
+	// A newer release may have changed the types of all other fields.
+	var header struct {
+		Version int `json:"v"`
 	}
-	if version.V > Version {
+	if json.Unmarshal([]byte(raw), &header) == nil && header.Version > Version {
 		return false, ErrNewer
 	}
-	return json.Unmarshal([]byte(raw), into) == nil, nil
+	return false, nil
 }
 
 // WriteAttempt sets the create-attempt annotation in memory. Equal attempts give identical text, which
