@@ -42,11 +42,16 @@ import (
 // A Subscription rests on four ideas. Their code is in this file, below Observe, Create, Update and Delete.
 //
 //   - The ID. The external-name is the subscription's ID at the gateway: see requestedID.
-//   - The immutable fields. They say whose subscription it is, and for which API: see checkImmutable.
+//   - The immutable fields. They say whose subscription it is, and for which API. The API server refuses a new
+//     value, by the CEL rules on the type Subscription in apis/gateway/v1alpha1/subscription_types.go. For the
+//     edits that those rules let pass, such as a removed field or a changed reference, see checkImmutable.
 //   - The 409. The gateway stores no owner and reveals no token. A create that collides may have found this
 //     resource's own subscription, which Create then adopts: see post and adopt.
 //   - The baseline. This annotation records the ID and the immutable fields of the owned subscription. A create
-//     takes them from the spec, and an import first completes the spec: see recordCreated and lateInitialize.
+//     takes them from the spec: see recordCreated. A resource that has an ID but no record, as after an import or
+//     an upgrade from the operator, gets its baseline in Observe. lateInitialize fills the spec's absent fields
+//     from the gateway, and importSubscription in import.go takes the baseline from that spec. Observe then reports
+//     ResourceLateInitialized, so the runtime stores the spec and the baseline in one write.
 
 // Observe decides which requests this reconcile sends. It never writes to the gateway.
 func (e *external) Observe(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalObservation, error) {
