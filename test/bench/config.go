@@ -64,6 +64,7 @@ type config struct {
 	problemsSettle, problemsWindow time.Duration
 
 	gatewayURL, gatewayUser, gatewayPassword string
+	operator, operatorCRDs, gatewayCommand   string
 
 	provider     string
 	baseline     string
@@ -110,6 +111,9 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst, lone and growth against this real gateway")
 	f.StringVar(&c.gatewayUser, "gateway-user", "", "admin user of the real gateway (default $GATEWAY_USER)")
 	f.StringVar(&c.gatewayPassword, "gateway-password", "", "password of that user (default $GATEWAY_PASSWORD)")
+	f.StringVar(&c.operator, "operator", "", "compare with this binary of WSO2's gateway operator, in place of all other scenarios")
+	f.StringVar(&c.operatorCRDs, "operator-crds", "", "folder with the CRDs that -operator needs")
+	f.StringVar(&c.gatewayCommand, "gateway-command", "", "shell command that runs an empty gateway at -gateway-url in the foreground, for -operator")
 	f.StringVar(&c.provider, "provider", "", "measure this binary instead of building cmd/provider")
 	f.StringVar(&c.baseline, "baseline", "", "the provider binary that problems compares with")
 	f.DurationVar(&c.problemsWindow, "problems-window", c.problemsWindow, "time over which problems counts requests")
@@ -155,6 +159,8 @@ func (c *config) validate() error {
 		return errors.New("-problems-window must be at least one poll interval, which -drift sets")
 	case c.gatewayURL != "" && (c.gatewayUser == "" || c.gatewayPassword == ""):
 		return errors.New("-gateway-url needs -gateway-user and -gateway-password, or GATEWAY_USER and GATEWAY_PASSWORD")
+	case c.operator != "" && (c.operatorCRDs == "" || c.gatewayCommand == "" || c.gatewayURL == ""):
+		return errors.New("-operator needs -operator-crds, -gateway-command and -gateway-url")
 	case c.configPatch != "":
 		return errors.Wrap(json.Unmarshal([]byte(c.configPatch), &map[string]json.RawMessage{}), "-config must be a JSON object")
 	}

@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -56,8 +57,10 @@ type environment struct {
 	// tenant is the first of tenants.
 	tenant  *tenant
 	tenants []*tenant
+	// users is the number of concurrent users in a phase.
+	users int
 
-	// process is the provider, while it runs.
+	// process is the provider or the operator, while it runs.
 	process  *process.Process
 	pprofURL string
 }
@@ -72,7 +75,7 @@ func (b *bench) startControlPlane(ctx context.Context) (*controlplane.ControlPla
 
 // inEnvironment calls measure with a new environment that has one tenant and no provider yet.
 func (b *bench) inEnvironment(ctx context.Context, o gatewayOptions, measure func(*environment) error) (err error) {
-	e := &environment{bench: b, plane: b.reused}
+	e := &environment{bench: b, plane: b.reused, users: users}
 	if e.plane == nil {
 		if e.plane, err = b.startControlPlane(ctx); err != nil {
 			return err
@@ -206,7 +209,7 @@ func (e *environment) startProvider(ctx context.Context, poll time.Duration) err
 	if err != nil {
 		return err
 	}
-	env := []string{"KUBECONFIG=" + kubeconfig, "METRICS_BIND_ADDRESS=0", "HEALTH_PROBE_BIND_ADDRESS=0"}
+	var env []string
 	if poll != defaultPoll {
 		env = append(env, "POLL="+poll.String(), "MIN_POLL=1s")
 	}
@@ -218,9 +221,7 @@ func (e *environment) startProvider(ctx context.Context, poll time.Duration) err
 		address := fmt.Sprintf("127.0.0.1:%d", port)
 		env, e.pprofURL = append(env, "PPROF_BIND_ADDRESS="+address), "http://"+address
 	}
-	e.process, err = process.Start(ctx, process.Options{
-		Name: "provider", Path: e.provider, Args: e.providerArgs, Dir: dir, Env: env, LogPath: filepath.Join(dir, "log"),
-	})
+	e.process, err = framework.Provider{Binary: e.provider, Kubeconfig: kubeconfig, Dir: dir, Args: e.providerArgs, Env: env}.Start(ctx)
 	return err
 }
 

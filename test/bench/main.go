@@ -51,6 +51,8 @@ limitations under the License.
 //     older subscriptions are suspended.
 //   - backlog/KIND: 16 users edit N keys or subscriptions, and then another is suspended or revoked.
 //     Counts the gateway requests from the API server's response until that withdrawal arrives.
+//     It withdraws once its watch has shown all edits: an earlier withdrawal would also wait for
+//     the API server's lag.
 //   - steady: with N subscriptions, the latency of edits, idle cost, memory, a restart, and the
 //     correction of drift that happens just after a poll, which is the worst case.
 //   - router: the time from a revocation until the router refuses the token, at an idle gateway.
@@ -59,11 +61,27 @@ limitations under the License.
 //   - growth: the bytes and CPU time of RestApis with 20 operations and a backend Secret, at two
 //     sizes and without polls: create, edit, the Secret's rotation, recovery and delete.
 //   - problems: the requests for N resources with ten kinds of lasting problem, beside those of the
-//     binary in -baseline. It runs only with that flag, which make bench-problems sets.
+//     binary in -baseline. It runs only with that flag, which make bench-problems sets. Both
+//     run side by side, each with its own API server and gateway. The problems settle for two
+//     minutes. Requests then count for ten, the longest back-off, with events and without watches.
 //
 // With -gateway-url the scenarios are burst/real, lone/real and growth/real, which has at most 50
 // APIs. They create their own APIs, plans and secrets, and delete them afterwards. The rate's guard
 // is that of a plain password.
+//
+// # Beside WSO2's operator
+//
+//	make bench ARGS='-runs 5 -operator ./operator -operator-crds ./crds
+//	  -gateway-command ./empty-gateway.sh -gateway-url http://127.0.0.1:9090
+//	  -gateway-user admin -gateway-password admin'
+//
+// Eight users create a token Secret and a Subscription each, N in all on ten APIs, and then revoke
+// and delete the Subscriptions. A phase ends as in a burst, and a list of the gateway must confirm
+// it. The two programs take turns, each with default flags, a new control plane and a new gateway.
+//
+// The operator normally installs its own gateway with Helm. The binary in -operator must instead
+// register the gateway in $BENCH_GATEWAY at startup, where it logs in as admin:admin. It needs its
+// own CRDs and those of the Gateway API.
 //
 // # Reading the results
 //

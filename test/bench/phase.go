@@ -44,16 +44,16 @@ func createPhase() phase {
 	return phase{"create", (*environment).apply, (*floor).create, stateReady, gateway.SubscriptionActive, guardCreateWrites}
 }
 
+func revokePhase() phase {
+	return phase{"revoke", (*environment).revoke, (*floor).revoke, stateRevoked, gateway.SubscriptionRevoked, 0}
+}
+
 func deletePhase() phase {
 	return phase{"delete", (*environment).remove, (*floor).remove, stateGone, "", guardDeleteWrites}
 }
 
 func phases() []phase {
-	return []phase{
-		createPhase(),
-		{"revoke", (*environment).revoke, (*floor).revoke, stateRevoked, gateway.SubscriptionRevoked, 0},
-		deletePhase(),
-	}
+	return []phase{createPhase(), revokePhase(), deletePhase()}
 }
 
 // runPhase takes all subscriptions through a phase, and returns when the watch showed the last
@@ -68,7 +68,7 @@ func (e *environment) runPhase(ctx context.Context, p phase, f *floor, all []*su
 			floorDone <- drain(ctx, floorWorkers, asked, func(ctx context.Context, s *subscription) error { return p.floor(f, ctx, s) })
 		}()
 	}
-	err := each(ctx, users, all, func(ctx context.Context, s *subscription) error {
+	err := each(ctx, e.users, all, func(ctx context.Context, s *subscription) error {
 		err := p.user(e, ctx, s)
 		if err == nil {
 			asked <- s

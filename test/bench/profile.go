@@ -50,7 +50,10 @@ func (e *environment) startProfiles(ctx context.Context, name string) (stop func
 	}
 	targets := []profileTarget{{kube, cfg.Host, filepath.Join(dir, "floor-apiserver")}}
 	if e.process != nil {
-		targets = []profileTarget{{kube, cfg.Host, filepath.Join(dir, "apiserver")}, {http.DefaultClient, e.pprofURL, filepath.Join(dir, "provider")}}
+		targets[0].filePrefix = filepath.Join(dir, "apiserver")
+	}
+	if e.pprofURL != "" {
+		targets = append(targets, profileTarget{http.DefaultClient, e.pprofURL, filepath.Join(dir, "provider")})
 	}
 	var stopped atomic.Bool
 	done := make(chan error, 1)

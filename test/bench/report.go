@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math"
@@ -36,6 +37,8 @@ type row struct {
 type result struct {
 	rows  []row
 	notes []string
+	// beside names the program that takes the floor's column, if any.
+	beside string
 }
 
 // add a figure that has no floor.
@@ -67,11 +70,12 @@ type summary struct {
 	n, runs  int
 	rows     []summaryRow
 	notes    []string
+	beside   string
 }
 
 func summarize(sc scenario, runs []result) summary {
 	last := runs[len(runs)-1]
-	s := summary{scenario: sc.name, n: sc.n, runs: len(runs), notes: last.notes}
+	s := summary{scenario: sc.name, n: sc.n, runs: len(runs), notes: last.notes, beside: last.beside}
 	for i, r := range last.rows {
 		provider, floor := make([]float64, len(runs)), make([]float64, len(runs))
 		for j, run := range runs {
@@ -94,7 +98,7 @@ func (s summary) print(out io.Writer) {
 		fmt.Fprintf(b, ", median of %d runs", s.runs)
 	}
 	t := tabwriter.NewWriter(b, 0, 0, 2, ' ', 0)
-	fmt.Fprintln(t, "\nfigure\tunit\tprovider\tfloor\tguard\tverdict")
+	fmt.Fprintf(t, "\nfigure\tunit\tprovider\t%s\tguard\tverdict\n", cmp.Or(s.beside, "floor"))
 	for _, r := range s.rows {
 		fmt.Fprintf(t, "%s\t%s\t%s\t%s\t%s\t%s\n", r.figure, r.unit, r.provider, r.floor, r.guard, r.verdict())
 	}

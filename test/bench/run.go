@@ -51,6 +51,9 @@ type scenario struct {
 func allScenarios(c config) []scenario {
 	if c.gatewayURL != "" {
 		g := gatewayOptions{url: c.gatewayURL, user: c.gatewayUser, password: c.gatewayPassword}
+		if c.operator != "" {
+			return []scenario{{"operator", c.n, g, runComparison}}
+		}
 		return []scenario{{"burst/real", c.n, g, runBurst}, {"lone/real", c.nLone, g, runLone}, {"growth/real", min(c.nGrowth, maxRealAPIs), g, runGrowth}}
 	}
 	legacyBcrypt, inPlace := gatewayOptions{generation: emulator.Legacy, bcrypt: true}, gatewayOptions{generation: emulator.InPlace}

@@ -63,16 +63,24 @@ func (s *subscription) inSync() bool {
 	return ok && observed.Status == s.status && observed.SubscriptionPlanID == s.tenant.plans[s.plan] && s.tenant.emulator.HoldsToken(s.id, s.token)
 }
 
-// prepare returns n subscriptions that are not applied yet, and creates their token Secrets.
-func (e *environment) prepare(ctx context.Context, t *tenant, prefix string, n int) ([]*subscription, error) {
+// subscriptions returns n subscriptions that are not applied yet.
+func (t *tenant) subscriptions(prefix string, n int) []*subscription {
 	all := make([]*subscription, n)
 	for i := range all {
 		s := &subscription{tenant: t, name: fmt.Sprintf("%s-%06d", prefix, i), api: t.apis[i%len(t.apis)], status: gateway.SubscriptionActive}
 		s.token, all[i] = "token-of-"+s.application(), s
 	}
-	return all, each(ctx, users, all, func(ctx context.Context, s *subscription) error {
-		return errors.Wrap(e.kube.Create(ctx, secret(t.namespace, s.name, gatewayv1alpha1.DefaultTokenKey, s.token)), "cannot create a token Secret")
-	})
+	return all
+}
+
+// prepare returns n subscriptions that are not applied yet, and creates their token Secrets.
+func (e *environment) prepare(ctx context.Context, t *tenant, prefix string, n int) ([]*subscription, error) {
+	all := t.subscriptions(prefix, n)
+	return all, each(ctx, users, all, e.storeToken)
+}
+
+func (e *environment) storeToken(ctx context.Context, s *subscription) error {
+	return errors.Wrap(e.kube.Create(ctx, secret(s.tenant.namespace, s.name, gatewayv1alpha1.DefaultTokenKey, s.token)), "cannot create a token Secret")
 }
 
 func managedSpec() xpv2.ManagedResourceSpec {

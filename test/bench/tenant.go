@@ -60,6 +60,8 @@ type tenant struct {
 	// endpoint is the relay's URL.
 	endpoint, user, password string
 	relay                    *gatewayRelay
+	// origin is the endpoint without its path, for a real gateway.
+	origin string
 	// admin bypasses the relay, so that set-up and checks are not counted.
 	admin *gateway.Client
 	// emulator is nil for a real gateway.
@@ -130,8 +132,8 @@ func (t *tenant) connect(ctx context.Context, o gatewayOptions) (err error) {
 		BufferPool: &buffers{},
 		ErrorLog:   stdlog.New(io.Discard, "", 0),
 	}
-	t.endpoint, err = t.serve(ctx, t.relay)
-	t.endpoint += target.EscapedPath()
+	t.origin, err = t.serve(ctx, t.relay)
+	t.endpoint = t.origin + target.EscapedPath()
 	return err
 }
 

@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/client-go/rest"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -53,6 +54,8 @@ type objectState struct {
 
 // A tracker records when a watch first shows a Subscription, ApiKey or RestApi in each state.
 type tracker struct {
+	cache cache.Cache
+
 	mu    sync.Mutex
 	first map[objectState]time.Time
 	// conditions explain a timeout.
@@ -67,16 +70,10 @@ func newTracker(ctx context.Context, cfg *rest.Config, scheme *runtime.Scheme) (
 	if err != nil {
 		return nil, errors.Wrap(err, "cannot create a cache")
 	}
-	t := &tracker{first: map[objectState]time.Time{}, conditions: map[string]string{}, reasons: map[string]xpv2.ConditionReason{}}
+	t := &tracker{cache: c, first: map[objectState]time.Time{}, conditions: map[string]string{}, reasons: map[string]xpv2.ConditionReason{}}
 	for _, kind := range []client.Object{&v1alpha1.Subscription{}, &v1alpha1.ApiKey{}, &v1alpha1.RestApi{}} {
-		informer, err := c.GetInformer(ctx, kind)
-		if err == nil {
-			_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
-				AddFunc: t.changed, UpdateFunc: func(_, o any) { t.changed(o) }, DeleteFunc: t.deleted,
-			})
-		}
-		if err != nil {
-			return nil, errors.Wrapf(err, "cannot watch %T", kind)
+		if err := t.watch(ctx, kind); err != nil {
+			return nil, err
 		}
 	}
 	go func() {
@@ -89,7 +86,21 @@ func newTracker(ctx context.Context, cfg *rest.Config, scheme *runtime.Scheme) (
 	return t, nil
 }
 
+func (t *tracker) watch(ctx context.Context, kind client.Object) error {
+	informer, err := t.cache.GetInformer(ctx, kind)
+	if err == nil {
+		_, err = informer.AddEventHandler(toolscache.ResourceEventHandlerFuncs{
+			AddFunc: t.changed, UpdateFunc: func(_, o any) { t.changed(o) }, DeleteFunc: t.deleted,
+		})
+	}
+	return errors.Wrapf(err, "cannot watch %T", kind)
+}
+
 func (t *tracker) changed(o any) {
+	if u, ok := o.(*unstructured.Unstructured); ok {
+		t.operatorChanged(u)
+		return
+	}
 	mg, ok := o.(resource.Managed)
 	if !ok {
 		return

@@ -23,6 +23,8 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 const (
@@ -77,19 +79,7 @@ func (e *environment) timeout(n int) time.Duration {
 
 // eventually waits until check returns nil, and otherwise returns the last error of check.
 func (e *environment) eventually(ctx context.Context, timeout time.Duration, check func() error) error {
-	deadline := time.Now().Add(timeout)
-	for {
-		unmet := check()
-		if unmet == nil {
-			return nil
-		}
-		if time.Now().After(deadline) {
-			return errors.Wrapf(unmet, "after %s", timeout)
-		}
-		if err := errors.Join(e.failed(), sleep(ctx, tick)); err != nil {
-			return err
-		}
-	}
+	return framework.Wait{Timeout: timeout, Interval: tick, Invariant: e.failed}.Until(ctx, check)
 }
 
 // waitFor waits until the watch has shown all objects in a state, and returns the latest time.
