@@ -87,8 +87,9 @@ func TestCluster(t *testing.T) {
 			w.sh(`kubectl delete -f examples/access/teams/3-access.yaml -f examples/access/teams/4-claim.yaml --cascade=foreground --timeout=5m`)
 			// Crossplane refuses this until it has removed the Usages of the accesses.
 			w.succeeds(`kubectl delete -f examples/access/teams/2-product.yaml --cascade=foreground --timeout=5m`)
-			deleteQuickstart(w)
 			w.play("docs/self-service.md#uninstall")
+			deleteQuickstart(w)
+			w.play("docs/uninstall.md#delete-your-resources", "docs/uninstall.md#uninstall-with-crossplane")
 			w.isUninstalled()
 		})
 		w.then("UpgradeFromRelease", upgradeFromRelease)

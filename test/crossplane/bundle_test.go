@@ -19,24 +19,34 @@ package crossplane
 import (
 	"errors"
 	"fmt"
+	"net/http"
+	"os"
+	"slices"
 	"strings"
 
 	"github.com/google/go-cmp/cmp"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/utils/ptr"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
 // bundle runs examples/composition/bundle with the real function-patch-and-transform. It is a
 // step of TestProvider, which has installed the provider.
 func bundle(w *world) {
-	function := w.example("composition/bundle/function.yaml")[0]
 	w.play("docs/compositions.md#an-api-with-its-plans-and-subscriptions")
-	w.play("docs/compositions.md#hand-the-token-to-an-application")
 
 	// The second bundle's plans have the same labels, and its names sort after the first
 	// bundle's, so only matchControllerRef leads its subscriptions to the right resources.
 	orders := w.example("composition/bundle/orders.yaml")[0]
 	returns := orders.DeepCopy()
 	returns.SetName("returns")
-	w.apply(returns)
+	// A bundle of the same name in another namespace asks for the same API and plans.
+	clash := orders.DeepCopy()
+	clash.SetNamespace("crossplane-system")
+	w.apply(returns, clash)
 	w.has(ready, returns)
 	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})
 	w.bundleGives("returns", map[string]string{"web": "returns-gold 10000/Hour", "mobile": "returns-bronze 100/Hour"})
@@ -48,28 +58,136 @@ func bundle(w *world) {
 		w.t.Error("the plan change replaced the token")
 	}
 
+	w.showsConflict(clash)
 	w.delete(returns)
+	w.shell(`kubectl -n crossplane-system delete apibundle orders --cascade=foreground --timeout=2m`)
 	w.bundleRemoved("returns")
 	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})
 
 	w.delete(orders)
 	w.bundleRemoved("orders")
-	installed := append(w.example("composition/bundle/definition.yaml"), w.example("composition/bundle/composition.yaml")[0], function)
-	w.delete(installed...)
-	w.gone(installed...)
 }
 
-// bundleGives waits until the gateway has a subscription to a bundle's API for each application,
-// with the wanted plan and the token from the application's Secret.
+// bundleOnLegacyGateway follows the manual from connecting a gateway to uninstalling the provider. It needs the
+// Composition that bundle has installed. With GATEWAY_URL and GATEWAY_XDS, it uses an empty real gateway.
+func bundleOnLegacyGateway(w *world) {
+	w.gw = gatewayFromEnvironment(w.t)
+	w.play("docs/install.md#check-the-installation")
+	quickstart := w.example("quickstart")
+	config, uncomposed := quickstart[1], quickstart[2:]
+	w.edit(config, `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
+	if w.gw != nil {
+		w.edit(config, `{"spec":{"gateway":{"eventPollInterval":"100ms"}}}`)
+	}
+	orders := w.example("composition/bundle/orders.yaml")[0]
+	w.apply(uncomposed...)
+	w.apply(orders)
+	w.has(ready, orders)
+	w.play("docs/compositions.md#hand-the-token-to-an-application")
+	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})
+	w.answers(bundleCall("orders", "unknown"), http.StatusForbidden)
+	tokens := map[string]string{"orders-web": w.token("orders-web"), "orders-mobile": w.token("orders-mobile")}
+
+	w.then("SwitchPlan", func(w *world) {
+		w.routerLimits(tokens["orders-mobile"], 100)
+		w.play("docs/compositions.md#switch-a-plan")
+		w.routerLimits(tokens["orders-mobile"], 10000)
+		w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-gold 10000/Hour"})
+		w.play("docs/compositions.md#show-errors")
+		for name, token := range tokens {
+			if w.token(name) != token {
+				w.t.Errorf("the plan switch replaced the token in Secret %s", name)
+			}
+			w.answers(bundleCall("orders", token), http.StatusOK)
+		}
+	})
+
+	w.then("Rotate", func(w *world) {
+		w.shell(`kubectl annotate gwsub -l crossplane.io/composite=orders gateway.apiplatform.crossplane.io/rotate-token=once`)
+		for name, old := range tokens {
+			secret := w.secretOf(w.object("apiVersion: v1\nkind: Secret\nmetadata: {namespace: default, name: "+name+"}"), "previousToken").Data
+			if url, header := string(secret["apiUrl"]), string(secret["header"]); url != calledAt+"/orders" || header != "Subscription-Key" {
+				w.t.Errorf("Secret %s has apiUrl %q and header %q", name, url, header)
+			}
+			w.answers(bundleCall("orders", string(secret["token"])), http.StatusOK)
+			w.answers(bundleCall("orders", old), http.StatusOK)
+		}
+	})
+
+	w.then("Uninstall", func(w *world) {
+		w.play("docs/compositions.md#delete-the-bundle")
+		w.shell(`kubectl wait gwsub/web-shop --for=condition=Ready --timeout=2m`)
+		w.play("docs/uninstall.md#delete-your-resources")
+		w.nothingForbidden(providerName)
+		w.play("docs/uninstall.md#uninstall-with-crossplane")
+		apis, apisErr := w.management().ListRestAPIs(w.t.Context())
+		plans, plansErr := w.management().ListSubscriptionPlans(w.t.Context())
+		subscriptions, err := w.management().ListSubscriptions(w.t.Context(), gateway.SubscriptionFilter{})
+		if err := errors.Join(apisErr, plansErr, err); err != nil || len(apis)+len(plans)+len(subscriptions) != 0 {
+			w.t.Errorf("the gateway has %d APIs, %d plans and %d subscriptions left: %v", len(apis), len(plans), len(subscriptions), err)
+		}
+		w.answers(bundleCall("orders", tokens["orders-web"]), http.StatusNotFound)
+	})
+
+	installed := slices.Concat(w.example("composition/bundle/definition.yaml"), w.example("composition/bundle/composition.yaml"), w.example("composition/bundle/function.yaml"))
+	w.delete(installed...)
+	w.gone(installed...)
+	w.shell(`kubectl delete secret web-shop-token; kubectl -n crossplane-system delete secret gateway-admin`)
+	w.uninstalled()
+}
+
+func bundleCall(name, token string) emulator.Call {
+	return emulator.Call{Method: http.MethodGet, Path: "/" + name + "/42", Header: http.Header{"Subscription-Key": {token}}}
+}
+
+// routerLimits waits until a real gateway has sent its router a rate limit for a token.
+func (w *world) routerLimits(token string, requests int) {
+	w.t.Helper()
+	if w.gw != nil {
+		// The emulator's router does not know the limits of plans.
+		return
+	}
+	w.eventually(fmt.Sprintf("the router limits the token to %d requests", requests), func() error {
+		snapshots, err := xds.Read(w.t.Context(), os.Getenv("GATEWAY_XDS"))
+		if err != nil {
+			return err
+		}
+		entries := slices.DeleteFunc(snapshots.RouterConfig(), func(line string) bool { return !strings.Contains(line, xds.HashOf(token)) })
+		if len(entries) != 1 || !strings.Contains(strings.ReplaceAll(entries[0], " ", ""), fmt.Sprintf(`"throttleLimitCount":%d,`, requests)) {
+			return fmt.Errorf("it has %v", entries)
+		}
+		return nil
+	})
+}
+
+// showsConflict waits until kubectl shows on a bundle that the names of its API and plans are taken.
+func (w *world) showsConflict(o *unstructured.Unstructured) {
+	w.t.Helper()
+	w.shell(fmt.Sprintf(`bundle="-n %s apibundle/%s"
+		for part in api bronze gold; do
+			kubectl wait $bundle --timeout=%s --for=jsonpath='{.status.resources.'$part'[?(@.type=="Applied")].reason}'=Conflict
+		done
+		kubectl get $bundle | grep 'Conflict  *Conflict  *Conflict'
+		kubectl describe $bundle | grep 'Message:.*"%[2]s"'`, o.GetNamespace(), o.GetName(), patience))
+}
+
+// bundleGives waits until the gateway has one subscription to a bundle's API for each application,
+// with the wanted plan, and until the router accepts the token from the application's Secret.
 func (w *world) bundleGives(name string, want map[string]string) {
 	w.t.Helper()
+	gw := w.management()
 	w.eventually("the gateway has the subscriptions of bundle "+name, func() error {
-		got := map[string]string{}
-		for _, s := range w.gw.Subscriptions() {
-			if s.APIHandle == name {
-				plan, _ := w.gw.Plan(s.SubscriptionPlanID)
-				got[s.ApplicationID] += fmt.Sprintf("%s %d/%s", plan.PlanName, plan.ThrottleLimitCount, plan.ThrottleLimitUnit)
-			}
+		plans, plansErr := gw.ListSubscriptionPlans(w.t.Context())
+		subscriptions, err := gw.ListSubscriptions(w.t.Context(), gateway.SubscriptionFilter{APIID: name})
+		if err := errors.Join(plansErr, err); err != nil {
+			return err
+		}
+		limits, got := map[string]string{"": "no plan"}, map[string]string{}
+		for _, p := range plans {
+			limits[p.ID] = fmt.Sprintf("%s %d/%s", p.PlanName, ptr.Deref(p.ThrottleLimitCount, 0), p.ThrottleLimitUnit)
+		}
+		for _, s := range subscriptions {
+			got[s.ApplicationID] += limits[s.SubscriptionPlanID]
 		}
 		if diff := cmp.Diff(want, got); diff != "" {
 			return fmt.Errorf("plans by application: -want, +got:\n%s", diff)
@@ -77,9 +195,7 @@ func (w *world) bundleGives(name string, want map[string]string) {
 		return nil
 	})
 	for application := range want {
-		if secret := name + "-" + application; !w.gw.LetThrough(name, w.token(secret)) {
-			w.t.Errorf("API %s rejects the token in Secret %s", name, secret)
-		}
+		w.answers(bundleCall(name, w.token(name+"-"+application)), http.StatusOK)
 	}
 }
 

@@ -342,11 +342,7 @@ spec:
 		}
 	})
 
-	w.then("UninstallWithoutObjects", func(w *world) {
-		w.nothingForbidden(providerName)
-		w.delete(w.provider())
-		w.uninstalled()
-	})
+	w.then("BundleOnLegacyGateway", bundleOnLegacyGateway)
 }
 
 // stopped waits until nothing runs. There are no Pods here that kubectl could wait for.

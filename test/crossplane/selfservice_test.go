@@ -569,9 +569,6 @@ spec:
 	// What a Configuration depends on, Crossplane installs again as long as that is there.
 	// The function shows it: a provider would come back while its CRDs are being deleted.
 	w.then("Uninstall", func(w *world) {
-		gateway := w.example("quickstart/1-gateway.yaml")
-		w.delete(gateway...)
-		w.gone(gateway...)
 		function := w.object("apiVersion: pkg.crossplane.io/v1\nkind: Function\nmetadata: {name: " + functionName + "}")
 		was := w.get(function).GetUID()
 		w.delete(function)
@@ -583,6 +580,9 @@ spec:
 			return nil
 		})
 		w.play("docs/self-service.md#uninstall")
+		w.play("docs/uninstall.md#delete-your-resources")
+		w.play("docs/uninstall.md#uninstall-with-crossplane")
+		w.shell(`kubectl get pkg 2>&1 | grep 'No resources found'; kubectl -n crossplane-system delete secret gateway-admin`)
 		w.uninstalled()
 	})
 }

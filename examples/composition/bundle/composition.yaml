@@ -54,6 +54,11 @@ spec:
         - fromFieldPath: metadata.name
           toFieldPath: spec.forProvider.subscriptionPlans[1]
           transforms: [{type: string, string: {type: Format, fmt: "%s-gold"}}]
+        # The condition Applied has the error, but no fixed index, and a patch cannot search a list.
+        # So copy all conditions: the columns in definition.yaml select Applied.
+        - type: ToCompositeFieldPath
+          fromFieldPath: status.conditions
+          toFieldPath: status.resources.api
 
       - name: plan-bronze
         base:
@@ -71,6 +76,9 @@ spec:
           transforms: [{type: string, string: {type: Format, fmt: "%s-bronze"}}]
         - fromFieldPath: spec.requestsPerHour.bronze
           toFieldPath: spec.forProvider.throttleLimitCount
+        - type: ToCompositeFieldPath
+          fromFieldPath: status.conditions
+          toFieldPath: status.resources.bronze
 
       - name: plan-gold
         base:
@@ -88,6 +96,9 @@ spec:
           transforms: [{type: string, string: {type: Format, fmt: "%s-gold"}}]
         - fromFieldPath: spec.requestsPerHour.gold
           toFieldPath: spec.forProvider.throttleLimitCount
+        - type: ToCompositeFieldPath
+          fromFieldPath: status.conditions
+          toFieldPath: status.resources.gold
 
       - name: subscription-web
         base:
@@ -95,6 +106,15 @@ spec:
           kind: Subscription
           spec:
             adoptionPolicy: IfExclusive
+            # Gateways before 2026.10.0 need this to change a plan or a token. A plan change can
+            # refuse calls there for a few seconds.
+            replacementPolicy: AllowDowntime
+            # After a rotation, the old token works for this long, so that Pods can pick up the new one.
+            rotation:
+              overlap: 24h
+            # For the Secret's keys header and apiUrl. A patch adds the path.
+            invocation:
+              header: Subscription-Key
             forProvider:
               applicationId: web
               # matchControllerRef leaves out the APIs and plans of other bundles.
@@ -108,6 +128,12 @@ spec:
         - fromFieldPath: metadata.name
           toFieldPath: spec.writeConnectionSecretToRef.name
           transforms: [{type: string, string: {type: Format, fmt: "%s-web"}}]
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.invocation.path
+          transforms: [{type: string, string: {type: Format, fmt: "/%s"}}]
+        - type: ToCompositeFieldPath
+          fromFieldPath: status.conditions
+          toFieldPath: status.resources.web
 
       - name: subscription-mobile
         base:
@@ -115,6 +141,11 @@ spec:
           kind: Subscription
           spec:
             adoptionPolicy: IfExclusive
+            replacementPolicy: AllowDowntime
+            rotation:
+              overlap: 24h
+            invocation:
+              header: Subscription-Key
             forProvider:
               applicationId: mobile
               apiIdSelector:
@@ -127,3 +158,9 @@ spec:
         - fromFieldPath: metadata.name
           toFieldPath: spec.writeConnectionSecretToRef.name
           transforms: [{type: string, string: {type: Format, fmt: "%s-mobile"}}]
+        - fromFieldPath: metadata.name
+          toFieldPath: spec.invocation.path
+          transforms: [{type: string, string: {type: Format, fmt: "/%s"}}]
+        - type: ToCompositeFieldPath
+          fromFieldPath: status.conditions
+          toFieldPath: status.resources.mobile

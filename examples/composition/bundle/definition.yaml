@@ -13,6 +13,12 @@ spec:
   - name: v1alpha1
     served: true
     referenceable: true
+    additionalPrinterColumns:
+    - {name: API, type: string, jsonPath: '.status.resources.api[?(@.type=="Applied")].reason'}
+    - {name: BRONZE, type: string, jsonPath: '.status.resources.bronze[?(@.type=="Applied")].reason'}
+    - {name: GOLD, type: string, jsonPath: '.status.resources.gold[?(@.type=="Applied")].reason'}
+    - {name: WEB, type: string, jsonPath: '.status.resources.web[?(@.type=="Applied")].reason'}
+    - {name: MOBILE, type: string, jsonPath: '.status.resources.mobile[?(@.type=="Applied")].reason'}
     schema:
       openAPIV3Schema:
         description: An API with two plans and two subscriptions. The bundle's name is the API's handle and context, and must be unique on the gateway.
@@ -40,3 +46,14 @@ spec:
                 properties:
                   web: {type: string, enum: [bronze, gold]}
                   mobile: {type: string, enum: [bronze, gold]}
+          status:
+            type: object
+            properties:
+              resources:
+                description: The conditions of the API, of each plan and of each subscription.
+                type: object
+                additionalProperties:
+                  type: array
+                  items:
+                    type: object
+                    x-kubernetes-preserve-unknown-fields: true
