@@ -17,7 +17,6 @@ limitations under the License.
 package crossplane
 
 import (
-	"context"
 	"fmt"
 	"os"
 	"strconv"
@@ -28,18 +27,19 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
-// TestManyDecisions measures an approval and a denial in a product whose accesses are all approved, for
-// docs/performance.md. It takes CORE_ARGS and PROFILES as TestManyAccesses does, and runs alone too.
+// TestManyDecisions measures an approval, a denial and a deprecation in a product whose accesses are all approved,
+// for docs/performance.md. It takes CORE_ARGS and PROFILES as TestManyAccesses does, and runs alone too.
 //
 //	APPROVED   the product's sizes: 100,1000
-//	BASELINE   a folder with a release's packages. The test repeats the decisions with that release's function
+//	BASELINE   a folder with a release's packages. The test repeats the decisions with that release's function,
+//	           in place of the deprecation
 func TestManyDecisions(t *testing.T) {
 	if os.Getenv("APPROVED") == "" {
 		t.Skip("APPROVED gives no number of accesses")
@@ -73,7 +73,9 @@ func TestManyDecisions(t *testing.T) {
 				m.switchFunction(baseline)
 				before := m.decide("baseline", e.product, waiting[1], holders[1], len(holders))
 				wantRatio(t, "an approval's time to the baseline's", approval.took.Seconds()/before.took.Seconds(), 1.1)
+				return
 			}
+			m.deprecate(e.product, holders[1:]) // The first holder is denied by now.
 		})
 	}
 }
@@ -190,13 +192,17 @@ func (m *measurement) decide(run string, product, waiting, holder *unstructured.
 // tokenPasses waits until the router admits or refuses the token of an access, which may not have one yet.
 func (m *measurement) tokenPasses(ask *unstructured.Unstructured, want bool) {
 	m.t.Helper()
-	if err := wait.PollUntilContextTimeout(m.t.Context(), 50*time.Millisecond, 5*patience, true, func(ctx context.Context) (bool, error) {
+	product, _, _ := unstructured.NestedString(ask.Object, "spec", "productRef", "name")
+	framework.Eventually(m.t, framework.Wait{Timeout: 5 * patience}, "the router follows the decision about "+ask.GetName(), func() error {
 		s := &corev1.Secret{}
-		err := m.kube.Get(ctx, client.ObjectKeyFromObject(ask), s)
-		return err == nil && m.gw.LetThrough("music.v1", string(s.Data["token"])) == want, client.IgnoreNotFound(err)
-	}); err != nil {
-		m.t.Fatalf("the router does not follow the decision about %s: %v", ask.GetName(), err)
-	}
+		if err := m.kube.Get(m.t.Context(), client.ObjectKeyFromObject(ask), s); err != nil {
+			return err
+		}
+		if passes := m.gw.LetThrough(product+".v1", string(s.Data["token"])); passes != want {
+			return fmt.Errorf("the token passes: %t", passes)
+		}
+		return nil
+	})
 }
 
 // switchFunction replaces the function with the one in a folder of packages.

@@ -342,8 +342,7 @@ spec:
 	m.within(patience, "namespace without Crossplane", withdraw)
 }
 
-// applyUntilReady applies accesses from several clients at once, and waits until all are Ready. It
-// watches them, because polling would load the API server.
+// applyUntilReady applies accesses from several clients at once, and waits until all are Ready.
 func (m *measurement) applyUntilReady(asks []*unstructured.Unstructured, clients int) {
 	ctx, cancel := context.WithTimeout(m.t.Context(), patience+time.Duration(len(asks))*2*time.Second)
 	defer cancel()
@@ -366,12 +365,7 @@ func (m *measurement) applyUntilReady(asks []*unstructured.Unstructured, clients
 		})
 	}
 	isReady := map[string]bool{}
-	_, err := watchtools.Until(ctx, list.GetResourceVersion(), &cache.ListWatch{
-		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
-			return m.watcher.Watch(ctx, list, &client.ListOptions{Raw: &o})
-		},
-	}, func(e watch.Event) (bool, error) {
-		ask := e.Object.(*unstructured.Unstructured)
+	err := m.watchUntil(ctx, list, func(ask *unstructured.Unstructured) (bool, error) {
 		conditions, err := conditionsOf(ask)
 		if conditions.GetCondition(ready).Status == corev1.ConditionTrue {
 			isReady[ask.GetName()] = true
@@ -384,6 +378,16 @@ func (m *measurement) applyUntilReady(asks []*unstructured.Unstructured, clients
 	if err != nil {
 		m.t.Fatalf("%d of %d accesses are Ready: %v", len(isReady), len(asks), err)
 	}
+}
+
+// watchUntil shows done each change since the list was read. Polling would load the API server.
+func (m *measurement) watchUntil(ctx context.Context, list *unstructured.UnstructuredList, done func(*unstructured.Unstructured) (bool, error)) error {
+	_, err := watchtools.Until(ctx, list.GetResourceVersion(), &cache.ListWatch{
+		WatchFuncWithContext: func(ctx context.Context, o metav1.ListOptions) (watch.Interface, error) {
+			return m.watcher.Watch(ctx, list, &client.ListOptions{Raw: &o})
+		},
+	}, func(e watch.Event) (bool, error) { return done(e.Object.(*unstructured.Unstructured)) })
+	return err
 }
 
 // versionsOfOthers returns the resourceVersions of the teams' accesses, Subscriptions and
