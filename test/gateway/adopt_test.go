@@ -18,6 +18,7 @@ package gateway
 
 import (
 	"context"
+	"crypto/rand"
 	"errors"
 	"fmt"
 	"net/http"
@@ -40,6 +41,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
@@ -114,13 +116,13 @@ func (a *adoption) run() {
 	a.customers.edit(func() { a.customers.changing = "partner" })
 	a.play("manage-a-key")
 	a.customers.edit(func() { a.customers.changing = "" })
-	a.must(a.customers.judge(a.world))
+	framework.Must(a.t, a.customers.judge(a.world))
 
 	a.change("change-a-plan", "web-shop", func() customer { return subscriber("hidden-web-shop", http.StatusOK) })
 	a.change("revoke", "reseller", func() customer { return subscriber("hidden-reseller", http.StatusForbidden) })
 	withNewToken := func() customer {
 		token, err := os.ReadFile(filepath.Join(a.reader.Dir, "new-token"))
-		a.must(err)
+		framework.Must(a.t, err)
 		return subscriber(string(token), http.StatusOK)
 	}
 	a.change("rotate", "mobile-new", withNewToken)
@@ -153,7 +155,7 @@ func (a *adoption) run() {
 		"kubectl -n next wait gwapi,gwplan,gwsub,gwmcp,gwllmtemplate,gwllm,gwllmproxy --all --for=condition=Ready --timeout=2m",
 		"! grep -r hidden- gateway again next")
 	a.settle()
-	a.must(a.customers.judge(a.world))
+	framework.Must(a.t, a.customers.judge(a.world))
 
 	stop()
 	a.suspendUnownedKey()
@@ -162,11 +164,11 @@ func (a *adoption) run() {
 
 func (a *adoption) openPage() {
 	pages, err := page.All(a.Root)
-	a.must(err)
+	framework.Must(a.t, err)
 	kubectl, err := controlplane.FindBinary(a.ctx, "kubectl")
-	a.must(err)
+	framework.Must(a.t, err)
 	plugin, err := controlplane.BuildProgram(a.ctx, "kubectl-apiplatform")
-	a.must(err)
+	framework.Must(a.t, err)
 	a.blocks = pages["docs/adopt.md"].RunBy(page.Gateway)
 	a.reader = page.Reader{Dir: a.t.TempDir(), Patience: time.Minute, Longest: 3 * time.Minute, Env: []string{
 		"PATH=" + strings.Join([]string{filepath.Dir(kubectl), filepath.Dir(plugin), os.Getenv("PATH")}, string(os.PathListSeparator)),
@@ -203,7 +205,7 @@ func (a *adoption) play(anchor string) []string {
 	a.playBlocks(a.blocks[:n]...)
 	a.blocks = a.blocks[n:]
 	config := a.settle()
-	a.must(a.customers.judge(a.world))
+	framework.Must(a.t, a.customers.judge(a.world))
 	return config
 }
 
@@ -222,23 +224,17 @@ func (a *adoption) change(anchor, name string, afterwards func() customer) {
 	c.edit(func() { c.changing = name })
 	config := a.play(anchor)
 	c.edit(func() { c.changing, c.config, c.byName[name] = "", config, afterwards() })
-	a.must(c.judge(a.world))
+	framework.Must(a.t, c.judge(a.world))
 }
 
 // settle waits for the provider, and then for the routers. Events are delivered in order, so a router that has one
 // more key has all earlier writes. Unlike the API of settledRouters, a key adds only one line to the configuration.
-func (a *adoption) settle() (config []string) {
+func (a *adoption) settle() []string {
 	a.await(a.unfinished)
 	name := a.newName(markerKey)
-	clitest.Fill(a.t, a.send, "- {path: /llm-proxies/chat/api-keys, body: {name: "+name+"}}")
-	a.await(func() error {
-		for _, r := range a.routers() {
-			if config = r.RouterConfig(); !strings.Contains(strings.Join(config, " "), name) {
-				return errors.New("the router lacks a new key")
-			}
-		}
-		return nil
-	})
+	value := rand.Text() + rand.Text()
+	clitest.Fill(a.t, a.send, "- {path: /llm-proxies/chat/api-keys, body: {name: "+name+", apiKey: "+value+"}}")
+	config := a.awaitAnswer("a new key", keyHolder(http.MethodPost, "", "/chat/models", value).call, http.StatusOK)[0].lines()
 	a.send(http.MethodDelete, "/llm-proxies/chat/api-keys/"+name, nil)
 	return config
 }
@@ -248,7 +244,7 @@ func (a *adoption) unfinished() (err error) {
 	for _, kind := range gateway.ManagedKinds() {
 		list, _ := a.kube.Scheme().New(v1alpha1.SchemeGroupVersion.WithKind(string(kind) + "List"))
 		all, _ := list.(resource.ManagedList)
-		a.must(a.kube.List(a.ctx, all, client.InNamespace(namespace)))
+		framework.Must(a.t, a.kube.List(a.ctx, all, client.InNamespace(namespace)))
 		for _, mg := range all.GetItems() {
 			cause := progress.Decide(mg, "")
 			if stale := mg.GetCondition(v1alpha1.TypeStaleAtRouter); stale.Status == corev1.ConditionTrue {
@@ -264,7 +260,7 @@ func (a *adoption) unfinished() (err error) {
 
 func (a *adoption) storedHosts() map[string]*gateway.Vhosts {
 	apis, err := a.client.ListRestAPIs(a.ctx)
-	a.must(err)
+	framework.Must(a.t, err)
 	hosts := map[string]*gateway.Vhosts{}
 	for _, api := range apis {
 		hosts[api.Metadata.Name] = api.Spec.Vhosts

@@ -27,12 +27,14 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"sync/atomic"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -46,19 +48,13 @@ const newerKinds = `
 // send is a request of another client than the provider.
 func (w *world) send(method, path string, body any) (status int, answer map[string]any) {
 	text, err := json.Marshal(body)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	framework.Must(w.t, err)
 	r, err := http.NewRequestWithContext(context.WithoutCancel(w.ctx), method, w.client.Location().String()+path, bytes.NewReader(text))
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	framework.Must(w.t, err)
 	r.SetBasicAuth(w.Gateway.Username, w.Gateway.Password)
 	r.Header.Set("Content-Type", "application/json")
 	response, err := http.DefaultClient.Do(r)
-	if err != nil {
-		w.t.Fatal(err)
-	}
+	framework.Must(w.t, err)
 	defer response.Body.Close()
 	_ = json.NewDecoder(response.Body).Decode(&answer) // A deletion may have no body.
 	return response.StatusCode, answer
@@ -105,8 +101,8 @@ func (w *world) fillByHand() []gateway.Kind {
 		}
 	})
 	requests, err := os.ReadFile("testdata/by-hand.yaml")
-	w.must(err)
-	clitest.Fill(w.t, w.send, fmt.Sprintf("%s- {path: /certificates, body: {name: backend-ca, certificate: %q}}", requests, certtest.CA("backend")))
+	framework.Must(w.t, err)
+	clitest.Fill(w.t, w.send, fmt.Sprintf("%s- {path: /certificates, body: {name: backend-ca, certificate: %q}}", w.withBackend(string(requests)), certtest.CA("backend")))
 	if _, err := w.client.ListRouted(w.ctx, gateway.KindGraphQLAPI); gateway.LacksKind(err) {
 		return slices.DeleteFunc(gateway.ManagedKinds(), gateway.Kind.IsOptional)
 	}
@@ -114,10 +110,22 @@ func (w *world) fillByHand() []gateway.Kind {
 	return gateway.ManagedKinds()
 }
 
+// withBackend replaces the made-up backends, which real calls cannot reach, with GATEWAY_BACKEND.
+func (w *world) withBackend(requests string) string {
+	if os.Getenv("GATEWAY_BACKEND") == "" {
+		return requests
+	}
+	u, err := url.Parse(backend())
+	framework.Must(w.t, err)
+	requests = regexp.MustCompile(`https?://\w+\.example\.org`).ReplaceAllLiteralString(requests, backend())
+	// An upstream definition has its path in basePath.
+	return strings.NewReplacer("http://stock.internal", u.Scheme+"://"+u.Host, "basePath: ", "basePath: "+u.Path).Replace(requests)
+}
+
 // countWrites returns the URL of a proxy for the management API, because a real gateway keeps no journal.
 func (w *world) countWrites(writes *atomic.Int64) string {
 	target, err := url.Parse(w.Gateway.URL)
-	w.must(err)
+	framework.Must(w.t, err)
 	proxy := httptest.NewServer(&httputil.ReverseProxy{Rewrite: func(r *httputil.ProxyRequest) {
 		if r.SetURL(&url.URL{Scheme: target.Scheme, Host: target.Host}); r.In.Method != http.MethodGet {
 			writes.Add(1)

@@ -24,6 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
@@ -97,13 +98,13 @@ func (w *world) create(c *consumer) {
 	if c.absent, c.suspended, c.request = false, false, ""; c.spec.OwnSecret != "" {
 		w.rotate(c)
 	}
-	w.must(w.kube.Create(w.ctx, c.manifest()))
+	framework.Create(w.t, w.kube, c.manifest())
 }
 
 func (w *world) rotate(c *consumer) {
 	if c.spec.OwnSecret == "" {
 		c.ended[w.published(c)], c.request = true, w.newName("request")
-		w.patch(c, life.RequestRotation(c.request))
+		w.editConsumer(c, life.RequestRotation(c.request))
 		return
 	}
 	c.own = rand.Text() + rand.Text()
@@ -116,13 +117,13 @@ func (w *world) resume(c *consumer)  { w.setSuspended(c, false) }
 
 func (w *world) setSuspended(c *consumer, suspended bool) {
 	c.suspended = suspended
-	w.patch(c, func(o resource.ModernManaged) { c.Suspend(o, suspended) })
+	w.editConsumer(c, func(o resource.ModernManaged) { c.Suspend(o, suspended) })
 }
 
 // revoke suspends an ApiKey, which has no other status.
 func (w *world) revoke(c *consumer) {
 	c.suspended = true
-	w.patch(c, func(o resource.ModernManaged) {
+	w.editConsumer(c, func(o resource.ModernManaged) {
 		if s, ok := o.(*v1alpha1.Subscription); ok {
 			s.Spec.ForProvider.Status = new(v1alpha1.SubscriptionRevoked)
 		} else {
@@ -135,7 +136,7 @@ func (w *world) revoke(c *consumer) {
 func (w *world) report(c *consumer) {
 	if value := w.published(c); value != "" {
 		c.ended[value] = true
-		w.patch(c, life.Report(value))
+		w.editConsumer(c, life.Report(value))
 	}
 	if c.own != "" {
 		w.rotate(c)
@@ -144,7 +145,7 @@ func (w *world) report(c *consumer) {
 
 func (w *world) delete(c *consumer) {
 	c.absent, c.ended[w.published(c)] = true, true
-	w.must(w.kube.Delete(w.ctx, c.manifest()))
+	framework.Delete(w.t, w.kube, c.manifest())
 }
 
 func (w *world) deleteConsumers() {

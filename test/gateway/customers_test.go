@@ -74,17 +74,23 @@ func (c *customers) judge(w *world) error {
 	routers, err := w.readRouters()
 	for _, r := range routers {
 		for name, one := range c.byName {
+			if name == c.changing {
+				continue
+			}
 			c.calls++
-			answer := r.Call(one.call)
-			if answer.Status != one.want && name != c.changing {
+			answer, err := r.call(w.ctx, one.call)
+			if err != nil {
+				return fmt.Errorf("%s: %w", name, err)
+			}
+			if answer.Status != one.want {
 				return fmt.Errorf("%s got %d, want %d", name, answer.Status, one.want)
 			}
-			if got := answer.UpstreamHeader.Get("Authorization"); one.authorization != "" && got != one.authorization {
+			if got := answer.UpstreamHeader.Get("Authorization"); r.config != nil && one.authorization != "" && got != one.authorization {
 				return fmt.Errorf("the backend of %s got the credential %q, want %q", name, got, one.authorization)
 			}
 		}
 		mayDiffer := cmpopts.IgnoreSliceElements(c.mayDiffer)
-		if diff := cmp.Diff(c.config, r.RouterConfig(), mayDiffer); diff != "" {
+		if diff := cmp.Diff(c.config, r.lines(), mayDiffer); diff != "" {
 			return fmt.Errorf("the router's configuration has changed (-before, +now):\n%s", diff)
 		}
 	}

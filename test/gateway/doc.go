@@ -17,14 +17,19 @@ limitations under the License.
 // Package gateway runs the provider's binary, with its default flags and a real API server, against a gateway. It
 // applies seeded commits that each change several resources, and then judges what the gateway's router has.
 //
-// It takes the variables of test/conformance, and runs on the emulator without GATEWAY_URL. A real gateway also needs
-// GATEWAY_XDS, and is left as it was found. The controller is restarted only if GATEWAY_RESTART is set. Optional:
+// It takes the variables of test/conformance, and runs on the emulator without GATEWAY_URL. A real gateway is left as
+// it was found, and its controller is restarted only if GATEWAY_RESTART is set. It needs one of two judges:
+//
+//	GATEWAY_ROUTER  the router's base URL, for real calls to the backend at GATEWAY_BACKEND
+//	GATEWAY_XDS     the controller's xDS addresses, from whose snapshots test/framework/xds derives the answers
+//
+// With both judges, as on the emulator, each call must get the same status from both. Optional:
 //
 //	CHANGES     the least number of changes to make
 //	RAPID_SEED  selects the changes; 0 takes a random seed
 //	PROVIDER    the path of another binary of the provider, such as an earlier release's
 //
-// The manifests and edits are those of test/life, and test/framework/xds judges the calls.
+// The manifests and edits are those of test/life.
 //
 // TestAdoption plays docs/adopt.md, which takes over all objects, so it skips a real gateway that has any.
 package gateway

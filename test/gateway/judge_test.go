@@ -29,11 +29,19 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
-// judge waits until all resources say that they are done, and then holds the router to that.
 func (w *world) judge() {
+	w.t.Helper()
+	if err := w.findFaults(); err != nil {
+		w.t.Error(err)
+	}
+}
+
+// findFaults waits until all resources say that they are done, and then holds the router to that.
+func (w *world) findFaults() (err error) {
 	w.t.Helper()
 	started, parents := time.Now(), append(slices.Clone(w.managed), w.large)
 	w.await(func() error {
@@ -57,13 +65,14 @@ func (w *world) judge() {
 	}
 	for i, r := range w.settledRouters() {
 		for _, p := range parents {
-			w.wantSecretsToWork(r, p)
-			w.wantOnlyPublishedToPass(r, p)
-			w.wantOnlyListed(r, p, slices.Clone(listed[p]))
-			w.wantPolicies(r, p)
+			err = errors.Join(err, w.checkSecretsWork(r, p), w.checkOthersRefused(r, p), w.checkPolicies(r, p))
+			if r.config != nil {
+				err = errors.Join(err, checkOnlyListed(r.config, p, slices.Clone(listed[p])))
+			}
 		}
 		w.t.Logf("judged %d changes at replica %d, %.0f s after the last", w.changes, i+1, time.Since(started).Seconds())
 	}
+	return err
 }
 
 // unfinished returns an error unless kstatus calls a resource current.
@@ -116,14 +125,14 @@ func (w *world) unsettled(c *consumer) error {
 func (w *world) list(p *parent) (names []string) {
 	if p.asksFor == life.Keys {
 		keys, err := w.client.ListAPIKeys(w.ctx, p.APIKeyParent)
-		w.must(err)
+		framework.Must(w.t, err)
 		for _, k := range keys {
 			names = append(names, k.Name)
 		}
 		return names
 	}
 	subscriptions, err := w.client.ListSubscriptions(w.ctx, gateway.SubscriptionFilter{APIID: p.Handle})
-	w.must(err)
+	framework.Must(w.t, err)
 	for _, s := range subscriptions {
 		if s.Status == string(v1alpha1.SubscriptionActive) {
 			names = append(names, "")
@@ -132,55 +141,70 @@ func (w *world) list(p *parent) (names []string) {
 	return names
 }
 
-func (w *world) wantSecretsToWork(r router, p *parent) {
+func (w *world) checkSecretsWork(r router, p *parent) (err error) {
 	for _, c := range p.consumers {
+		if !c.hasAccess() {
+			continue
+		}
 		s := w.secretOf(c)
-		if status := r.Call(life.CallWith(c, s, pathOf(0))).Status; c.hasAccess() && status != http.StatusOK {
-			w.t.Errorf("%s: a call to %s with the published value in the header %s gets %d", c.name, s.Data["apiUrl"], s.Data["header"], status)
+		if status := w.call(r, life.CallWith(c, s, pathOf(0))).Status; status != http.StatusOK {
+			err = errors.Join(err, fmt.Errorf("%s: a call to %s with the published value in the header %s gets %d", c.name, s.Data["apiUrl"], s.Data["header"], status))
 		}
 	}
+	return err
 }
 
-func (w *world) wantOnlyPublishedToPass(r router, p *parent) {
+func (w *world) checkOthersRefused(r router, p *parent) (err error) {
 	for _, c := range p.consumers {
 		published := w.published(c)
 		for value := range c.seen {
-			if wanted := c.hasAccess() && value == published; !wanted && r.Call(p.call(0, value)).Status == http.StatusOK {
-				w.t.Errorf("%s: a call with a withdrawn or replaced value passes", c.name)
+			if c.hasAccess() && value == published {
+				continue
+			}
+			if status := w.call(r, p.call(0, value)).Status; !isRefusal(status) {
+				err = errors.Join(err, fmt.Errorf("%s: a call with a withdrawn or replaced value gets %d, and no refusal", c.name, status))
 			}
 		}
 	}
+	return err
 }
 
-func (w *world) wantOnlyListed(r router, p *parent, listed []string) {
+func checkOnlyListed(config configuration, p *parent, listed []string) (err error) {
 	nameOf := map[string]string{}
-	for _, served := range r.RouterCredentials(p.Handle) {
+	for _, served := range config.RouterCredentials(p.Handle) {
 		switch i := slices.Index(listed, served.KeyName); {
 		case i >= 0:
 			listed = slices.Delete(listed, i, i+1)
 		case served.KeyName == "":
-			w.t.Errorf("%s: the router has more tokens than the management API has active subscriptions", p)
+			err = errors.Join(err, fmt.Errorf("%s: the router has more tokens than the management API has active subscriptions", p))
 		default:
-			w.t.Errorf("%s: the router has the key %q, which the management API does not list", p, served.KeyName)
+			err = errors.Join(err, fmt.Errorf("%s: the router has the key %q, which the management API does not list", p, served.KeyName))
 		}
 		if other, twice := nameOf[served.Hash]; twice {
-			w.t.Errorf("%s: the router has one value under the names %q and %q", p, other, served.KeyName)
+			err = errors.Join(err, fmt.Errorf("%s: the router has one value under the names %q and %q", p, other, served.KeyName))
 		}
 		nameOf[served.Hash] = served.KeyName
 	}
 	if len(nameOf) == 0 {
-		w.t.Errorf("%s: the router shows no credential, so its snapshots may have a new format", p)
+		err = errors.Join(err, fmt.Errorf("%s: the router shows no credential, so its snapshots may have a new format", p))
 	}
+	return err
 }
 
-func (w *world) wantPolicies(r router, p *parent) {
-	credential := w.published(p.consumers[0])
+func (w *world) checkPolicies(r router, p *parent) error {
+	credential, want := w.published(p.consumers[0]), strconv.Itoa(p.revision)
 	for route := range p.routes {
-		without, with := r.Call(p.call(route, "")), r.Call(p.call(route, credential))
-		asks := without.Status == http.StatusUnauthorized || without.Status == http.StatusForbidden
-		if revision := with.UpstreamHeader.Get(revisionHeader); !asks || revision != strconv.Itoa(p.revision) {
-			w.t.Errorf("%s: the route %s lacks a policy of its spec: a call without a credential gets %d, and the backend gets the revision %q, not %d", p, pathOf(route), without.Status, revision, p.revision)
-			return
+		lacks := fmt.Sprintf("%s: the route %s lacks a policy of its spec", p, pathOf(route))
+		if status := w.call(r, p.call(route, "")).Status; !isRefusal(status) {
+			return fmt.Errorf("%s: a call without a credential gets %d", lacks, status)
+		}
+		a := w.call(r, p.call(route, credential))
+		if got := a.UpstreamHeader.Get(revisionHeader); r.config != nil && got != want {
+			return fmt.Errorf("%s: the backend gets the revision %q, not %s", lacks, got, want)
+		}
+		if got := a.Header.Get(revisionHeader); r.caller != "" && (a.Status != http.StatusOK || got != want) {
+			return fmt.Errorf("%s: the caller gets %d and the revision %q, not %s", lacks, a.Status, got, want)
 		}
 	}
+	return nil
 }

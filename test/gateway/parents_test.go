@@ -29,10 +29,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
-const backend, revisionHeader = "http://backend.example.com", "X-Revision"
+const revisionHeader = "X-Revision"
 
 // A parent is a REST API or an LLM provider that asks for one kind of credential.
 type parent struct {
@@ -40,7 +41,7 @@ type parent struct {
 
 	asksFor life.Kind
 	routes  int
-	// revision counts the edits. A policy sends it to the backend.
+	// revision counts the edits. A policy sends it to the backend and to the caller.
 	revision int
 	// suffix ends the context and the header. awaits names a Secret that the spec needs.
 	suffix, awaits string
@@ -65,7 +66,7 @@ func (p *parent) call(route int, credential string) emulator.Call {
 }
 
 func (p *parent) policies() []v1alpha1.Policy {
-	params := fmt.Appendf(nil, `{"request":{"headers":[{"name":%q,"value":"%d"}]}}`, revisionHeader, p.revision)
+	params := fmt.Appendf(nil, `{"request":{"headers":[{"name":%q,"value":"%d"}]},"response":{"headers":[{"name":%[1]q,"value":"%[2]d"}]}}`, revisionHeader, p.revision)
 	policies := []v1alpha1.Policy{p.asksFor.Policy(p.invocation().Header), {Name: "set-headers", Version: new("v1"), Params: &runtime.RawExtension{Raw: params}}}
 	if p.awaits != "" {
 		policies = append(policies, life.AwaitSecret(p.awaits))
@@ -75,7 +76,7 @@ func (p *parent) policies() []v1alpha1.Policy {
 
 func (p *parent) restAPI() v1alpha1.RestApiParameters {
 	spec := v1alpha1.RestApiParameters{DisplayName: p.Handle, Version: "v1.0", Context: p.invocation().Path, Policies: p.policies()}
-	spec.Upstream.Main.URL = new(backend)
+	spec.Upstream.Main.URL = new(backend())
 	for route := range p.routes {
 		spec.Operations = append(spec.Operations, v1alpha1.Operation{Method: new(v1alpha1.HTTPMethod(http.MethodGet)), Path: new(pathOf(route))})
 	}
@@ -86,7 +87,7 @@ func (p *parent) restAPI() v1alpha1.RestApiParameters {
 func (p *parent) llmProvider() v1alpha1.LlmProviderParameters {
 	spec := v1alpha1.LlmProviderParameters{Template: "openai"}
 	spec.DisplayName, spec.Version, spec.Context = p.Handle, "v1.0", new(p.invocation().Path)
-	spec.Upstream.URL, spec.AccessControl.Mode = new(backend), "allow_all"
+	spec.Upstream.URL, spec.AccessControl.Mode = new(backend()), "allow_all"
 	for _, policy := range p.policies() {
 		byPath := v1alpha1.PathPolicy{Name: policy.Name, Version: policy.Version}
 		for route := range p.routes {
@@ -110,7 +111,7 @@ func (p *parent) manifest() v1alpha1.Managed {
 func (w *world) edit(p *parent) {
 	before := p.manifest()
 	p.revision++
-	w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
+	framework.Must(w.t, w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
 }
 
 // moveParents commits a new context and header for each parent, beside a Secret that does not exist. The consumers'
@@ -119,7 +120,7 @@ func (w *world) moveParents() {
 	for _, p := range w.managed {
 		before := p.manifest()
 		p.suffix, p.awaits = "-moved", "backend"
-		w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
+		framework.Must(w.t, w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
 		w.await(func() error {
 			o := p.manifest()
 			if w.read(p.Handle, o); o.GetCondition(v1alpha1.TypeApplied).Status != corev1.ConditionFalse {
@@ -128,7 +129,7 @@ func (w *world) moveParents() {
 			return nil
 		})
 		for _, c := range p.consumers {
-			w.patch(c, func(o resource.ModernManaged) { c.Invoke(o, p.invocation()) })
+			w.editConsumer(c, func(o resource.ModernManaged) { c.Invoke(o, p.invocation()) })
 			w.rotate(c) // The new value shows that the provider has written the Secret since.
 		}
 	}
@@ -140,11 +141,11 @@ func (w *world) moveParents() {
 	routers := w.settledRouters()
 	for _, p := range w.managed {
 		for _, r := range routers {
-			w.wantSecretsToWork(r, p)
+			framework.Must(w.t, w.checkSecretsWork(r, p))
 		}
 		before := p.manifest()
 		p.awaits = ""
-		w.must(w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
+		framework.Must(w.t, w.kube.Patch(w.ctx, p.manifest(), client.MergeFrom(before)))
 		for _, c := range p.consumers {
 			w.await(func() error {
 				if string(w.secretOf(c).Data["header"]) != p.invocation().Header {

@@ -19,10 +19,11 @@ package gateway
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"net/http"
 	"os"
 	"os/exec"
+	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -33,15 +34,17 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
-	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
-// A router is the emulator, or the snapshots of a real gateway.
-type router interface {
-	Call(c emulator.Call) emulator.Answer
-	RouterCredentials(handle string) []emulator.RouterCredential
-	RouterConfig() []string
+var baseURL = regexp.MustCompile(`^https?://[^/@?#\s][^@?#\s]*$`)
+
+func realCaller() caller { return caller(strings.TrimRight(os.Getenv("GATEWAY_ROUTER"), "/")) }
+
+// backend has a default that never resolves, so that a real router sends no call to a stranger.
+func backend() string {
+	return strings.TrimRight(cmp.Or(os.Getenv("GATEWAY_BACKEND"), "http://backend.invalid"), "/")
 }
 
 // optionsFromEnvironment refuses a real gateway that cannot be judged, before anything is started.
@@ -60,11 +63,9 @@ func optionsFromEnvironment(t *testing.T) sandbox.Options {
 		if err := connect(t, o.Gateway).Probe(t.Context()); err != nil {
 			t.Fatalf("check GATEWAY_URL, GATEWAY_USER and GATEWAY_PASSWORD: %v", err)
 		}
-		for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
-			if _, err := xds.Read(t.Context(), replica); err != nil {
-				t.Fatalf("set GATEWAY_XDS to the two xDS addresses of each replica of the controller, such as localhost:18000,localhost:18001: %v", err)
-			}
-		}
+		checkJudges(t)
+	} else if realCaller() != "" {
+		t.Fatal("GATEWAY_ROUTER is set without GATEWAY_URL; set that to the same gateway's management API")
 	}
 	var err error
 	if o.RouterPoll, err = time.ParseDuration(cmp.Or(os.Getenv("GATEWAY_EVENT_POLL"), poll)); err != nil {
@@ -77,6 +78,28 @@ func optionsFromEnvironment(t *testing.T) sandbox.Options {
 		}
 	}
 	return o
+}
+
+func checkJudges(t *testing.T) {
+	t.Helper()
+	for variable, advice := range map[string]string{"GATEWAY_ROUTER": routerAdvice, "GATEWAY_BACKEND": backendAdvice} {
+		if value := os.Getenv(variable); value != "" && !baseURL.MatchString(value) {
+			t.Fatalf("%s must begin with http:// or https://, and have no login or query; %s", variable, advice)
+		}
+	}
+	const xdsAdvice = "set GATEWAY_XDS to the two xDS addresses of each replica of the controller, such as localhost:18000,localhost:18001"
+	if os.Getenv("GATEWAY_XDS") == "" {
+		if realCaller() == "" {
+			t.Fatalf("nothing shows what the gateway's router does; %s, or %s", routerAdvice, xdsAdvice)
+		}
+		t.Log("without GATEWAY_XDS, only calls are judged: not the keys that no Secret has held, nor the headers that a backend gets")
+		return
+	}
+	for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
+		if _, err := xds.Read(t.Context(), replica); err != nil {
+			t.Fatalf("%s: %v", xdsAdvice, err)
+		}
+	}
 }
 
 func connect(t *testing.T, g sandbox.Gateway) *gateway.Client {
@@ -111,7 +134,7 @@ func (w *world) restartController() bool {
 func (w *world) keepBusy() (stop func()) {
 	if w.Emulator != nil {
 		resume := w.Emulator.PauseEvents()
-		w.must(w.client.ResendAPIKeys(w.ctx, w.large.Handle))
+		framework.Must(w.t, w.client.ResendAPIKeys(w.ctx, w.large.Handle))
 		// The provider rightly counts on the router after some polls.
 		timer := time.AfterFunc(5*w.poll, resume)
 		return func() { timer.Stop(); resume() }
@@ -126,53 +149,15 @@ func (w *world) keepBusy() (stop func()) {
 		return err
 	})
 	<-time.After(w.poll) // The controller starts on the events with its next poll.
-	return func() { cancel(); w.must(group.Wait()) }
+	return func() { cancel(); framework.Must(w.t, group.Wait()) }
 }
 
 func (w *world) createByHand(p *parent) {
 	body, err := translate.RestAPI(p.Handle, p.restAPI(), nil, "")
-	w.must(err)
+	framework.Must(w.t, err)
 	w.created = append(w.created, p.APIKeyParent)
 	_, err = w.client.CreateRestAPI(w.ctx, body)
-	w.must(err)
-}
-
-// settledRouters returns the router of each replica after all writes so far. Events are delivered in order, so it
-// creates one more API and waits for that.
-func (w *world) settledRouters() (routers []router) {
-	marker := w.newParent(gateway.KindRestAPI, life.Keys, 1)
-	w.createByHand(marker)
-	w.await(func() error {
-		routers = w.routers()
-		for i, r := range routers {
-			if status := r.Call(marker.call(0, "")).Status; status == http.StatusNotFound || status == http.StatusInternalServerError {
-				return fmt.Errorf("the router of replica %d lacks a new API; is GATEWAY_XDS that of this gateway?", i+1)
-			}
-		}
-		return nil
-	})
-	w.must(w.client.DeleteRestAPI(w.ctx, marker.Handle))
-	return routers
-}
-
-func (w *world) routers() []router {
-	all, err := w.readRouters()
-	w.must(err)
-	return all
-}
-
-func (w *world) readRouters() (all []router, _ error) {
-	if w.Emulator != nil {
-		return []router{w.Emulator}, nil
-	}
-	for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
-		r, err := xds.Read(w.ctx, replica)
-		if err != nil {
-			return nil, err
-		}
-		all = append(all, r)
-	}
-	return all, nil
+	framework.Must(w.t, err)
 }
 
 // tidy deletes the parents, and with them all keys and subscriptions. It needs no provider, which may have failed.

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
@@ -58,13 +59,13 @@ func TestUndeployBesideMissingSecret(t *testing.T) {
 	users = w.backendUsers()
 	w.writeSecret("backend", "token", "stolen")
 	for _, u := range users {
-		w.must(w.kube.Create(w.ctx, u.mg))
+		framework.Create(w.t, w.kube, u.mg)
 	}
 	// The first LLM provider stays, so that only its own undeploy can close the proxy.
 	closing := users[1:]
 	w.wantBackendKey(closing, "stolen")
 
-	w.must(w.kube.Delete(w.ctx, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "backend"}}))
+	framework.Delete(w.t, w.kube, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "backend"}})
 	for _, u := range closing {
 		w.awaitApplied(u, corev1.ConditionFalse)
 	}
@@ -74,7 +75,7 @@ func TestUndeployBesideMissingSecret(t *testing.T) {
 	}
 	for _, r := range w.settledRouters() {
 		for _, u := range closing {
-			if got := u.call(r).Status; got != http.StatusNotFound {
+			if got := w.call(r, u.call()).Status; got != http.StatusNotFound {
 				t.Errorf("a call to the undeployed %T gets %d, want 404", u.mg, got)
 			}
 		}
@@ -85,8 +86,8 @@ func TestUndeployBesideMissingSecret(t *testing.T) {
 	w.wantBackendKey(closing, "renewed")
 }
 
-func (u backendUser) call(r router) emulator.Answer {
-	return r.Call(emulator.Call{Method: u.method, Path: "/" + u.mg.GetName() + u.path})
+func (u backendUser) call() emulator.Call {
+	return emulator.Call{Method: u.method, Path: "/" + u.mg.GetName() + u.path}
 }
 
 // backendUsers returns an LLM provider without a credential, and then an artifact of each kind of gateway 1.2.0.
@@ -101,13 +102,13 @@ func (w *world) backendUsers() []backendUser {
 	for _, mg := range []*v1alpha1.LlmProvider{open, llm} {
 		p := &mg.Spec.ForProvider
 		mg.ObjectMeta, p.ArtifactParameters = named()
-		p.Template, p.Upstream.URL, p.AccessControl.Mode = "openai", new(backend), v1alpha1.AccessModeAllowAll
+		p.Template, p.Upstream.URL, p.AccessControl.Mode = "openai", new(backend()), v1alpha1.AccessModeAllowAll
 	}
 	llm.Spec.ForProvider.Upstream.Auth = auth.DeepCopy()
 	proxy.ObjectMeta, proxy.Spec.ForProvider.ArtifactParameters = named()
 	proxy.Spec.ForProvider.Provider = v1alpha1.LlmProxyProvider{IDRef: &v1alpha1.Reference{Name: open.Name}, Auth: &v1alpha1.ProviderAuth{Auth: auth}}
 	mcp.ObjectMeta, mcp.Spec.ForProvider.ArtifactParameters = named()
-	mcp.Spec.ForProvider.Upstream.URL, mcp.Spec.ForProvider.Upstream.Auth = new(backend), auth.DeepCopy()
+	mcp.Spec.ForProvider.Upstream.URL, mcp.Spec.ForProvider.Upstream.Auth = new(backend()), auth.DeepCopy()
 
 	p := w.newParent(gateway.KindRestAPI, life.Keys, 1)
 	api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: p.Handle}, Spec: v1alpha1.RestApiSpec{ForProvider: p.restAPI()}}
@@ -124,7 +125,7 @@ func (w *world) backendUsers() []backendUser {
 
 func (w *world) setDeploymentState(users []backendUser, state v1alpha1.DeploymentState) {
 	for _, u := range users {
-		w.must(w.kube.Patch(w.ctx, u.mg, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"forProvider":{"deploymentState":%q}}}`, state))))
+		framework.Must(w.t, w.kube.Patch(w.ctx, u.mg, client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"spec":{"forProvider":{"deploymentState":%q}}}`, state))))
 	}
 }
 
@@ -146,7 +147,7 @@ func (w *world) wantBackendKey(users []backendUser, want string) {
 	}
 	for _, r := range w.settledRouters() {
 		for _, u := range users {
-			if got := u.call(r); got.Status != http.StatusOK || got.UpstreamHeader.Get("X-Backend") != want {
+			if got := w.call(r, u.call()); got.Status != http.StatusOK || r.config != nil && got.UpstreamHeader.Get("X-Backend") != want {
 				w.t.Fatalf("a call to the %T gets %d and sends %v, want 200 and the key %q", u.mg, got.Status, got.UpstreamHeader, want)
 			}
 		}

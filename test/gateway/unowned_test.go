@@ -20,6 +20,7 @@ import (
 	"encoding/json"
 	"net/http"
 
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
@@ -46,7 +47,7 @@ func (a *adoption) suspendUnownedKey() {
 // revokeWhileAPIWaits gives an API a credential from a Secret, which the next owner lacks, and revokes a subscription there.
 func (a *adoption) revokeWhileAPIWaits() {
 	policy, err := json.Marshal(life.AwaitSecret("backend"))
-	a.must(err)
+	framework.Must(a.t, err)
 	a.typeIn(`api=$(kubectl -n next get gwapi -o name | grep orders)`, "kubectl -n next create secret generic backend --from-literal=token=hidden-backend",
 		`kubectl -n next patch $api --type json -p '[{"op":"replace","path":"/spec/forProvider/policies/1","value":`+string(policy)+`}]'`,
 		"kubectl -n next wait $api --for=condition=Applied --timeout=2m",
@@ -64,7 +65,7 @@ func (a *adoption) revokeWhileAPIWaits() {
 func (a *adoption) wantAnswer(name string, want int) {
 	a.settle()
 	for _, r := range a.routers() {
-		if got := r.Call(a.customers.byName[name].call).Status; got != want {
+		if got := a.call(r, a.customers.byName[name].call).Status; got != want {
 			a.t.Fatalf("%s got %d, want %d", name, got, want)
 		}
 	}

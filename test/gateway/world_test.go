@@ -41,6 +41,7 @@ import (
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
@@ -113,7 +114,7 @@ func newWorld(t *testing.T, random *rand.Rand) *world {
 	}{{"api", gateway.KindRestAPI, life.Keys}, {"llm", gateway.KindLLMProvider, life.Keys}, {"subscription", gateway.KindRestAPI, life.Subscriptions}} {
 		p := w.newParent(m.kind, m.asksFor, 3)
 		w.managed, w.created = append(w.managed, p), append(w.created, p.APIKeyParent)
-		w.must(w.kube.Create(w.ctx, p.manifest()))
+		framework.Create(w.t, w.kube, p.manifest())
 		w.addConsumers(p, m.name)
 	}
 	return w
@@ -121,9 +122,12 @@ func newWorld(t *testing.T, random *rand.Rand) *world {
 
 func (w *world) start(o sandbox.Options) {
 	log.SetLogger(logr.Discard())
+	if c := realCaller(); c != "" {
+		framework.Must(w.t, c.check(w.ctx, connect(w.t, o.Gateway), w.newName(w.prefix), 15*time.Second+5*o.RouterPoll))
+	}
 	var err error
 	w.Sandbox, err = sandbox.Start(w.ctx, o)
-	w.must(err)
+	framework.Must(w.t, err)
 	w.t.Cleanup(func() {
 		// A running provider would create the deleted objects again.
 		if w.Stop(); w.Emulator == nil {
@@ -133,10 +137,10 @@ func (w *world) start(o sandbox.Options) {
 	w.client, w.poll = connect(w.t, w.Gateway), o.RouterPoll
 
 	scheme := runtime.NewScheme()
-	w.must(corev1.AddToScheme(scheme))
-	w.must(apis.AddToScheme(scheme))
+	framework.Must(w.t, corev1.AddToScheme(scheme))
+	framework.Must(w.t, apis.AddToScheme(scheme))
 	w.kube, err = client.New(w.ControlPlane.RESTConfig(), client.Options{Scheme: scheme})
-	w.must(err)
+	framework.Must(w.t, err)
 }
 
 // configure creates the default provider config.
@@ -147,7 +151,7 @@ func (w *world) configure(endpoint string) {
 	config.Spec.Credentials = configs.ClusterCredentials{Source: configs.CredentialsBasic, Basic: &configs.ClusterBasicCredentials{Username: w.Gateway.Username}}
 	password := &config.Spec.Credentials.Basic.PasswordSecretRef
 	password.Namespace, password.Name, password.Key = namespace, "login", "password"
-	w.must(w.kube.Create(w.ctx, config))
+	framework.Create(w.t, w.kube, config)
 }
 
 func (w *world) addConsumers(p *parent, prefix string) {
@@ -190,15 +194,12 @@ func (w *world) get(c *consumer) v1alpha1.Managed {
 
 func (w *world) read(name string, o client.Object) (found bool) {
 	err := w.kube.Get(w.ctx, client.ObjectKey{Namespace: namespace, Name: name}, o)
-	w.must(client.IgnoreNotFound(err))
+	framework.Must(w.t, client.IgnoreNotFound(err))
 	return err == nil
 }
 
-func (w *world) patch(c *consumer, change func(resource.ModernManaged)) {
-	o := w.get(c)
-	before, _ := o.DeepCopyObject().(client.Object)
-	change(o)
-	w.must(w.kube.Patch(w.ctx, o, client.MergeFrom(before)))
+func (w *world) editConsumer(c *consumer, change func(resource.ModernManaged)) {
+	framework.Edit[resource.ModernManaged](w.t, w.kube, w.get(c), change)
 }
 
 // secretOf returns a consumer's connection Secret, which is empty if it does not exist.
@@ -220,9 +221,9 @@ func (w *world) published(c *consumer) string {
 func (w *world) writeSecret(name, key, value string) {
 	s := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}, StringData: map[string]string{key: value}}
 	if w.read(name, &corev1.Secret{}) {
-		w.must(w.kube.Update(w.ctx, s))
+		framework.Must(w.t, w.kube.Update(w.ctx, s))
 	} else {
-		w.must(w.kube.Create(w.ctx, s))
+		framework.Create(w.t, w.kube, s)
 	}
 }
 
@@ -234,23 +235,8 @@ func (w *world) newName(prefix string) string {
 // await waits until check returns nil. That can take some of the provider's polls, as after a restart of the controller.
 func (w *world) await(check func() error) {
 	w.t.Helper()
-	deadline := time.Now().Add(5*time.Minute + 20*w.poll)
-	for tick := time.Tick(w.poll / 6); ; <-tick {
-		w.must(w.Failed())
-		if err := check(); err == nil {
-			return
-		} else if time.Now().After(deadline) {
-			w.t.Fatalf("after %d changes, %v", w.changes, err)
-		}
-	}
-}
-
-func (w *world) must(err error) {
-	w.t.Helper()
-	if w.ctx.Err() != nil {
-		w.t.Fatal("interrupted; the test now deletes its objects at the gateway")
-	}
-	if err != nil {
-		w.t.Fatal(err)
+	wait := framework.Wait{Timeout: 5*time.Minute + 20*w.poll, Interval: w.poll / 6, Invariant: w.Failed}
+	if err := wait.Until(w.ctx, check); err != nil {
+		w.t.Fatalf("after %d changes: %v", w.changes, err)
 	}
 }

@@ -78,7 +78,7 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 		path = rewrite.ReplaceAllString(c.Path, base+"${1}")
 	}
 	// An LLM proxy reaches its provider through the router's own listener.
-	if upstream.Hostname() == "127.0.0.1" {
+	if upstream.Hostname() == "127.0.0.1" && !s.isBackend(upstream) {
 		next := s.Call(emulator.Call{Method: c.Method, Host: host, Path: path, Header: header})
 		next.ChainHandle, next.Timeouts = a.ChainHandle, next.Timeouts.Within(a.Timeouts)
 		return next
@@ -86,6 +86,11 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 	a.Status, a.UpstreamURL, a.UpstreamHeader = http.StatusOK, upstream.Scheme+"://"+strings.TrimSuffix(upstream.Host, ":80")+path, header
 	a.UpstreamHost = host
 	return a
+}
+
+func (s *Snapshots) isBackend(upstream *url.URL) bool {
+	b, err := url.Parse(s.Backend)
+	return err == nil && b.Hostname() == upstream.Hostname() && cmp.Or(b.Port(), map[string]string{"http": "80", "https": "443"}[b.Scheme]) == upstream.Port()
 }
 
 func seconds(n float64) time.Duration { return time.Duration(n * float64(time.Second)) }

@@ -43,6 +43,9 @@ type Snapshots struct {
 	Keys          []Key
 	Bytes         map[string]int
 
+	// Backend is the URL of a backend. Call takes any other upstream on 127.0.0.1 for the router's own listener.
+	Backend string `json:"-"`
+
 	// raw is the whole output, also the parts that no call depends on.
 	raw []byte
 }
