@@ -129,11 +129,11 @@ RUN      = $(TESTENV) go $(GOTEST) -timeout $(TIMEOUT)
 # Go's test cache does not see RAPID_SEED, so another seed turns the cache off.
 UNCACHED = $(if $(filter-out 1,$(RAPID_SEED)),-count=1)
 
-# API servers and tools are reached through one package, so the tests of a package that does not
-# import it need only Go. $(call needing,go|more,PATTERNS) prints the packages of one sort.
+# API servers and tools are reached through one package, so a test binary that does not link it,
+# even through a library, needs only Go. $(call needing,go|more,PATTERNS) prints the packages of one sort.
 CONTROLPLANE := internal/sandbox/controlplane
-needing = go list -f '{{if or .TestGoFiles .XTestGoFiles}}{{.ImportPath}} {{.Deps}} {{.TestImports}} {{.XTestImports}}{{end}}' $(2) | \
-  awk '(index($$0, "$(CONTROLPLANE)") ? "more" : "go") == "$(1)" {print $$1}'
+needing = go list -test -f '{{if eq .Name "main"}}{{.ImportPath}} {{.Deps}}{{end}}' $(2) | \
+  awk 'sub(/\.test$$/, "", $$1) && (index($$0, "$(CONTROLPLANE)") ? "more" : "go") == "$(1)" {print $$1}'
 
 # The packages that need more than Kubernetes. The first three take long but mostly wait, so they start first.
 E2E   := ./test/crossplane ./test/chart ./test/docs ./test/xpkg ./test/composition ./test/monitoring ./test/openai
@@ -264,9 +264,10 @@ conformance: ## Run the conformance suite against a gateway: GATEWAY_URL=… GAT
 	go $(GOTEST) -count=1 -v -timeout 45m $(TESTFLAGS) ./test/conformance/...
 
 .PHONY: test-gateway
-test-gateway: tools-integration ## Run the provider through CHANGES=100 seeded changes, against the gateway of make conformance, and judge its router (a real one needs GATEWAY_XDS)
+test-gateway: tools-integration ## Run the provider through CHANGES=100 seeded changes, against the gateway of make conformance, and judge its router (a real one needs GATEWAY_ROUTER=… GATEWAY_BACKEND=… for real calls, or GATEWAY_XDS)
 	@echo "==> the provider against $${GATEWAY_URL:-the emulator}"
 	@cd test/gateway && $(RUN) -count=1 -v -timeout 0 $(TESTFLAGS)
+	@$(RUN) -p 1 -count=1 -v ./internal/controller/restapi ./internal/controller/subscriptionplan $(TESTFLAGS) -run '^TestAgainstGateway$$'
 
 .PHONY: fuzz
 fuzz: ## Run each fuzz target for FUZZTIME=30s; a failing input is saved in testdata/fuzz
