@@ -74,7 +74,7 @@ func (b *bench) measureContender(ctx context.Context, sc scenario, c contender) 
 	if err != nil {
 		return nil, err
 	}
-	// A token Secret is a part of the create, because both programs watch Secrets.
+	// A token Secret is a part of the create, as for a user who brings a token.
 	create := c.phases[0].user
 	c.phases[0].user = func(e *environment, ctx context.Context, s *subscription) error {
 		if err := e.storeToken(ctx, s); err != nil {

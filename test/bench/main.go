@@ -81,7 +81,10 @@ limitations under the License.
 //
 // The operator normally installs its own gateway with Helm. The binary in -operator must instead
 // register the gateway in $BENCH_GATEWAY at startup, where it logs in as admin:admin. It needs its
-// own CRDs and those of the Gateway API.
+// own CRDs and those of the Gateway API. To give it a -config, name a script that execs the binary.
+//
+// All objects share one namespace, whose Subscriptions the operator lists for each new Secret. A
+// delete ends before the garbage collector has removed the last ProviderConfigUsages.
 //
 // # Reading the results
 //

@@ -150,7 +150,8 @@ func TestThreeReadersAgree(t *testing.T) {
 }
 
 // Each protected path crosses each open one, and the update renames all of them. Ten times the operations should
-// take at most 15 times the CPU.
+// take at most 15 times the CPU of a whole process with -benchtime 1x. Without that process's fixed costs, the
+// time for /a1/{id} against /{id}/b1 grows faster, with the number of crossing pairs.
 func BenchmarkCrossingPaths(b *testing.B) {
 	for name, paths := range map[string][2]string{
 		"Wildcards":  {"/a%d/{id}/*", "/{id}/b%d/*"},
