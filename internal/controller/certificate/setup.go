@@ -17,7 +17,7 @@ limitations under the License.
 // Package certificate reconciles Certificates with a gateway's trust store.
 //
 // The gateway can only list, upload and delete bundles, stores no owner, and never returns the PEM.
-// So a bundle's name carries a hash of its owner and a hash of its content (convert.BundleName). Every
+// So a bundle's name carries a hash of its owner and a hash of its content (translate.BundleName). Every
 // reconcile derives its work from the list alone (decide.go), and an interrupted rotation needs no
 // record. The baseline annotation keeps only what the list cannot show (record.go).
 //

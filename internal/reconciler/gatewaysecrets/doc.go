@@ -19,7 +19,7 @@ limitations under the License.
 //
 // Each key of a Secret that a resource names becomes an encrypted secret at the gateway, which only
 // that resource uses. The artifact gets a {{ secret }} expression, and an annotation with the version
-// of each input (convert.Inputs). A rotation is therefore an ordinary difference: it causes one
+// of each input (translate.Inputs). A rotation is therefore an ordinary difference: it causes one
 // update, and a crash cannot lose it.
 //
 // # Use in an adapter
