@@ -39,6 +39,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // How long the function may take to listen.
@@ -152,25 +153,17 @@ func startFunction(ctx context.Context, dir, binary string, args []string) (addr
 	}
 	stop = func() { p.Stop(5 * time.Second) }
 
-	ctx, cancel := context.WithTimeout(ctx, startTimeout)
-	defer cancel()
-	ticker := time.NewTicker(20 * time.Millisecond)
-	defer ticker.Stop()
-	for {
+	if err := (framework.Wait{Timeout: startTimeout, Invariant: p.Err}).Until(ctx, func() error {
 		conn, err := (&net.Dialer{}).DialContext(ctx, "tcp", address)
-		if err == nil {
-			_ = conn.Close()
-			return address, stop, nil
+		if err != nil {
+			return err
 		}
-		select {
-		case <-ctx.Done():
-			stop()
-			return "", nil, fmt.Errorf("%s does not listen: %w\n%s", name, err, p.Tail(20))
-		case <-p.Done():
-			return "", nil, fmt.Errorf("%s ended: %w\n%s", name, p.Err(), p.Tail(20))
-		case <-ticker.C:
-		}
+		return conn.Close()
+	}); err != nil {
+		stop()
+		return "", nil, fmt.Errorf("%s does not listen: %w\n%s", name, err, p.Tail(20))
 	}
+	return address, stop, nil
 }
 
 // crossplane runs the command line tool.
