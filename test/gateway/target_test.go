@@ -33,7 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
@@ -70,12 +69,6 @@ func optionsFromEnvironment(t *testing.T) sandbox.Options {
 	var err error
 	if o.RouterPoll, err = time.ParseDuration(cmp.Or(os.Getenv("GATEWAY_EVENT_POLL"), poll)); err != nil {
 		t.Fatalf("set GATEWAY_EVENT_POLL to a duration, such as 3s: %v", err)
-	}
-	if o.Provider == "" {
-		// The sandbox would build it too, but the Makefile finds this package's tier by the import.
-		if o.Provider, err = controlplane.BuildProgram(t.Context(), "provider"); err != nil {
-			t.Fatal(err)
-		}
 	}
 	return o
 }
