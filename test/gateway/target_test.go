@@ -85,7 +85,7 @@ func checkJudges(t *testing.T) {
 		if realCaller() == "" {
 			t.Fatalf("nothing shows what the gateway's router does; %s, or %s", routerAdvice, xdsAdvice)
 		}
-		t.Log("without GATEWAY_XDS, only calls are judged: not the keys that no Secret has held, nor the headers that a backend gets")
+		t.Log("without GATEWAY_XDS, only calls are judged, at the replica that answers them: not the keys that no Secret has held, the headers that a backend gets, or that an adoption leaves the router's configuration unchanged")
 		return
 	}
 	for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
