@@ -61,6 +61,9 @@ func TestAgainstGateway(t *testing.T) {
 
 	silver := gateway.SubscriptionPlanWrite{PlanName: handle + "-silver", ThrottleLimitCount: mg.Spec.ForProvider.ThrottleLimitCount, ThrottleLimitUnit: "Hour"}
 	if _, err := gw.CreateSubscriptionPlan(t.Context(), silver); err != nil {
+		if answer := gateway.AsError(err); os.Getenv("GATEWAY_URL") == "" || answer == nil || !answer.Envelope {
+			t.Fatal(err)
+		}
 		t.Logf("trying a limit of 32 bits, the most that PostgreSQL and SQL Server store, after: %v", err)
 		silver.ThrottleLimitCount = new(int64(math.MaxInt32))
 		if _, err := gw.CreateSubscriptionPlan(t.Context(), silver); err != nil {
