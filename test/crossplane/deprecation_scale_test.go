@@ -65,11 +65,11 @@ func (m *measurement) deprecate(product *unstructured.Unstructured, asks []*unst
 	m.tokenPasses(other, true)
 	m.calm()
 
-	first, all := m.watchDeprecated(asks)
+	tenth, all := m.watchDeprecated(asks)
 	m.measure("deprecation", func() {
 		m.add(product, "/spec/apis/0/deprecation", "{}")
-		// Once the first access shows the deprecation, Crossplane has queued the others.
-		<-first
+		// The few accesses that watch the product show the deprecation before Crossplane has queued the others.
+		<-tenth
 		queued := sum(m.fetch(http.DefaultClient, m.core.MetricsURL()), "workqueue_depth", `name="composite/(apiaccesses)`)
 		started := time.Now()
 		suspend()
@@ -80,8 +80,8 @@ func (m *measurement) deprecate(product *unstructured.Unstructured, asks []*unst
 	})
 }
 
-// watchDeprecated signals when the first of the accesses shows a deprecation, and when all do.
-func (m *measurement) watchDeprecated(asks []*unstructured.Unstructured) (first <-chan struct{}, all <-chan error) {
+// watchDeprecated signals when a tenth of the accesses shows a deprecation, and when all do.
+func (m *measurement) watchDeprecated(asks []*unstructured.Unstructured) (tenth <-chan struct{}, all <-chan error) {
 	list, left := &unstructured.UnstructuredList{}, sets.New[string]()
 	list.SetGroupVersionKind(asks[0].GroupVersionKind())
 	if err := m.kube.List(m.t.Context(), list); err != nil {
@@ -99,8 +99,10 @@ func (m *measurement) watchDeprecated(asks []*unstructured.Unstructured) (first 
 		done <- m.watchUntil(ctx, list, func(ask *unstructured.Unstructured) (bool, error) {
 			conditions, err := conditionsOf(ask)
 			if conditions.GetCondition("Deprecated").Status == corev1.ConditionTrue {
-				begin()
 				left.Delete(ask.GetName())
+			}
+			if len(left) <= len(asks)*9/10 {
+				begin()
 			}
 			return len(left) == 0, err
 		})
