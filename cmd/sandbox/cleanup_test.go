@@ -238,6 +238,12 @@ func TestCleanUp(t *testing.T) {
 	wantStartDespiteClashes(t, v.box, v.gw)
 	v.merge(v.play(played)[2], `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
 
+	// An uninstallation deletes CRDs.
+	crd, err := yamlfile.Parse([]byte("{apiVersion: apiextensions.k8s.io/v1, kind: CustomResourceDefinition, metadata: {name: agents.gateway.apiplatform.crossplane.io}}"))
+	framework.Must(t, err)
+	framework.Delete(t, v.kube, crd[0])
+	framework.Gone(t, v.kube, framework.Wait{Timeout: 4 * stepTimeout}, crd[0])
+
 	// The gateway would delete this subscription with the sandbox's API.
 	customer, _ := v.gw.AddSubscription(emulator.Subscription{APIHandle: "popular"}, "their-token")
 	v.end("other/popular")

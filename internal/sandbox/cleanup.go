@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/api/equality"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -167,7 +168,8 @@ func managedResources(ctx context.Context, kube client.Reader) ([]unstructured.U
 	var all []unstructured.Unstructured
 	for _, kind := range slices.Backward(gateway.ManagedKinds()) {
 		l := listOf(kind)
-		if err := kube.List(ctx, l); err != nil {
+		// An uninstalled kind has no resources. The error depends on whether the client has seen its CRD.
+		if err := kube.List(ctx, l); client.IgnoreNotFound(err) != nil && !apimeta.IsNoMatchError(err) {
 			return nil, errors.Wrapf(err, "cannot list the objects of kind %s", kind)
 		}
 		all = append(all, l.Items...)
