@@ -84,9 +84,6 @@ func TestCluster(t *testing.T) {
 		w.then("MistypedFlag", mistypeFlag)
 		w.then("Upgrade", upgrade)
 		w.then("Uninstall", func(w *world) {
-			w.sh(`kubectl delete -f examples/access/teams/3-access.yaml -f examples/access/teams/4-claim.yaml --cascade=foreground --timeout=5m`)
-			// Crossplane refuses this until it has removed the Usages of the accesses.
-			w.succeeds(`kubectl delete -f examples/access/teams/2-product.yaml --cascade=foreground --timeout=5m`)
 			w.play("docs/self-service.md#uninstall")
 			deleteQuickstart(w)
 			w.play("docs/uninstall.md#delete-your-resources", "docs/uninstall.md#uninstall-with-crossplane")

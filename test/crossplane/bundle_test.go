@@ -64,8 +64,28 @@ func bundle(w *world) {
 	w.bundleRemoved("returns")
 	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})
 
+	// A restore leaves the bundle's own RestApi without an owner, and the admission policy must let the bundle take it back.
+	w.shell(`kubectl patch gwapi orders --type merge -p '{"metadata":{"ownerReferences":null}}'
+		kubectl annotate apibundle orders example.org/restored=true
+		kubectl wait gwapi/orders --for=jsonpath='{.metadata.ownerReferences[0].kind}'=APIBundle --timeout=2m`)
 	w.delete(orders)
 	w.bundleRemoved("orders")
+}
+
+// bundleSparesAPI creates and deletes a bundle that has the name of the quickstart's RestApi.
+func bundleSparesAPI(w *world) {
+	api, namesake := w.example("quickstart/3-api.yaml")[0], w.example("composition/bundle/orders.yaml")[0]
+	namesake.SetName(api.GetName())
+	w.has(ready, api)
+	before := w.get(api)
+	w.apply(namesake)
+	w.shell(`kubectl wait apibundle/books-v1 --for=condition=Synced=False --timeout=1m
+		timeout 60 sh -c 'until kubectl describe apibundle/books-v1 | grep "give it another name"; do sleep 0.2; done'
+		kubectl delete apibundle/books-v1 --cascade=foreground --timeout=2m`)
+	if after := w.get(api); after.GetGeneration() != before.GetGeneration() || len(after.GetOwnerReferences()) > 0 {
+		w.t.Errorf("the bundle has changed the RestApi: %s", cmp.Diff(before, after))
+	}
+	w.answers(emulator.Call{Method: http.MethodGet, Path: "/books/books", Header: http.Header{"Subscription-Key": {w.token("web-shop-token")}}}, http.StatusOK)
 }
 
 // bundleOnLegacyGateway follows the manual from connecting a gateway to uninstalling the provider. It needs the
@@ -87,6 +107,8 @@ func bundleOnLegacyGateway(w *world) {
 	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})
 	w.answers(bundleCall("orders", "unknown"), http.StatusForbidden)
 	tokens := map[string]string{"orders-web": w.token("orders-web"), "orders-mobile": w.token("orders-mobile")}
+
+	w.then("NameOfAnAPI", bundleSparesAPI)
 
 	w.then("SwitchPlan", func(w *world) {
 		w.routerLimits(tokens["orders-mobile"], 100)
@@ -118,6 +140,7 @@ func bundleOnLegacyGateway(w *world) {
 		w.play("docs/compositions.md#delete-the-bundle")
 		w.shell(`kubectl wait gwsub/web-shop --for=condition=Ready --timeout=2m`)
 		w.play("docs/uninstall.md#delete-your-resources")
+		w.play("docs/uninstall.md#check-the-gateway")
 		w.nothingForbidden(providerName)
 		w.play("docs/uninstall.md#uninstall-with-crossplane")
 		apis, apisErr := w.management().ListRestAPIs(w.t.Context())
@@ -129,9 +152,6 @@ func bundleOnLegacyGateway(w *world) {
 		w.answers(bundleCall("orders", tokens["orders-web"]), http.StatusNotFound)
 	})
 
-	installed := slices.Concat(w.example("composition/bundle/definition.yaml"), w.example("composition/bundle/composition.yaml"), w.example("composition/bundle/function.yaml"))
-	w.delete(installed...)
-	w.gone(installed...)
 	w.shell(`kubectl delete secret web-shop-token; kubectl -n crossplane-system delete secret gateway-admin`)
 	w.uninstalled()
 }

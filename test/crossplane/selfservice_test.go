@@ -569,6 +569,9 @@ spec:
 	// What a Configuration depends on, Crossplane installs again as long as that is there.
 	// The function shows it: a provider would come back while its CRDs are being deleted.
 	w.then("Uninstall", func(w *world) {
+		// The page must remove a product that is still in use.
+		w.apply(product, xr, claim)
+		held := []*access{w.gives(xr.GetName(), "gives access", w.letThrough), w.gives(claim.GetName(), "gives access", w.letThrough)}
 		function := w.object("apiVersion: pkg.crossplane.io/v1\nkind: Function\nmetadata: {name: " + functionName + "}")
 		was := w.get(function).GetUID()
 		w.delete(function)
@@ -580,7 +583,13 @@ spec:
 			return nil
 		})
 		w.play("docs/self-service.md#uninstall")
+		for _, a := range held {
+			if w.letThrough(a) == nil {
+				w.t.Errorf("the token of application %s still works", a.sub.ApplicationID)
+			}
+		}
 		w.play("docs/uninstall.md#delete-your-resources")
+		w.play("docs/uninstall.md#check-the-gateway")
 		w.play("docs/uninstall.md#uninstall-with-crossplane")
 		w.shell(`kubectl get pkg 2>&1 | grep 'No resources found'; kubectl -n crossplane-system delete secret gateway-admin`)
 		w.uninstalled()
