@@ -123,6 +123,9 @@ func deleteQuickstart(w *world) {
 	shop := w.webShop()
 	w.sh(`kubectl -n default delete gwsub web-shop --timeout=5m`)
 	w.isRefused(shop)
+	// The garbage collector lags after an outage, and cannot delete this Secret once the owner's CRD is gone.
+	// The next quickstart would then read the old token.
+	w.sh(`kubectl -n default wait secret/web-shop-connection --for=delete --timeout=5m`)
 	w.sh(`for file in examples/quickstart/{3,2,1}-*; do kubectl delete -f $file --timeout=5m; done`)
 }
 
