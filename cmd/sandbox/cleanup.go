@@ -42,7 +42,7 @@ func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 		if len(kept) > 0 {
 			n.printf("   gateway: the sandbox has created these objects, and leaves them because other objects may use them:\n")
 		} else if err == nil {
-			n.printf("   gateway: the objects that the sandbox's resources created are deleted; adopted objects stay, with their secrets\n")
+			n.printf("   gateway: the objects that the sandbox's remaining resources created are deleted; adopted objects stay, with their secrets\n")
 		}
 		for _, name := range kept {
 			n.printf("     %s\n", name)
