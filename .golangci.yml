@@ -201,7 +201,7 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/internal/domain
             - github.com/crossplane-contrib/provider-apiplatform/internal/function
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
-        # doctor asks reconciler/products which accesses the provider vetoes.
+        # doctor asks reconciler/selfservice which accesses the provider vetoes.
         cli:
           list-mode: lax
           files: ["**/internal/cli/**", "**/cmd/kubectl-apiplatform/**", "!**/internal/cli/diff/**", "!$test"]
@@ -211,7 +211,7 @@ linters:
             - github.com/crossplane-contrib/provider-apiplatform/internal/gateway
             - github.com/crossplane-contrib/provider-apiplatform/internal/domain
             - github.com/crossplane-contrib/provider-apiplatform/internal/connection
-            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products
+            - github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice
             - github.com/crossplane-contrib/provider-apiplatform/internal/cli
             - github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo
             - github.com/crossplane-contrib/provider-apiplatform/package

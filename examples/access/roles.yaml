@@ -15,6 +15,10 @@ rules:
 - apiGroups: [access.apiplatform.crossplane.io, legacy.apiplatform.crossplane.io]
   resources: [apiaccesses]
   verbs: [get, list, watch, create, update, patch, delete, deletecollection]
+# The plugin's leaked and doctor read there whether a token has ended, while Crossplane is busy or down.
+- apiGroups: [gateway.apiplatform.crossplane.io]
+  resources: [subscriptions, apikeys]
+  verbs: [get]
 ---
 # With Kubernetes' view, a team can read its accesses, but not their tokens.
 apiVersion: rbac.authorization.k8s.io/v1
@@ -55,9 +59,9 @@ rules:
   resources: [namespaces]
   verbs: [get, list, watch]
 ---
-# Lets a provider that Crossplane installed read products and the labels of namespaces, which a
-# package cannot ask for. The provider then suspends an access itself when its product no longer
-# grants it. Otherwise a withdrawal waits for Crossplane, which is slow and can be stalled.
+# Lets a provider that Crossplane installed read products, accesses and the labels of namespaces,
+# which a package cannot ask for. The provider then suspends an access itself when its product or its
+# team ends it. Otherwise a withdrawal waits for Crossplane, which is slow and can be stalled.
 # A provider that could not read namespaces before reloads itself once. The Helm chart grants the same.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
@@ -65,7 +69,10 @@ metadata:
   name: provider-apiplatform-products
 rules:
 - apiGroups: [access.apiplatform.crossplane.io]
-  resources: [apiproducts]
+  resources: [apiproducts, apiaccesses]
+  verbs: [get, list, watch]
+- apiGroups: [legacy.apiplatform.crossplane.io]
+  resources: [apiaccesses, xapiaccesses]
   verbs: [get, list, watch]
 - apiGroups: [""]
   resources: [namespaces]

@@ -53,7 +53,7 @@ const (
 	reasonConfigNotShared = "ProviderConfigNotShared"
 	reasonProductNotReady = "ProductNotReady"
 	reasonNotAccepted     = "NotAccepted"
-	reasonSuspended       = "Suspended"
+	reasonSuspended       = grant.ReasonSuspended
 	reasonPublished       = "Published"
 	reasonNotPublished    = "NotPublished"
 	reasonUnknown         = "Unknown"

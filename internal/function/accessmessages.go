@@ -110,7 +110,7 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	default:
 		applied.Message = detail
 	}
-	if (c.Spec.Suspended || p.Withheld != "") && sub.works(c.Now) && applied.Status != isTrue {
+	if (c.teamReason() != "" || p.Withheld != "") && sub.works(c.Now) && applied.Status != isTrue {
 		applied.Message = "not suspended yet, the token is still accepted; " + applied.Message
 	}
 	return applied

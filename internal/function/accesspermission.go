@@ -47,6 +47,16 @@ func (c accessFacts) decidePermission(t target, granted *resource, plans ...stri
 	return of.Spec.rules().Permit(access, earlier, c.Now, plans...)
 }
 
+// teamReason returns why the spec ends the access, or "". Crossplane calls no function for a deleted access.
+func (c accessFacts) teamReason() string {
+	return grant.TeamWithdrawal{Suspended: c.Spec.Suspended, ExpiresAt: grant.ParseInstant(c.Spec.ExpiresAt)}.Reason(c.Now)
+}
+
+// suspends reports whether the team or the product suspends the access. The provider enforces an expiry by its time.
+func (c accessFacts) suspends(p grant.Permission) bool {
+	return c.teamReason() == grant.ReasonSuspended || p.Withheld != ""
+}
+
 // undoRefusedMove reverts a change of plan that has not reached the gateway, if the product now refuses the
 // new plan and still grants the old plan. Otherwise it returns the target unchanged.
 func (c accessFacts) undoRefusedMove(t *target, sub *resource, accepted condition) (*target, condition) {

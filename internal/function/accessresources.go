@@ -29,7 +29,7 @@ import (
 // requested value is refused, and whether a field was cleared to be set by the next reconcile.
 func (c accessFacts) forProvider(t target, p grant.Permission, sub *resource) (spec map[string]any, unchanged []string, cleared bool) {
 	status := v1alpha1.SubscriptionActive
-	if c.Spec.Suspended || p.Withheld != "" {
+	if c.suspends(p) {
 		status = v1alpha1.SubscriptionInactive
 	}
 	spec = map[string]any{"status": string(status)}

@@ -110,7 +110,7 @@ func (c accessFacts) checkProduct(current *target, atGateway bool) *condition {
 	ref := c.Spec.ProductRef
 	switch {
 	case c.Namespace == "":
-		return refusal(reasonClaimMissing, "this XAPIAccess belongs to no claim, so there is no namespace for its resources; replace it with a claim, which is an APIAccess of the group %s", legacyGroup)
+		return refusal(reasonClaimMissing, "this XAPIAccess belongs to no claim, so there is no namespace for its resources; replace it with a claim, which is an APIAccess of the group %s", grant.LegacyGroup)
 	case c.Product == nil && ref.Namespace == "":
 		return refusal(reasonProductMissing, "there is no APIProduct %q in namespace %q; name an existing product and its namespace in spec.productRef, or ask the platform team to create it", ref.Name, c.Namespace)
 	case c.Product == nil || c.Product.Excluded:

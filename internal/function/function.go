@@ -77,7 +77,7 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		}
 		return respond(req, rsp, decideProduct(facts))
 	case apiVersion == compositeAPIVersion && kind == grant.KindAccess,
-		apiVersion == legacyGroup+"/"+grant.Version && kind == kindLegacyAccess:
+		apiVersion == grant.LegacyGroup+"/"+grant.Version && kind == grant.KindLegacyAccess:
 		// Repair the team's words first, so that they compare equal to those in the composed resources.
 		repairTexts(xr["spec"])
 		metadata, _ := xr["metadata"].(map[string]any)
@@ -93,7 +93,7 @@ func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
 		return respond(req, rsp, v)
 	default:
 		return errors.Errorf("function-apiplatform does not know %s %s; it composes %s and %s of %s/%s, and %s of %s/%s; name another function in the Composition's pipeline, or the right type in its compositeTypeRef",
-			apiVersion, kind, grant.KindProduct, grant.KindAccess, grant.Group, grant.Version, kindLegacyAccess, legacyGroup, grant.Version)
+			apiVersion, kind, grant.KindProduct, grant.KindAccess, grant.Group, grant.Version, grant.KindLegacyAccess, grant.LegacyGroup, grant.Version)
 	}
 }
 

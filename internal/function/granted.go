@@ -66,7 +66,7 @@ func (r *resource) verdict(now time.Time) withdrawal.Verdict {
 		// One unreadable resource must neither stop its product, nor count as ended.
 		return withdrawal.Verdict{State: grant.Unknown}
 	}
-	return withdrawal.Judge(t.managed, "", now)
+	return withdrawal.Judge(t.managed, now)
 }
 
 // works reports whether the gateway accepted the resource's token or key when the provider last looked.
@@ -78,7 +78,7 @@ func (r *resource) mayWork(now time.Time) bool {
 	return v.State == grant.Active || v.State == grant.Unknown && withdrawal.HasObject(r.decoded().managed)
 }
 
-// veto returns the product's answer that the provider has stored.
+// veto returns the answer of the product and the team that the provider has stored.
 func (r *resource) veto() *v1alpha1.ProductGrant {
 	return cmp.Or(r.subscription().Status.Grant, r.key().Status.Grant, &v1alpha1.ProductGrant{})
 }

@@ -190,7 +190,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 		Leaked:        a.Metadata.Annotations[v1alpha1.AnnotationLeaked],
 		Observed:      observed(l.req),
 	}
-	if text(xr, "kind") == kindLegacyAccess {
+	if text(xr, "kind") == grant.KindLegacyAccess {
 		// The team knows the access by the claim's name and namespace.
 		c.Name, c.Namespace = text(xr, "spec", "claimRef", "name"), text(xr, "spec", "claimRef", "namespace")
 	}

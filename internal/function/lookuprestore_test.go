@@ -24,6 +24,8 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/labels"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
 // contract: A15
@@ -102,9 +104,9 @@ func TestRestoredRequestIsListedOnce(t *testing.T) {
 		claims []bool
 	}{
 		"Access":            {[]testObject{restored, of("APIAccess", "new")}, []bool{false}},
-		"Claim":             {[]testObject{restored, of(kindLegacyAccess, "new")}, []bool{true}},
-		"RestoredComposite": {[]testObject{of(kindLegacyAccess, "old"), of(kindLegacyAccess, "new")}, []bool{true}},
-		"AccessAndClaim":    {[]testObject{of("APIAccess", "a"), of(kindLegacyAccess, "b")}, []bool{false, true}},
+		"Claim":             {[]testObject{restored, of(grant.KindLegacyAccess, "new")}, []bool{true}},
+		"RestoredComposite": {[]testObject{of(grant.KindLegacyAccess, "old"), of(grant.KindLegacyAccess, "new")}, []bool{true}},
+		"AccessAndClaim":    {[]testObject{of("APIAccess", "a"), of(grant.KindLegacyAccess, "b")}, []bool{false, true}},
 		"AccessDeleted":     {[]testObject{restored}, nil},
 	} {
 		var got []bool

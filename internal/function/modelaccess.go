@@ -186,7 +186,7 @@ func (c accessFacts) apiKey(t target, p grant.Permission, key *resource) map[str
 		"rotation":                   with(rotation, "overlap", cmp.Or(text(rotation, "overlap"), "0s")),
 		"writeConnectionSecretToRef": map[string]any{"name": cmp.Or(c.Spec.SecretName, c.Name, text(had, "writeConnectionSecretToRef", "name"))},
 	}
-	if c.Spec.Suspended || p.Withheld != "" {
+	if c.suspends(p) {
 		spec["suspended"] = true
 	}
 	if len(c.Spec.SecretMetadata) > 0 {

@@ -179,6 +179,8 @@ func (c productFacts) holderReason(rules grant.Rules, access grant.Access, plan 
 		return p.Withheld
 	case applied.Status != isTrue && !slices.Contains([]string{reasonExpired, reasonSuspended, reasonWithdrawn}, applied.Reason):
 		return applied.Reason
+	case grant.IsTeamReason(r.veto().Reason):
+		return r.veto().Reason
 	case recorded.Withheld != "", isVetoed(r), recorded.ApprovedUntil != p.ApprovedUntil:
 		// The access or the provider has yet to follow the owner's last decision.
 		return reasonPending

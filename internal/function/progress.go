@@ -58,7 +58,7 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 			v.Conditions = append(v.Conditions, condition{Type: t, Status: isFalse, Reason: reasonNothing})
 		}
 	}
-	if xr.GetKind() == kindLegacyAccess {
+	if xr.GetKind() == grant.KindLegacyAccess {
 		// Crossplane copies status to the claim, which has another generation and would never count as current.
 		return
 	}

@@ -93,7 +93,7 @@ func TestProgress(t *testing.T) {
 // A claim gets its composite resource's status, and has another generation.
 func TestClaimHasNoObservedGeneration(t *testing.T) {
 	xr, v := &unstructured.Unstructured{}, decision{}
-	xr.SetKind(kindLegacyAccess)
+	xr.SetKind(grant.KindLegacyAccess)
 	xr.SetGeneration(3)
 	if showProgress(&v, xr, nil, time.Now()); v.Status["observedGeneration"] != nil {
 		t.Errorf("status is %v", v.Status)

@@ -37,7 +37,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
@@ -255,11 +255,11 @@ func requiredIn(req *fnv1.RunFunctionRequest, name string) map[string]any {
 }
 
 // providersVeto returns the provider's answer about the Subscription in the request for an access.
-func providersVeto(t *testing.T, req *fnv1.RunFunctionRequest) products.Veto {
+func providersVeto(t *testing.T, req *fnv1.RunFunctionRequest) selfservice.Veto {
 	t.Helper()
 	namespace := &unstructured.Unstructured{Object: requiredIn(req, requireNamespace)}
-	all, s := products.New(fake.NewClientBuilder().WithObjects(namespace).Build(), clock.RealClock{}), &v1alpha1.Subscription{}
-	if err := all.Set(&unstructured.Unstructured{Object: requiredIn(req, requireProduct)}); err != nil {
+	all, s := selfservice.NewCache(fake.NewClientBuilder().WithObjects(namespace).Build(), clock.RealClock{}), &v1alpha1.Subscription{}
+	if err := all.SetProduct(&unstructured.Unstructured{Object: requiredIn(req, requireProduct)}); err != nil {
 		t.Fatal(err)
 	}
 	if err := decode(req.GetObserved().GetResources()[nameSubscription].GetResource().AsMap(), s); err != nil {

@@ -28,13 +28,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 )
 
-// The legacy form of APIAccess, as package/configuration defines it.
-const (
-	legacyGroup = "legacy.apiplatform.crossplane.io"
-	// kindLegacyAccess is the cluster-scoped composite resource behind a claim.
-	kindLegacyAccess = "XAPIAccess"
-)
-
 // compositeAPIVersion is the apiVersion of APIProduct and APIAccess.
 const compositeAPIVersion = grant.Group + "/" + grant.Version
 

@@ -75,7 +75,7 @@ func countDeadlines(all iter.Seq[*v1alpha1.Subscription], now time.Time) deadlin
 			overlapEnd = &at.Retiring.Until
 		}
 		// An expiry changes nothing for a subscription that denies access already.
-		if withdrawal.Judge(s, "", now).State == grant.Active {
+		if withdrawal.Judge(s, now).State == grant.Active {
 			expiry = s.Spec.ExpiresAt
 		}
 		n.add(at.NextRotationAt, overlapEnd, expiry, now)
@@ -101,7 +101,7 @@ func countKeyDeadlines(all iter.Seq[*v1alpha1.ApiKey], now time.Time) deadlineCo
 // is overdue only if the spec's time did not reach the gateway.
 func keyExpiry(k *v1alpha1.ApiKey, now time.Time) *metav1.Time {
 	at, p := &k.Status.AtProvider, k.Spec.ForProvider
-	if at.IssuedAt == nil || withdrawal.Judge(k, "", now).State != grant.Active {
+	if at.IssuedAt == nil || withdrawal.Judge(k, now).State != grant.Active {
 		return nil
 	}
 	desired := translate.APIKeyExpiry(p, at.IssuedAt.Time)

@@ -31,8 +31,8 @@ import (
 // productsRole names the provider's ClusterRole in examples/access/roles.yaml, and its binding.
 const productsRole = "provider-apiplatform-products"
 
-// grantProducts lets a provider that Crossplane installs read APIProducts and Namespaces. It comes
-// before the installation, because a later grant would restart the provider during the user's first
+// grantProducts lets a provider that Crossplane installs read products, accesses and Namespaces. It
+// comes before the installation, because a later grant would restart the provider during the user's first
 // commands.
 func (s *Sandbox) grantProducts(ctx context.Context) error {
 	content, err := examples.Files.ReadFile("access/roles.yaml")

@@ -666,16 +666,18 @@ spec:
                   reason:
                     description: 'The cause in withdrawn, as one word for programs:
                       NamespaceNotAllowed, Denied, ApprovalWithdrawn, ApprovalExpired,
-                      Sunset or Removed.'
+                      Sunset or Removed. For the team it is Suspended, Expired or
+                      Deleting.'
                     type: string
                   sunset:
                     description: Sunset of the API. It still counts after the API
                       is removed from the product.
                     type: string
                   withdrawn:
-                    description: Why the product does not grant the access. While
-                      it is set, the provider keeps the resource suspended, whatever
-                      its spec says.
+                    description: Why the product does not grant the access, or how
+                      its team has ended it before the spec says so. While it is set,
+                      the provider keeps the resource suspended, whatever its spec
+                      says.
                     type: string
                 type: object
               lastHandledReconcileAt:

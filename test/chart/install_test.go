@@ -472,7 +472,9 @@ func unasked() map[string]string {
 		why["update "+kind+".gateway.apiplatform.crossplane.io"] = "a v0.1.0 image, pinned in the values or running during an upgrade, updates where later ones patch; it allows nothing that patch does not"
 	}
 	for _, verb := range []string{"get", "list", "watch"} {
-		why[verb+" apiproducts.access.apiplatform.crossplane.io"] = "the provider watches products only where their XRD is installed, and this cluster has no Crossplane"
+		for _, resource := range []string{"apiproducts.access", "apiaccesses.access", "apiaccesses.legacy", "xapiaccesses.legacy"} {
+			why[verb+" "+resource+".apiplatform.crossplane.io"] = "the provider watches products and accesses only where their XRDs are installed, and this cluster has no Crossplane"
+		}
 	}
 	return why
 }

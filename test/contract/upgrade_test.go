@@ -390,7 +390,7 @@ func (w *world) endedAccessStaysEnded(stored []unstructured.Unstructured, delete
 			continue
 		}
 		mg := w.asManaged(o)
-		before := withdrawal.Judge(mg, "", now)
+		before := withdrawal.Judge(mg, now)
 		if before.End.Reason == "" {
 			continue
 		}
@@ -401,7 +401,7 @@ func (w *world) endedAccessStaysEnded(stored []unstructured.Unstructured, delete
 		if err := w.get(mg); err != nil {
 			w.t.Fatal(err)
 		}
-		after := withdrawal.Judge(mg, "", now)
+		after := withdrawal.Judge(mg, now)
 		if after.Pending != "" || after.End.Reason != before.End.Reason {
 			w.t.Errorf("%s %s after the takeover: want %s and nothing pending, got %+v", o.GetKind(), o.GetName(), before.End.Reason, after)
 		}

@@ -54,6 +54,12 @@ func upgradeUnanswered(t *testing.T, g emulator.Generation, dir string) {
 		if pending, _, _ := unstructured.NestedString(o.Object, "status", "pendingWithdrawal"); pending != "" {
 			w.finishesWithdrawal(w.asManaged(o), raw.At)
 		}
+		if ended, _, _ := unstructured.NestedBool(o.Object, "status", "accessCheck", "ended"); ended {
+			// The check counts only while today's build computes the same digest.
+			if pending := withdrawal.Judge(w.asManaged(o), raw.At).Pending; pending != "" {
+				t.Errorf("%s %s as stored: its access check no longer counts: %s", o.GetKind(), o.GetName(), pending)
+			}
+		}
 	}
 	for _, o := range objects {
 		framework.Delete(w.t, w.kube, w.asManaged(o))
@@ -69,7 +75,7 @@ func upgradeUnanswered(t *testing.T, g emulator.Generation, dir string) {
 // finishesWithdrawal takes a resource as the release stored it.
 func (w *world) finishesWithdrawal(mg gatewayv1alpha1.Managed, now time.Time) {
 	w.t.Helper()
-	if withdrawal.Judge(mg, "", now).Pending == "" {
+	if withdrawal.Judge(mg, now).Pending == "" {
 		w.t.Errorf("%T %s as stored: no withdrawal is pending", mg, mg.GetName())
 	}
 	update := emulator.Match{Method: http.MethodPut, ID: externalName(mg)}
@@ -86,7 +92,7 @@ func (w *world) finishesWithdrawal(mg gatewayv1alpha1.Managed, now time.Time) {
 		if err := w.get(mg); err != nil {
 			return err
 		}
-		if withdrawal.Judge(mg, "", now).Pending != "" || mg.CommonStatus().Withdrawal.PendingWithdrawal != "" {
+		if withdrawal.Judge(mg, now).Pending != "" || mg.CommonStatus().Withdrawal.PendingWithdrawal != "" {
 			return fmt.Errorf("conditions: %s", conditionsOf(mg))
 		}
 		return nil

@@ -27,7 +27,7 @@ import (
 )
 
 // The shipped roles reach Kubernetes' view, edit and admin, and grant no other permission
-// on any kind of Crossplane or this project: none on status or on managed resources.
+// on any kind of Crossplane or this project: none on status, and none to list or write managed resources.
 func TestRoles(t *testing.T) {
 	const namespace = "roles"
 	read := "get list watch"
@@ -35,13 +35,15 @@ func TestRoles(t *testing.T) {
 	onAccesses := func(verbs string) map[string]string {
 		return map[string]string{"apiaccesses.access.apiplatform.crossplane.io": verbs, "apiaccesses.legacy.apiplatform.crossplane.io": verbs}
 	}
+	editor := onAccesses(write)
+	editor["subscriptions.gateway.apiplatform.crossplane.io"], editor["apikeys.gateway.apiplatform.crossplane.io"] = "get", "get"
 	cases := map[string]struct {
 		reason string
 		want   map[string]string
 	}{
 		"view":                  {"A viewer reads accesses and claims.", onAccesses(read)},
-		"edit":                  {"An editor also writes them.", onAccesses(write)},
-		"admin":                 {"A namespace's admin can do no more than an editor.", onAccesses(write)},
+		"edit":                  {"An editor also writes them, and can see whether a withdrawal has arrived.", editor},
+		"admin":                 {"A namespace's admin can do no more than an editor.", editor},
 		"apiplatform-catalogue": {"The catalogue role only reads products.", map[string]string{"apiproducts.access.apiplatform.crossplane.io": read}},
 		"apiplatform-product-owner": {"An owner also patches them, within the admission policy.",
 			map[string]string{"apiproducts.access.apiplatform.crossplane.io": "decide get list patch watch"}},

@@ -165,7 +165,7 @@ func conclude(t *testing.T, objects ...map[string]any) {
 		status, _ := o["status"].(map[string]any)
 		status["observedGeneration"] = mg.GetGeneration()
 		now := mg.GetCondition(v1alpha1.TypeApplied).LastTransitionTime.Time
-		if c := progress.Decide(mg, withdrawal.Judge(mg, "", now).Pending); c != nil {
+		if c := progress.Decide(mg, withdrawal.Judge(mg, now).Pending); c != nil {
 			others, _ := status["conditions"].([]any)
 			status["conditions"] = append(others, map[string]any{"type": string(c.Type), "status": string(c.Status), "reason": string(c.Reason), "message": c.Message})
 		}

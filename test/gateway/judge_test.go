@@ -109,7 +109,7 @@ func (w *world) unsettled(c *consumer) error {
 	case *v1alpha1.Subscription:
 		handled, overlaps = o.Status.AtProvider.HandledRotation, o.Status.Replacement != nil
 	}
-	switch pending := withdrawal.Judge(o, "", time.Now()).Pending; {
+	switch pending := withdrawal.Judge(o, time.Now()).Pending; {
 	case pending != "":
 		return fmt.Errorf("%s: %s", c.name, pending)
 	case c.suspended:

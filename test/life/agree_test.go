@@ -49,7 +49,7 @@ import (
 func (w *world) wantOneAnswer(c *consumer) grant.State {
 	o := w.get(c)
 	mg, _ := o.(v1alpha1.Managed)
-	alerts, shifted := withdrawal.Judge(mg, "", w.Now()).Pending != "", w.onRealClock(o)
+	alerts, shifted := withdrawal.Judge(mg, w.Now()).Pending != "", w.onRealClock(o)
 	listed, reported, whose := w.askOwnersList(shifted), w.askDoctor(shifted), credential.Describe(shifted).State
 	answers := fmt.Sprintf("whose says %q, the owner's list %s, doctor's finding %t and the alert %t", whose, listed, reported, alerts)
 	if slices.Contains([]string{"", "REVOKED", "EXPIRED"}, whose) {
@@ -127,31 +127,33 @@ func (w *world) askOwnersList(o object) grant.State {
 }
 
 // askDoctor reports whether doctor, run by a team, finds that access has not ended.
-func (w *world) askDoctor(o object) bool {
+func (w *world) askDoctor(o object, accesses ...*unstructured.Unstructured) bool {
 	var commands struct {
 		Doctor doctor.Command `cmd:""`
 	}
-	var cluster teamsCluster
+	resource := &unstructured.Unstructured{}
 	var out strings.Builder
-	framework.Must(w.t, cluster.only.UnmarshalJSON([]byte(w.describe(o))))
+	framework.Must(w.t, resource.UnmarshalJSON([]byte(w.describe(o))))
 	if code := command.Run(w.t.Context(), &commands, command.Process{
-		Args: []string{"doctor", "-n", team}, Cluster: cluster, Stdout: &out, Stderr: io.Discard, Getenv: func(string) string { return "" },
+		Args: []string{"doctor", "-n", team}, Cluster: teamsCluster(append(accesses, resource)), Stdout: &out, Stderr: io.Discard, Getenv: func(string) string { return "" },
 	}); code > 1 {
 		w.t.Fatalf("doctor exits with %d", code)
 	}
 	return strings.Contains(strings.ToLower(out.String()), "access has not ended")
 }
 
-// A teamsCluster lists one resource, and hides the provider config.
-type teamsCluster struct{ only unstructured.Unstructured }
+// A teamsCluster lists its objects, and hides the provider config.
+type teamsCluster []*unstructured.Unstructured
 
 func (teamsCluster) Get(_ context.Context, key client.ObjectKey, _ client.Object, _ ...client.GetOption) error {
 	return kerrors.NewForbidden(schema.GroupResource{}, key.Name, nil)
 }
 
 func (c teamsCluster) List(_ context.Context, list client.ObjectList, _ ...client.ListOption) error {
-	if l, ok := list.(*unstructured.UnstructuredList); ok && l.GetKind() == c.only.GetKind()+"List" {
-		l.Items = append(l.Items, c.only)
+	for _, o := range c {
+		if l, ok := list.(*unstructured.UnstructuredList); ok && l.GetAPIVersion() == o.GetAPIVersion() && l.GetKind() == o.GetKind()+"List" {
+			l.Items = append(l.Items, *o)
+		}
 	}
 	return nil
 }

@@ -39,6 +39,7 @@ func (w *world) judge() {
 	if w.down {
 		for _, c := range w.consumers {
 			w.wantOneAnswer(c)
+			w.wantTeamsWithdrawal(c)
 		}
 		return
 	}
@@ -55,6 +56,7 @@ func (w *world) judge() {
 			w.countUnowned()
 			w.wantTrueStates(c)
 		}
+		w.wantTeamsWithdrawal(c)
 		w.wantLeaksRefused(c)
 		w.wantReadyToWork(c)
 		w.wantOpenWithdrawalsShown(c)
@@ -194,7 +196,7 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 	if !ok {
 		w.t.Fatalf("%T is none of our kinds", o)
 	}
-	pending := withdrawal.Judge(mg, "", w.Now()).Pending
+	pending := withdrawal.Judge(mg, w.Now()).Pending
 	if stored := mg.CommonStatus().Withdrawal.PendingWithdrawal; stored != pending {
 		w.fail(c, "status.pendingWithdrawal differs from the alert's cause: "+pending)
 	}
@@ -227,7 +229,7 @@ func (w *world) wantNamedAccessPending(c *consumer) {
 
 func (w *world) pending(o object) string {
 	mg, _ := o.(v1alpha1.Managed)
-	return withdrawal.Judge(mg, "", w.Now()).Pending
+	return withdrawal.Judge(mg, w.Now()).Pending
 }
 
 // expectOthersSpared expects a report to end none of the other values in a resource's Secrets.

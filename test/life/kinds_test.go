@@ -46,13 +46,15 @@ type kind interface {
 
 type view struct {
 	leaks []v1alpha1.Leak
-	// closed is true if the spec ends access, and active if status shows that the gateway grants it.
+	// closed is true if the spec or a veto ends access, and active if status shows that the gateway grants it.
 	closed, active bool
 	// keepsStatus is true for an import whose spec has no status.
 	keepsStatus bool
 	// ids are the subscriptions that the resource has, and formerIDs those that it has replaced.
 	ids, formerIDs []string
 }
+
+func isVetoed(g *v1alpha1.ProductGrant) bool { return g != nil && g.Withdrawn != "" }
 
 func (subscriptions) scheduled() (string, scenario.ScheduledKind) {
 	return v1alpha1.SubscriptionKind, scenario.Scheduled(subscription.Kind)
@@ -81,7 +83,7 @@ func (subscriptions) view(o object) view {
 	status := cr.Spec.ForProvider.Status
 	v := view{
 		leaks: cr.Status.Leaks, ids: []string{cr.Status.AtProvider.ID}, formerIDs: cr.Status.FormerIDs,
-		closed: status != nil && *status != v1alpha1.SubscriptionActive || cr.Spec.ExpiresAt != nil,
+		closed: status != nil && *status != v1alpha1.SubscriptionActive || cr.Spec.ExpiresAt != nil || isVetoed(cr.Status.Grant),
 		active: cr.Status.AtProvider.Status == string(v1alpha1.SubscriptionActive),
 	}
 	v.keepsStatus = status == nil && cr.Status.AtProvider.Origin == v1alpha1.OriginImported
@@ -108,7 +110,7 @@ func (keys) clearStatus(o object)             { asKey(o).Status = v1alpha1.ApiKe
 
 func (keys) view(o object) view {
 	cr := asKey(o)
-	return view{leaks: cr.Status.Leaks, closed: cr.Spec.Suspended || cr.Spec.ForProvider.ExpiresAt != nil, active: cr.Status.AtProvider.CreationStamp != nil}
+	return view{leaks: cr.Status.Leaks, closed: cr.Spec.Suspended || cr.Spec.ForProvider.ExpiresAt != nil || isVetoed(cr.Status.Grant), active: cr.Status.AtProvider.CreationStamp != nil}
 }
 
 const (

@@ -76,9 +76,10 @@ func live(t *rapid.T) {
 // TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each
 // runs several times, with other choices within its steps.
 //
-// contract: A3, S27, S47, S50, S53, Y7, Y13
+// contract: A3, R15, S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
 	const report, unrelated = "report the latest value", "report an unrelated value"
+	const stalled = "withdraw while Crossplane is stalled"
 	editOfAPI := []string{"edit the API in vain", "rotate", "lose the API's status", "rebuild from Git", "apply the API's edit"}
 	for name, life := range map[string]struct {
 		setup setup
@@ -135,6 +136,8 @@ func TestShortLives(t *testing.T) {
 		"ReportWithTheOldTokenRestored":       {setup{Overlap: true}, []string{"rotate", "restore the Secrets", "suspend or resume", unrelated}},
 		"UnownedHolderComesBack":              {setup{Own: true}, []string{"add an unowned subscription", "choose a taken value", "back up", report, "restore the gateway while the provider is down"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
+		"TeamWithdraws":                       {setup{Legacy: true}, []string{stalled, "restart", "rotate", "let Crossplane catch up"}},
+		"TeamWithdrawsKey":                    {setup{Keys: true}, []string{"stop or start", stalled, "stop or start", "restore the gateway"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -75,6 +75,9 @@ var steps = map[string]func(*world) bool{
 	"hurry":                       (*world).hurry,
 	"choose a taken value":        (*world).chooseTakenValue,
 
+	"withdraw while Crossplane is stalled": (*world).withdrawByTeam,
+	"let Crossplane catch up":              (*world).catchUpWithTeam,
+
 	"edit the API in vain":  (*world).editAPI,
 	"apply the API's edit":  (*world).deployAPIs,
 	"lose the API's status": (*world).loseAPIStatus,
@@ -239,6 +242,7 @@ func (w *world) idle() bool {
 
 func (w *world) restart() bool {
 	w.Restart()
+	w.showAccess()
 	return true
 }
 

@@ -137,6 +137,9 @@ type world struct {
 	// faults counts the writes that a step has made fail.
 	faults atomic.Int64
 
+	// stall is the last withdrawal that Crossplane has not put into a resource, or nil.
+	stall *stall
+
 	clusterBackup  *clusterBackup
 	restoreGateway func()
 	// expect holds the checks that the last steps have asked of the next judgement.
@@ -343,7 +346,7 @@ func (w *world) catchUp() {
 
 // wake enqueues a consumer by a new label.
 func (w *world) wake(c *consumer) {
-	w.patch(c, func(o object) { o.SetLabels(map[string]string{"label": w.newName("label")}) })
+	w.patch(c, func(o object) { meta.AddLabels(o, map[string]string{"label": w.newName("label")}) })
 }
 
 // step reconciles the consumers that are due, once.

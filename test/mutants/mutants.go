@@ -691,13 +691,23 @@ var mutants = []mutant{
 	},
 	{
 		name: "veto-judges-requested-plan", promise: "R10",
-		pkg: "internal/reconciler/products", fn: "facts.planWithID", edit: returns("f.Plan"),
+		pkg: "internal/reconciler/selfservice", fn: "facts.planWithID", edit: returns("f.Plan"),
 		test: "TestRefusedMove", testPkg: subscription,
 	},
 	{
 		name: "veto-spares-old-token", promise: "R10",
 		pkg: subscription + "/replacement", fn: "Replacer.statusForSecond", edit: returns("$1"),
 		test: "TestOldTokenOfRefusedPlan", testPkg: subscription,
+	},
+	{
+		name: "team-waits-for-crossplane", promise: "R15",
+		pkg: "internal/domain/grant", fn: "TeamWithdrawal.Reason", edit: returns(`""`),
+		test: "TestTeamWithdraws", testPkg: subscription,
+	},
+	{
+		name: "leak-of-access-waits-for-crossplane", promise: "R15",
+		pkg: withdrawal, fn: "Veto.Leaks", edit: returns("leak.Join($1.GetAnnotations()[v1alpha1.AnnotationLeaked])"),
+		test: "TestTeamReportsLeak", testPkg: subscription,
 	},
 	{
 		name: "veto-is-not-recorded", promise: "R10",

@@ -210,16 +210,18 @@ const (
 	UnknownFieldsErase UnknownFieldsPolicy = "Erase"
 )
 
-// A ProductGrant is the last answer of an APIProduct about the Subscription or ApiKey of
-// an access. It stands while the provider cannot read the product.
+// A ProductGrant is the last answer of an APIProduct, and of the team, about the Subscription
+// or ApiKey of an access. It stands while the provider cannot read the product or the access.
 type ProductGrant struct {
-	// Why the product does not grant the access. While it is set, the provider keeps
-	// the resource suspended, whatever its spec says.
+	// Why the product does not grant the access, or how its team has ended it before the
+	// spec says so. While it is set, the provider keeps the resource suspended, whatever
+	// its spec says.
 	// +optional
 	Withdrawn string `json:"withdrawn,omitempty"`
 
 	// The cause in withdrawn, as one word for programs: NamespaceNotAllowed, Denied,
-	// ApprovalWithdrawn, ApprovalExpired, Sunset or Removed.
+	// ApprovalWithdrawn, ApprovalExpired, Sunset or Removed. For the team it is Suspended,
+	// Expired or Deleting.
 	// +optional
 	Reason string `json:"reason,omitempty"`
 

@@ -175,6 +175,26 @@ func Composed(ctx context.Context, reader client.Reader, access Owner) Owner {
 	return composed[max(slices.IndexFunc(composed, wroteSecret), 0)]
 }
 
+// GetComposed returns the Subscription or ApiKey that writes the Secret of an access. A team may get those
+// kinds by name, but may not list them.
+func GetComposed(ctx context.Context, reader client.Reader, access Owner) (_ v1alpha1.Managed, found bool) {
+	s := &corev1.Secret{}
+	if access.ConnectionSecret == "" || reader.Get(ctx, client.ObjectKey{Namespace: access.Namespace, Name: access.ConnectionSecret}, s) != nil {
+		return nil, false
+	}
+	writer := metav1.GetControllerOf(s)
+	if writer == nil {
+		return nil, false
+	}
+	mg, ok := NewRef(v1alpha1.SchemeGroupVersion.WithKind(writer.Kind), access.Namespace, writer.Name).Empty().(v1alpha1.Managed)
+	if !ok || reader.Get(ctx, client.ObjectKeyFromObject(mg), mg) != nil {
+		return nil, false
+	}
+	// The access may name the Secret of another resource.
+	composedFor := Describe(mg).Access
+	return mg, composedFor != nil && *composedFor == access.Ref
+}
+
 // A reach says where the user may list a kind.
 type reach int
 

@@ -37,7 +37,7 @@ import (
 // The two forms of an access.
 var (
 	AccessKind = schema.GroupVersionKind{Group: grant.Group, Version: "v1alpha1", Kind: grant.KindAccess}
-	ClaimKind  = schema.GroupVersionKind{Group: "legacy.apiplatform.crossplane.io", Version: "v1alpha1", Kind: grant.KindAccess}
+	ClaimKind  = schema.GroupVersionKind{Group: grant.LegacyGroup, Version: "v1alpha1", Kind: grant.KindAccess}
 )
 
 // A Ref names a Subscription, an ApiKey, an APIAccess or a claim.
@@ -126,7 +126,7 @@ func Describe(object client.Object) Owner {
 	case *v1alpha1.Subscription:
 		at := r.Status.AtProvider
 		kind, o.Leaks, o.Overlaps = v1alpha1.SubscriptionGroupVersionKind, r.Status.Leaks, at.Retiring != nil
-		o.API, o.Plan, o.State = at.APIID, cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID), withdrawal.Judge(r, "", time.Now()).Show(at.Status)
+		o.API, o.Plan, o.State = at.APIID, cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID), withdrawal.Judge(r, time.Now()).Show(at.Status)
 		if ref := r.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
 			o.OwnSecret, o.ownKey = ref.Name, cmp.Or(ref.Key, v1alpha1.DefaultTokenKey)
 		}
@@ -137,7 +137,7 @@ func Describe(object client.Object) Owner {
 		if r.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonExpired {
 			ended = "EXPIRED"
 		}
-		o.API, o.State = at.ParentID, withdrawal.Judge(r, "", time.Now()).Show(ended)
+		o.API, o.State = at.ParentID, withdrawal.Judge(r, time.Now()).Show(ended)
 		if ref := r.Spec.ForProvider.APIKeySecretRef; ref != nil {
 			o.OwnSecret, o.ownKey = ref.Name, cmp.Or(ref.Key, v1alpha1.DefaultAPIKeyKey)
 		}

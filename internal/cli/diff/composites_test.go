@@ -167,7 +167,7 @@ func (w *world) composeOnce(c *composite) {
 	c.stored["status"] = r.statusFields()
 	framework.Must(w.t, w.Kube.Update(w.t.Context(), &unstructured.Unstructured{Object: c.stored}))
 	if c.Kind == kindProduct {
-		framework.Must(w.t, w.Products.Set(&unstructured.Unstructured{Object: c.stored}))
+		framework.Must(w.t, w.SelfService.SetProduct(&unstructured.Unstructured{Object: c.stored}))
 	}
 }
 
@@ -273,6 +273,30 @@ func TestAWholeProduct(t *testing.T) {
 	blind := clitest.Run[Command](t, clitest.Options{Cluster: narrow, Stdin: strings.Replace(productYAML, "tier: one", "tier: two", 1)}, "-f", "-", "--fail-on", "suspend")
 	if blind.Code != 2 || !strings.Contains(blind.Stdout, "in all namespaces") {
 		t.Errorf("accesses that the user cannot see give %+v", blind)
+	}
+}
+
+// Crossplane is stalled, so only the provider's veto has suspended the access.
+//
+// contract: G5, R15
+func TestResumeOfATeamsVeto(t *testing.T) {
+	w := newWorld(t, emulator.InPlace)
+	w.offer(productYAML + homeYAML)
+	suspended := strings.Replace(homeYAML, "plan: free", "plan: free, suspended: true", 1)
+	for _, o := range w.objects(suspended) {
+		w.put(o)
+	}
+	access, s := w.list(groupAccess+"/v1alpha1", kindAccess)[0], w.list(v1alpha1.SchemeGroupVersion.String(), v1alpha1.SubscriptionKind)[0]
+	s.SetOwnerReferences([]metav1.OwnerReference{*metav1.NewControllerRef(&access, access.GroupVersionKind())})
+	framework.Must(t, w.Kube.Update(t.Context(), &s))
+	w.SelfService.SetAccess(&access)
+	w.Reconcile[v1alpha1.SubscriptionKind](client.ObjectKeyFromObject(&s))
+	if got := w.lockedOut("rest-apis", "token", "apiId", "default/home"); len(got) == 0 {
+		t.Fatal("the veto has not ended the token")
+	}
+
+	if got := w.predict(homeYAML); !got["APIAccess/home"].Resumes {
+		t.Errorf("the end of the suspension gives %v", got)
 	}
 }
 

@@ -46,9 +46,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
 // A preview is one run of the controllers over the manifests.
@@ -87,7 +87,7 @@ type preview struct {
 
 	composites []*composite
 	inCluster  clusterComposites
-	// loadedProducts has the products that were looked up for options.Products.
+	// loadedProducts has the products that were looked up for options.SelfService.
 	loadedProducts sets.Set[fullName]
 	// assumed has the managed resources that the composites take to be deployed.
 	assumed map[assumedID]managedResource
@@ -137,7 +137,7 @@ func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, clus
 	p.options = scheduling.Options{Clock: clock.RealClock{}, Metrics: metrics.New(env.Version)}
 	p.options.PollInterval, p.options.Features = time.Minute, &feature.Flags{}
 	p.options.Features.Enable(feature.EnableBetaManagementPolicies)
-	p.options.Products, p.loadedProducts = products.New(p.overlay, p.options.Clock), sets.New[fullName]()
+	p.options.SelfService, p.loadedProducts = selfservice.NewCache(p.overlay, p.options.Clock), sets.New[fullName]()
 	for _, c := range p.controllers {
 		if err := c.Index(ctx, p.overlay); err != nil {
 			return nil, err
@@ -310,6 +310,7 @@ func (p *preview) ask(ctx context.Context, it *item, mg managedResource) (observ
 	// Only the conditions that this Observe sets may count, and no read may be skipped because of the others.
 	mg.CommonStatus().Conditions.Conditions = nil
 	p.loadProduct(ctx, mg)
+	p.loadAccess(mg)
 	in := scheduling.PreviewInput{Kube: p.overlay, Gateway: it.connection, Options: p.options}
 	planned, err := it.controller.Plan(ctx, mg, in, controller.Before{Kube: p.cluster, Resource: it.stored})
 	if it.plan = planned.Plan; !planned.Has(writeplan.Create) {

@@ -25,14 +25,15 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
 // loadProduct shows the controllers the product that a resource was composed for, as the change leaves it. If that
 // product is missing or cannot be read, its last answer in status.grant stands, as it does in the provider.
 func (p *preview) loadProduct(ctx context.Context, mg managedResource) {
-	key, composed := products.NameOf(mg)
+	key, composed := selfservice.ProductOf(mg)
 	name := nameIn(groupAccess, kindProduct, key.Namespace, key.Name)
 	if !composed || p.loadedProducts.Has(name) {
 		return
@@ -44,7 +45,21 @@ func (p *preview) loadProduct(ctx context.Context, mg managedResource) {
 	} else if product, _ = p.readObject(ctx, groupAccess+"/"+v1alpha1.Version, name); product == nil {
 		return
 	}
-	_ = p.options.Products.Set(product) // A product that cannot be decoded counts as missing.
+	_ = p.options.SelfService.SetProduct(product) // A product that cannot be decoded counts as missing.
+}
+
+// loadAccess shows the controllers the access of a resource that is under its team's veto, as the change leaves
+// that access. Otherwise the veto would stand, and hide that the change resumes the access.
+func (p *preview) loadAccess(mg managedResource) {
+	if g := selfservice.ObservedOf(mg).Grant; g == nil || !grant.IsTeamReason(g.Reason) {
+		return
+	}
+	composer, _ := composerOf(mg)
+	for _, c := range p.composites {
+		if c.composer() == composer && c.Action != Unknown && !c.Pruned {
+			p.options.SelfService.SetAccess(&unstructured.Unstructured{Object: c.object})
+		}
+	}
 }
 
 // addVetoed adds the Subscriptions and ApiKeys that the provider may suspend or resume although Crossplane leaves
@@ -79,5 +94,5 @@ func (c *composite) isPaused() bool {
 
 // endOf returns why the access of a stored resource has ended or should end, or "".
 func (p *preview) endOf(mg managedResource) xpv2.ConditionReason {
-	return withdrawal.Judge(mg, "", p.options.Clock.Now()).End.Reason
+	return withdrawal.Judge(mg, p.options.Clock.Now()).End.Reason
 }

@@ -44,10 +44,10 @@ func (it *item) refuseWithdrawalWithoutEffect(now time.Time) {
 	if !providerDoesNothing || it.stored == nil {
 		return
 	}
-	if wasPending := withdrawal.Judge(it.stored, "", now).Pending != ""; wasPending {
+	if wasPending := withdrawal.Judge(it.stored, now).Pending != ""; wasPending {
 		return
 	}
-	if pending := withdrawal.Judge(it.mg, "", now).Pending; pending != "" {
+	if pending := withdrawal.Judge(it.mg, now).Pending; pending != "" {
 		it.Action = Refused
 		it.note(noEffect + ": " + pending)
 	}

@@ -36,7 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
 // clusterState is the input of the check resources. It needs no gateway.
@@ -66,19 +66,16 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 	if err != nil {
 		return clusterState{}, err
 	}
-	kinds := []schema.GroupVersionKind{v1alpha1.ProviderConfigGroupVersionKind, v1alpha1.ClusterProviderConfigGroupVersionKind}
-	for _, kind := range gateway.ManagedKinds() {
-		kinds = append(kinds, gatewayv1alpha1.SchemeGroupVersion.WithKind(string(kind)))
-	}
-	for _, kind := range []string{grant.KindProduct, grant.KindAccess} {
-		kinds = append(kinds, schema.GroupVersionKind{Group: grant.Group, Version: grant.Version, Kind: kind})
-	}
-	kinds = append(kinds, credential.ClaimKind)
-
 	state := clusterState{unreadGrants: unread{}}
 	granted := newGrants(reader, state.unreadGrants)
-	ask := func(mg gatewayv1alpha1.Managed) products.Veto { return granted.veto(ctx, mg) }
+	ask := func(mg gatewayv1alpha1.Managed) selfservice.Veto { return granted.veto(ctx, mg) }
+	var withdrawn []*unstructured.Unstructured
 	note := func(o *unstructured.Unstructured) {
+		if o.GetKind() == grant.KindAccess {
+			if granted.cache.SetAccess(o); in.includes(o) && hasWithdrawal(o, now) {
+				withdrawn = append(withdrawn, o.DeepCopy())
+			}
+		}
 		if !in.includes(o) {
 			return
 		}
@@ -86,48 +83,72 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 			state.failures = append(state.failures, f)
 		}
 	}
+
+	// The accesses come first, because their Subscriptions and ApiKeys are judged by them.
+	if err := state.list(ctx, env, reader, note, credential.AccessKind, credential.ClaimKind); err != nil {
+		return state, err
+	}
+	err = each(ctx, reader, credential.ClaimKind.GroupVersion().WithKind(grant.KindLegacyAccess), "", func(o *unstructured.Unstructured) {
+		if granted.cache.SetAccess(o); in.config == "" && in.isAt == nil {
+			state.addUnsyncedClaim(o, env.Namespace, now)
+		}
+	})
+	if err != nil && !kerrors.IsForbidden(err) && !meta.IsNoMatchError(err) {
+		return state, fmt.Errorf("cannot list the cluster's resources of kind %s: %w", grant.KindLegacyAccess, err)
+	}
+	kinds := []schema.GroupVersionKind{v1alpha1.ProviderConfigGroupVersionKind, v1alpha1.ClusterProviderConfigGroupVersionKind}
+	for _, kind := range gateway.ManagedKinds() {
+		kinds = append(kinds, gatewayv1alpha1.SchemeGroupVersion.WithKind(string(kind)))
+	}
+	if err := state.list(ctx, env, reader, note, append(kinds, productKind())...); err != nil {
+		return state, err
+	}
+
+	if slices.Contains(state.unreadable, gatewayv1alpha1.SubscriptionKind) {
+		for _, access := range withdrawn {
+			if f, failing := judgeForTeam(ctx, reader, access, ask, now); failing {
+				state.failures = append(state.failures, f)
+			}
+		}
+	}
+	return state, nil
+}
+
+// list visits the objects of some kinds, and notes the kinds and namespaces that the user may not list.
+func (s *clusterState) list(ctx context.Context, env *command.Env, reader client.Reader, visit func(*unstructured.Unstructured), kinds ...schema.GroupVersionKind) error {
 	for _, kind := range kinds {
 		namespaced := kind != v1alpha1.ClusterProviderConfigGroupVersionKind
-		err := each(ctx, reader, kind, env.Namespace, note)
+		err := each(ctx, reader, kind, env.Namespace, visit)
 		if kerrors.IsForbidden(err) && env.Namespace == "" && namespaced {
-			if err = each(ctx, reader, kind, connect.Namespace(env), note); err == nil {
-				state.onlyNamespace = connect.Namespace(env)
+			if err = each(ctx, reader, kind, connect.Namespace(env), visit); err == nil {
+				s.onlyNamespace = connect.Namespace(env)
 			}
 		}
 		switch {
 		case err == nil:
-			state.listed = true
+			s.listed = true
 		case kerrors.IsForbidden(err) && kind == credential.ClaimKind:
-			state.unreadable = append(state.unreadable, kind.Kind+" (claim)")
+			s.unreadable = append(s.unreadable, kind.Kind+" (claim)")
 		case kerrors.IsForbidden(err):
-			state.unreadable = append(state.unreadable, kind.Kind)
+			s.unreadable = append(s.unreadable, kind.Kind)
 		case !meta.IsNoMatchError(err):
-			return state, fmt.Errorf("cannot list the cluster's resources of kind %s: %w", kind.Kind, err)
+			return fmt.Errorf("cannot list the cluster's resources of kind %s: %w", kind.Kind, err)
 		}
 	}
-	if in.config != "" || in.isAt != nil {
-		return state, nil
-	}
-	return state, state.addUnsyncedClaims(ctx, reader, env.Namespace, now)
+	return nil
 }
 
-// addUnsyncedClaims adds the claims whose composite resource Crossplane cannot reconcile. Crossplane does not
+// addUnsyncedClaim adds a claim whose composite resource Crossplane cannot reconcile. Crossplane does not
 // copy that condition to the claim, and a team may not read it.
-func (s *clusterState) addUnsyncedClaims(ctx context.Context, reader client.Reader, namespace string, now time.Time) error {
-	err := each(ctx, reader, credential.ClaimKind.GroupVersion().WithKind("XAPIAccess"), "", func(o *unstructured.Unstructured) {
-		f, failing := judge(o, nil, now)
-		if claim, _, _ := unstructured.NestedStringMap(o.Object, "spec", "claimRef"); claim != nil {
-			f.object = Object{Kind: grant.KindAccess, Namespace: claim["namespace"], Name: claim["name"], Claim: true}
-		}
-		isKnown := func(other failure) bool { return other.object == f.object && other.reason == f.reason }
-		if failing && (namespace == "" || namespace == f.object.Namespace) && !slices.ContainsFunc(s.failures, isKnown) {
-			s.failures = append(s.failures, f)
-		}
-	})
-	if err == nil || kerrors.IsForbidden(err) || meta.IsNoMatchError(err) {
-		return nil
+func (s *clusterState) addUnsyncedClaim(composite *unstructured.Unstructured, namespace string, now time.Time) {
+	f, failing := judge(composite, nil, now)
+	if claim, _, _ := unstructured.NestedStringMap(composite.Object, "spec", "claimRef"); claim != nil {
+		f.object = Object{Kind: grant.KindAccess, Namespace: claim["namespace"], Name: claim["name"], Claim: true}
 	}
-	return fmt.Errorf("cannot list the cluster's resources of kind XAPIAccess: %w", err)
+	isKnown := func(other failure) bool { return other.object == f.object && other.reason == f.reason }
+	if failing && (namespace == "" || namespace == f.object.Namespace) && !slices.ContainsFunc(s.failures, isKnown) {
+		s.failures = append(s.failures, f)
+	}
 }
 
 // each lists page by page, so that a large cluster needs little memory.

@@ -31,28 +31,29 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
-// grants asks APIProducts about their Subscriptions and ApiKeys, as the provider would. While the provider is
-// stopped, nothing in those resources shows that an approval has ended.
+// grants asks products and accesses about their Subscriptions and ApiKeys, as the provider would. While the provider
+// is stopped, nothing in those resources shows that an approval has ended, or that a team has suspended its access.
 type grants struct {
-	reader   client.Reader
-	products *products.Products
-	loaded   sets.Set[client.ObjectKey]
-	unread   unread
+	reader client.Reader
+	cache  *selfservice.Cache
+	loaded sets.Set[client.ObjectKey]
+	unread unread
 }
 
 func newGrants(reader client.Reader, failed unread) *grants {
 	namespaces := namespaceLabels{Reader: reader, read: map[string]labelsRead{}, unread: failed}
-	return &grants{reader: reader, products: products.New(namespaces, clock.RealClock{}), loaded: sets.New[client.ObjectKey](), unread: failed}
+	return &grants{reader: reader, cache: selfservice.NewCache(namespaces, clock.RealClock{}), loaded: sets.New[client.ObjectKey](), unread: failed}
 }
 
-// veto returns the product's present answer. Without the product, the answer in status.grant stands.
-func (g *grants) veto(ctx context.Context, mg gatewayv1alpha1.Managed) products.Veto {
-	name, composed := products.NameOf(mg)
+// veto returns the present answer of the product, and of the accesses in the cache. Without them, the answer
+// in status.grant stands.
+func (g *grants) veto(ctx context.Context, mg gatewayv1alpha1.Managed) selfservice.Veto {
+	name, composed := selfservice.ProductOf(mg)
 	if !composed || mg.GetDeletionTimestamp() != nil {
-		return products.Veto{}
+		return selfservice.Veto{}
 	}
 	if !g.loaded.Has(name) {
 		g.loaded.Insert(name)
@@ -60,11 +61,11 @@ func (g *grants) veto(ctx context.Context, mg gatewayv1alpha1.Managed) products.
 		product.SetGroupVersionKind(productKind())
 		err := g.reader.Get(ctx, name, product)
 		if err == nil {
-			err = g.products.Set(product)
+			err = g.cache.SetProduct(product)
 		}
 		g.unread.note(Object{Kind: grant.KindProduct, Namespace: name.Namespace, Name: name.Name}, err)
 	}
-	return g.products.Judge(ctx, mg)
+	return g.cache.Judge(ctx, mg)
 }
 
 // namespaceLabels reads the labels of each Namespace once, however many accesses it has.

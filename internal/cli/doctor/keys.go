@@ -64,7 +64,7 @@ func endedKeys(f *facts) map[gateway.APIKeyParent][]Object {
 		if !ok || !slices.Contains(f.cluster.Observers(r.Kind, r.ID, time.Time{}), r) {
 			continue
 		}
-		if end := withdrawal.Judge(key, "", f.now).End; end.Reason != "" {
+		if end := withdrawal.Judge(key, f.now).End; end.Reason != "" {
 			parent := gateway.APIKeyParent{Kind: gateway.Kind(key.Status.AtProvider.ParentKind), Handle: key.Status.AtProvider.ParentID}
 			ended[parent] = append(ended[parent], Object{Kind: r.Kind, Namespace: key.Namespace, Name: key.Name, Parent: parent.Path(), Detail: string(end.Reason)})
 		}

@@ -23,13 +23,15 @@ import (
 
 	corev1 "k8s.io/api/core/v1"
 	rbacv1 "k8s.io/api/rbac/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
 // checkPermissions finds providers that cannot suspend a withdrawn access themselves.
 func checkPermissions(out findings, f *facts) {
-	const subject = "whether the provider may read APIProducts and Namespaces"
+	const subject = "whether the provider may read APIProducts, APIAccesses and Namespaces"
 	if f.installationsErr != nil {
 		out.skip(subject, f.installationsErr.Error(), nil)
 		return
@@ -45,6 +47,9 @@ func checkPermissions(out findings, f *facts) {
 		if !mayWatch(rules, accessGroup, "apiproducts") {
 			missing = append(missing, "APIProducts")
 		}
+		if slices.ContainsFunc(selfservice.AccessResources(), func(r schema.GroupVersionResource) bool { return !mayWatch(rules, r.Group, r.Resource) }) {
+			missing = append(missing, "APIAccesses")
+		}
 		if !mayWatch(rules, corev1.GroupName, "namespaces") {
 			missing = append(missing, "Namespaces")
 		}
@@ -56,8 +61,14 @@ func checkPermissions(out findings, f *facts) {
 			remedy = "Apply examples/access/roles.yaml. Its ClusterRoleBinding provider-apiplatform-products must name the group " + p.group() + "."
 		}
 		out.add(Warning, fmt.Sprintf("no ClusterRole lets the provider's %s read %s, so withdrawals of access wait for Crossplane, which is slow and can be stalled",
-			account, strings.Join(missing, " and ")), remedy, nil)
+			account, enumerate(missing)), remedy, nil)
 	}
+}
+
+// enumerate returns "a", "a and b", or "a, b and c".
+func enumerate(words []string) string {
+	last := len(words) - 1
+	return strings.TrimPrefix(strings.Join(words[:last], ", ")+" and "+words[last], " and ")
 }
 
 // group has all ServiceAccounts of the provider's namespace.

@@ -139,12 +139,17 @@ func TestPermissions(t *testing.T) {
 		"Package": {
 			reason: "Crossplane grants neither permission.",
 			args:   args{objects: packaged()},
-			want:   want{[]string{finding}, []string{"ServiceAccount crossplane-system/revision", "read APIProducts and Namespaces,", "examples/access/roles.yaml"}},
+			want:   want{[]string{finding}, []string{"ServiceAccount crossplane-system/revision", "read APIProducts, APIAccesses and Namespaces,", "examples/access/roles.yaml"}},
 		},
 		"OnlyNamespaces": {
 			reason: "The finding names only what is missing.",
 			args:   args{objects: slices.Concat(packaged(), example(t, "cluster/namespaces.yaml"))},
-			want:   want{[]string{finding}, []string{"read APIProducts,"}},
+			want:   want{[]string{finding}, []string{"read APIProducts and APIAccesses,"}},
+		},
+		"RolesOfEarlierRelease": {
+			reason: "Without the accesses, a team's withdrawal waits for Crossplane.",
+			args:   args{objects: slices.Concat(packaged(), bound("earlier", user, rbacv1.PolicyRule{APIGroups: all, Resources: []string{"apiproducts", "namespaces"}, Verbs: all}))},
+			want:   want{[]string{finding}, []string{"read APIAccesses,", "examples/access/roles.yaml"}},
 		},
 		"Remedied": {
 			reason: "The remedy works.",

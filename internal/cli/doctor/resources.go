@@ -39,7 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
 // A rank orders failures, the worst first.
@@ -75,8 +75,12 @@ func notAnswered(mg gatewayv1alpha1.Managed) *xpv2.Condition {
 		"the provider has not answered the latest decision of APIProduct %s; %s. The resource must not be paused", access.Product, checkProvider)}
 }
 
-// askProduct returns the present answer of the APIProduct for which a managed resource was composed.
-type askProduct func(gatewayv1alpha1.Managed) products.Veto
+// teamNotFollowed is the cause for a Subscription or ApiKey that shows nothing of its team's withdrawal.
+const teamNotFollowed = "neither Crossplane nor the provider has followed the withdrawal of the APIAccess; " + checkProvider +
+	". The provider needs the permission to watch APIAccesses, and the resource must not be paused"
+
+// askVeto returns the present answer of the product and the access for which a managed resource was composed.
+type askVeto func(gatewayv1alpha1.Managed) selfservice.Veto
 
 // unprotected is the cause for a Subscription whose API ignores its revocation.
 const unprotected = "the subscription is %s, but calls to API %q still pass; " +
@@ -98,7 +102,7 @@ func lostAccess(o *unstructured.Unstructured) (name string, lost bool) {
 
 // judge returns the failure of a provider config, a managed resource or a composite resource. Only a managed
 // resource needs ask.
-func judge(o *unstructured.Unstructured, ask askProduct, now time.Time) (f failure, failing bool) {
+func judge(o *unstructured.Unstructured, ask askVeto, now time.Time) (f failure, failing bool) {
 	var parsed struct {
 		Status struct {
 			xpv2.ConditionedStatus `json:",inline"`
@@ -110,7 +114,7 @@ func judge(o *unstructured.Unstructured, ask askProduct, now time.Time) (f failu
 	status := parsed.Status
 	ready := status.GetCondition(xpv2.TypeReady)
 
-	f.object = Object{Kind: gateway.Kind(o.GetKind()), Namespace: o.GetNamespace(), Name: o.GetName()}
+	f.object = objectOf(o)
 	if f.rank = notReady; ready.Status == corev1.ConditionTrue {
 		f.rank = editNotApplied
 	}
@@ -121,7 +125,6 @@ func judge(o *unstructured.Unstructured, ask askProduct, now time.Time) (f failu
 			cause = &ready
 		}
 	case grant.Group, credential.ClaimKind.Group:
-		f.object.Claim = o.GroupVersionKind() == credential.ClaimKind
 		cause = judgeComposite(&status.ConditionedStatus)
 	default:
 		if cause, f.object.Detail = judgeManaged(o, ask, now); f.object.Detail != "" {
@@ -145,8 +148,11 @@ func judge(o *unstructured.Unstructured, ask askProduct, now time.Time) (f failu
 	return f, cause.Reason != gatewayv1alpha1.ReasonReplacing || f.rank == accessNotEnded
 }
 
-// judgeManaged decides anew, and does not rely on the stored Reconciling and Stalled. The provider may be down.
-func judgeManaged(o *unstructured.Unstructured, ask askProduct, now time.Time) (cause *xpv2.Condition, pending string) {
+func objectOf(o *unstructured.Unstructured) Object {
+	return Object{Kind: gateway.Kind(o.GetKind()), Namespace: o.GetNamespace(), Name: o.GetName(), Claim: o.GroupVersionKind() == credential.ClaimKind}
+}
+
+func judgeManaged(o *unstructured.Unstructured, ask askVeto, now time.Time) (cause *xpv2.Condition, pending string) {
 	typed, err := manifest.Scheme().New(o.GroupVersionKind())
 	if err == nil {
 		err = runtime.DefaultUnstructuredConverter.FromUnstructured(o.Object, typed)
@@ -155,22 +161,37 @@ func judgeManaged(o *unstructured.Unstructured, ask askProduct, now time.Time) (
 	if err != nil || !ok {
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonRefused, Message: "the plugin cannot read the resource; use the plugin of the provider's version"}, ""
 	}
+	return judgeTyped(mg, ask, now)
+}
+
+// judgeTyped decides anew, and does not rely on the stored Reconciling and Stalled. The provider may be down.
+func judgeTyped(mg gatewayv1alpha1.Managed, ask askVeto, now time.Time) (cause *xpv2.Condition, pending string) {
 	if s, ok := mg.(*gatewayv1alpha1.Subscription); ok && withdrawal.IsIgnored(s) {
 		// A team may be unable to read the API, so only the Subscription can tell.
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonApplied, Message: fmt.Sprintf(unprotected, s.Status.AtProvider.Status, s.Status.AtProvider.APIID)}, "its API checks no token on some or all calls"
 	}
 	veto := ask(mg)
-	verdict := withdrawal.Judge(mg, veto.Cause, now)
-	if pending = cmp.Or(verdict.Pending, withdrawal.Stored(mg)); pending == "" && verdict.Elsewhere != "" {
+	verdict := veto.Judge(mg, now)
+	if pending = cmp.Or(veto.Pending(mg, now), withdrawal.Stored(mg)); pending == "" && verdict.Elsewhere != "" {
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonGatewayChanged, Message: verdict.Elsewhere}, "it has moved from another gateway"
 	}
 	cause = progress.Decide(mg, pending)
 	// A cause in the resource's conditions, such as a pause, explains more than the missing answer.
 	unexplained := cause == nil || cause.Message == pending || cause.Reason == gatewayv1alpha1.ReasonReplacing
-	if unexplained && (veto.IsUnanswered() || veto.Changed && pending != "") {
+	var (
+		heldByPause = verdict.Pending == "" && veto.Pending(mg, now) != ""
+		// A pending withdrawal without an End is a leak.
+		onlyInAccess = verdict.Pending != "" && withdrawal.Judge(mg, now).Pending == "" && (verdict.End.ByTeam || verdict.End.Reason == "")
+	)
+	switch {
+	case !unexplained:
+	case heldByPause:
+		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonNotApplied, Message: accessIsPaused}, pending
+	case onlyInAccess:
+		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonNotApplied, Message: teamNotFollowed}, pending
+	case veto.IsUnanswered() || veto.Changed && pending != "":
 		return notAnswered(mg), pending
-	}
-	if cause != nil && cause.Message == pending {
+	case cause != nil && cause.Message == pending:
 		cause.Message = cmp.Or(verdict.Elsewhere, "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions")
 	}
 	return cause, pending

@@ -286,10 +286,14 @@ func (g guard) closed(m credential.Match, mg v1alpha1.Managed, state string, fou
 	if m.Access != nil {
 		target, expiry, resume = m.Access.String(), "spec.expiresAt", "set spec.suspended: false"
 	}
-	switch end := withdrawal.Judge(mg, mg.GetAnnotations()[grant.AnnotationWithheld], g.now).End; cmp.Or(end.Reason, found) {
+	veto := withdrawal.Veto{Cause: mg.GetAnnotations()[grant.AnnotationWithheld]}
+	switch end := veto.Judge(mg, g.now).End; cmp.Or(end.Reason, found) {
 	case xpv2.ReasonDeleting:
 		return g.refuse(state+", because "+m.String()+" is being deleted", "create "+target+" again")
 	case v1alpha1.ReasonWithdrawn:
+		if end.ByTeam {
+			return g.refuse(state+", because "+end.Cause, "undo that in "+target+", or create the access again")
+		}
 		return g.refuse(state+", because its product does not grant the access: "+end.Cause, "grant it again in "+productOf(m))
 	case v1alpha1.ReasonExpired:
 		return g.refuse(state+", because it has expired", fmt.Sprintf("extend %s in %s", expiry, target))

@@ -86,7 +86,7 @@ func TestNewKeyEndsAtTheRouter(t *testing.T) {
 			w.ReconcileTimes(2, k)
 			catchUp()
 			w.wantCalls(false, first)
-			if pending := withdrawal.Judge(w.Get(k), "", w.Now()).Pending; pending != "" {
+			if pending := withdrawal.Judge(w.Get(k), w.Now()).Pending; pending != "" {
 				t.Error(pending)
 			}
 			w.wantRouterToEndWith(k, tc.left)
@@ -110,13 +110,13 @@ func TestWithdrawalIsPendingWithoutPlaceholder(t *testing.T) {
 			catchUp()
 			w.wantCalls(true, first)
 			w.wantEvents("Suspended", 0)
-			if got := w.Get(k); withdrawal.Judge(got, "", w.Now()).Pending == "" || got.GetCondition(v1alpha1.TypeStaleAtRouter).Reason != v1alpha1.ReasonRepairing {
+			if got := w.Get(k); withdrawal.Judge(got, w.Now()).Pending == "" || got.GetCondition(v1alpha1.TypeStaleAtRouter).Reason != v1alpha1.ReasonRepairing {
 				t.Errorf("status hides that the key passes: %+v", got.Status)
 			}
 
 			stop()
 			w.wantRouterToEndWith(k, 0)
-			if pending := withdrawal.Judge(w.Get(k), "", w.Now()).Pending; pending != "" {
+			if pending := withdrawal.Judge(w.Get(k), w.Now()).Pending; pending != "" {
 				t.Error(pending)
 			}
 		})
@@ -210,7 +210,7 @@ func TestNoPendingWithdrawalBehindFinalizer(t *testing.T) {
 	w.Delete(k)
 	w.ReconcileTimes(3, k)
 	w.wantCalls(false, first)
-	if pending := withdrawal.Judge(w.Get(k), "", w.Now()).Pending; pending != "" {
+	if pending := withdrawal.Judge(w.Get(k), w.Now()).Pending; pending != "" {
 		t.Error(pending)
 	}
 }

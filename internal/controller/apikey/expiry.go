@@ -114,7 +114,7 @@ func (e *external) outlivesSpec(k gateway.APIKey) (expiry *time.Time, outlives b
 
 func (e *external) mayEndAccess() bool { return e.Policies.ShouldDelete() && e.Policies.ShouldUpdate() }
 
-// suspended reports whether the spec or the product suspends the key.
+// suspended reports whether the spec or a veto suspends the key.
 func (e *external) suspended() bool { return e.cr.Spec.Suspended || e.Veto.Cause != "" }
 
 // suspends reports whether the keys are to be deleted, whatever else is wrong with the spec.

@@ -25,7 +25,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -33,7 +32,7 @@ import (
 // rests reports whether the resource has no key at its recorded gateway, because its access has ended.
 func (e *external) rests(l location) bool {
 	at := &e.cr.Status.AtProvider
-	expired := withdrawal.Judge(e.cr, e.Veto.Cause, e.Now()).End.Reason == v1alpha1.ReasonExpired
+	expired := e.Veto.Judge(e.cr, e.Now()).End.Reason == v1alpha1.ReasonExpired
 	// Without its parent, a resource with an old leak may only be waiting to create its key.
 	leaked := len(e.cr.Status.Leaks) > 0 && !l.parentMissing
 	return at.CreationStamp == nil && !l.pending && (accessEnded(e.cr) || e.cr.Status.Deployed && (e.suspended() || expired || leaked))

@@ -39,7 +39,7 @@ import (
 
 // withdraws reports whether the spec, the product or a leak ends a value.
 func (e *external) withdraws() bool {
-	return withdrawal.Judge(e.cr, e.Veto.Cause, e.Now()).End.Reason != "" || len(leak.Record(e.cr.Status.Leaks).Open()) > 0
+	return e.Veto.Judge(e.cr, e.Now()).End.Reason != "" || len(leak.Record(e.cr.Status.Leaks).Open()) > 0
 }
 
 // locateUnderAwaited reads the key under a parent whose resource is not deployed, because a withdrawal must not wait

@@ -22,6 +22,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -62,5 +63,38 @@ func TestProductWithdraws(t *testing.T) {
 	w.editSecret("shop", func(s *corev1.Secret) { s.OwnerReferences, s.Data = nil, map[string][]byte{"apiKey": {0xff}} })
 	w.SetProduct(grants, `approvals: []`)
 	_, _ = w.Reconcile(k)
+	w.wantCalls(false, value)
+}
+
+// contract: R15
+func TestTeamWithdraws(t *testing.T) {
+	k := newKey(func(k key) {
+		scenario.ComposeFor(k, "", "small")
+		scenario.ControlByAccess(k)
+	})
+	w := startWith(t, scenario.Options{Unrecorded: true}, k)
+	value := w.ready(k, 1)
+	edit := func(fields string) {
+		w.SelfService.SetAccess(w.Access(team, fields))
+		w.Settle(k)
+	}
+
+	for _, fields := range []string{`spec: {suspended: true}`, `spec: {expiresAt: "2020-01-01T00:00:00Z"}`, `metadata: {deletionTimestamp: "2020-01-01T00:00:00Z"}`} {
+		edit(`spec: {}`)
+		w.wantCalls(true, value)
+		edit(fields)
+		w.wantCalls(false, value)
+		w.Restart()
+		w.refused(k, 0, v1alpha1.ReasonWithdrawn, `APIAccess "app"`)
+	}
+
+	// Once the function has suspended the ApiKey too, nothing shows the veto.
+	w.Edit(k, func(k key) { k.Spec.Suspended = true })
+	w.refused(k, 0, v1alpha1.ReasonSuspended, "the key is suspended")
+
+	w.Edit(k, func(k key) { k.Spec.Suspended = false })
+	edit(`spec: {}`)
+	w.wantCalls(true, value)
+	edit(`metadata: {annotations: {` + v1alpha1.AnnotationLeaked + `: "` + leak.Fingerprint(value) + `"}}`)
 	w.wantCalls(false, value)
 }

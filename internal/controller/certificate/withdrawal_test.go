@@ -41,7 +41,7 @@ func TestRemovedCAIsPending(t *testing.T) {
 	want := func(pending bool) {
 		t.Helper()
 		stored, now := w.Get(mg), w.Now()
-		shown := withdrawal.Judge(stored, "", now).Pending != "" || w.Kind.Withdrawal(t.Context(), stored, now) != ""
+		shown := withdrawal.Judge(stored, now).Pending != "" || w.Kind.Withdrawal(t.Context(), stored, now) != ""
 		current := w.KStatus(stored).Status == kstatus.CurrentStatus
 		if doctorSees := withdrawal.Stored(stored) != ""; shown != pending || doctorSees != pending || current == pending {
 			t.Fatalf("want pending %t, got %t, and current %t: %+v", pending, shown, current, stored.Status)

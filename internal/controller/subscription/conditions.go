@@ -176,7 +176,7 @@ func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 }
 
 // applied returns the condition Applied for a gateway that matches the spec. It also emits an event when an
-// expiry or a product's veto first suspends the subscription.
+// expiry or a veto first suspends the subscription.
 func (e *external) applied(ctx context.Context) xpv2.Condition {
 	cr, c := e.CR, conditions.Applied("")
 	suspend := func(reason xpv2.ConditionReason, message string, first event.Event) {

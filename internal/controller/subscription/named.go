@@ -63,7 +63,7 @@ func (e *external) importToRevoke(ctx context.Context, in spec.Inputs, id string
 // subscription. observed is the error of Observe. If the gateway does not answer, its last answer stays.
 func (e *external) checkAccess(ctx context.Context, observed error) {
 	inStatus := e.CR.Status.Deployed || e.Found.Outcome == spec.Observed || e.Found.Outcome == spec.Disowned
-	if inStatus || withdrawal.Judge(e.CR, e.Veto.Cause, e.Now()).End.Reason == "" {
+	if inStatus || e.Veto.Judge(e.CR, e.Now()).End.Reason == "" {
 		e.CR.Status.AccessCheck = nil
 		return
 	}

@@ -48,7 +48,7 @@ func newUnrecordedWorld(t *testing.T, changes ...change) *world {
 
 func (w *world) wantPending(want bool) {
 	w.t.Helper()
-	if got := withdrawal.Judge(w.stored("a"), "", w.h.Now()).Pending; (got != "") != want {
+	if got := withdrawal.Judge(w.stored("a"), w.h.Now()).Pending; (got != "") != want {
 		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, want)
 	}
 }
@@ -144,7 +144,7 @@ func TestPendingWithdrawalInOverlap(t *testing.T) {
 			}
 			want := func(passes bool) {
 				t.Helper()
-				pending := withdrawal.Judge(w.h.Run(clientKey("s")).Stored, "", w.h.Now()).Pending
+				pending := withdrawal.Judge(w.h.Run(clientKey("s")).Stored, w.h.Now()).Pending
 				if got := w.LetThrough("books", old) || w.LetThrough("books", otherToken); got != passes || pending != "" != passes {
 					t.Fatalf("a token passes: %t, want %t; the pending withdrawal is %q", got, passes, pending)
 				}

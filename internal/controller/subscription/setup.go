@@ -118,7 +118,7 @@ func dueTimes(cr *v1alpha1.Subscription) (due []time.Time) {
 	return due
 }
 
-// composable lets an APIProduct veto the Subscription of an access. spec.Status then suspends the
+// composable lets an APIProduct or a team veto the Subscription of an access. spec.Status then suspends the
 // subscription, the Resolver holds back a refused plan, and the Replacer closes an old token.
 func composable() *scheduling.Composable[*v1alpha1.Subscription] {
 	return &scheduling.Composable[*v1alpha1.Subscription]{

@@ -27,7 +27,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -287,8 +286,7 @@ func TestGrantShowsEachDecision(t *testing.T) {
 	if g := after(`approvals: [{ACCESS, plan: gold, expiresAt: "` + end + `"}]`); g.DecisionsDigest == first.DecisionsDigest || g.ApprovedUntil != end {
 		t.Errorf("the approval's end does not show: %+v", g)
 	}
-	product, _ := products.NameOf(w.stored("s"))
-	w.h.Products.Remove(product)
+	w.h.SelfService.Remove(scenario.Product())
 	if g := w.wantAfterReconcile(true).Status.Grant; g.DecisionsDigest != "" || g.ApprovedUntil != end {
 		t.Errorf("without the product, want the last answer without a digest, got %+v", g)
 	}

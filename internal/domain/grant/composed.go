@@ -31,6 +31,10 @@ const (
 	KindAccess  = "APIAccess"
 	// Products is the resource of KindProduct.
 	Products = "apiproducts"
+
+	// LegacyGroup has the claim, whose kind is KindAccess too, and its cluster-scoped composite resource.
+	LegacyGroup      = "legacy.apiplatform.crossplane.io"
+	KindLegacyAccess = "XAPIAccess"
 )
 
 // Labels and annotations of the Subscription or ApiKey of an access. Teams cannot write them.

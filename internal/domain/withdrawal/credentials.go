@@ -17,7 +17,6 @@ limitations under the License.
 package withdrawal
 
 import (
-	"cmp"
 	"slices"
 	"time"
 
@@ -34,8 +33,8 @@ import (
 const active = string(v1alpha1.SubscriptionActive)
 
 // withPending completes the verdict on a Subscription or ApiKey. noun is token or key.
-func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Record) Verdict {
-	leaks, _ := recorded.With(mg.GetAnnotations()[v1alpha1.AnnotationLeaked])
+func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Record, veto Veto) Verdict {
+	leaks, _ := recorded.With(veto.Leaks(mg))
 	hasLeak := slices.ContainsFunc(leaks, func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakReported })
 	if (v.End.Reason != "" || hasLeak) && mg.GetAnnotations()[v1alpha1.AnnotationFormerGateways] != "" {
 		v.Elsewhere = "a former gateway may still accept the " + noun + "; the platform team has to delete it there or shut that gateway down, " +
@@ -48,7 +47,7 @@ func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Rec
 		// A new resource that begins suspended has nothing to withdraw, although its state is still unknown.
 	case v.State == grant.Unknown && v.End.Reason == xpv2.ReasonDeleting && !mayOwn(mg) && !isGone(mg):
 		// A deletion ends only a subscription or key that the resource owns.
-	case v.End.Reason == v1alpha1.ReasonWithdrawn:
+	case v.End.Reason == v1alpha1.ReasonWithdrawn && !v.End.ByTeam:
 		// The product's own cause ends with advice on how to get the access back.
 		v.Pending = describe("accept the "+noun, v.State != grant.Inactive, "the APIProduct no longer grants the access")
 	default:
@@ -57,19 +56,33 @@ func (v Verdict) withPending(mg v1alpha1.Managed, noun string, recorded leak.Rec
 	return v
 }
 
-func vetoed(veto string, stored *v1alpha1.ProductGrant) End {
-	if cause := cmp.Or(ptr.Deref(stored, v1alpha1.ProductGrant{}).Withdrawn, veto); cause != "" {
-		return End{v1alpha1.ReasonWithdrawn, cause}
+func vetoed(veto Veto, stored *v1alpha1.ProductGrant) End {
+	if stored != nil && stored.Withdrawn != "" {
+		veto = Veto{Reason: stored.Reason, Cause: stored.Withdrawn}
 	}
-	return End{}
+	if veto.Cause == "" {
+		return End{}
+	}
+	return End{Reason: v1alpha1.ReasonWithdrawn, Cause: veto.Cause, ByTeam: grant.IsTeamReason(veto.Reason)}
+}
+
+// IsEndedBySpec reports whether the spec of a Subscription or ApiKey ends its token or key.
+func IsEndedBySpec(mg v1alpha1.Managed, now time.Time) bool {
+	switch mg := mg.(type) {
+	case *v1alpha1.Subscription:
+		return tokenEnd(mg, now).Reason != ""
+	case *v1alpha1.ApiKey:
+		return keyEnd(mg, now).Reason != ""
+	}
+	return false
 }
 
 func tokenEnd(s *v1alpha1.Subscription, now time.Time) End {
 	switch status := s.Spec.ForProvider.Status; {
 	case hasPassed(s.Spec.ExpiresAt, now):
-		return End{v1alpha1.ReasonExpired, "spec.expiresAt has passed"}
+		return End{Reason: v1alpha1.ReasonExpired, Cause: "spec.expiresAt has passed"}
 	case status != nil && *status != v1alpha1.SubscriptionActive:
-		return End{v1alpha1.ReasonSuspended, "spec.forProvider.status is " + string(*status)}
+		return End{Reason: v1alpha1.ReasonSuspended, Cause: "spec.forProvider.status is " + string(*status)}
 	}
 	return End{}
 }
@@ -78,9 +91,9 @@ func keyEnd(k *v1alpha1.ApiKey, now time.Time) End {
 	issuedAt := ptr.Deref(k.Status.AtProvider.IssuedAt, metav1.NewTime(now))
 	switch expiry := translate.APIKeyExpiry(k.Spec.ForProvider, issuedAt.Time); {
 	case k.Spec.Suspended:
-		return End{v1alpha1.ReasonSuspended, "spec.suspended is true"}
+		return End{Reason: v1alpha1.ReasonSuspended, Cause: "spec.suspended is true"}
 	case expiry != nil && !now.Before(*expiry):
-		return End{v1alpha1.ReasonExpired, "the key expired at " + expiry.UTC().Format(time.RFC3339)}
+		return End{Reason: v1alpha1.ReasonExpired, Cause: "the key expired at " + expiry.UTC().Format(time.RFC3339)}
 	}
 	return End{}
 }

@@ -27,10 +27,12 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 )
 
@@ -67,18 +69,35 @@ type End struct {
 	Reason xpv2.ConditionReason
 	// Cause follows "because" in a message.
 	Cause string
+	// ByTeam is true for the reason Withdrawn if the team has ended its access, and not the product.
+	ByTeam bool
 }
 
-// Judge returns the verdict on a resource. veto is why an APIProduct has withdrawn the access, if the caller
-// knows of that before status.grant does.
-func Judge(mg v1alpha1.Managed, veto string, now time.Time) Verdict {
+// A Veto is a withdrawal by an APIProduct or a team, which the Subscription or ApiKey of the access may not show yet.
+type Veto struct {
+	// Cause says why the resource has to be suspended, or is empty. Reason is that of status.grant.
+	Reason, Cause string
+	// Leaked is the access's annotation that reports leaks.
+	Leaked string
+}
+
+// Leaks returns the annotation that reports the leaks of a resource and of its access.
+func (veto Veto) Leaks(mg metav1.Object) string {
+	return leak.Join(mg.GetAnnotations()[v1alpha1.AnnotationLeaked], veto.Leaked)
+}
+
+// Judge returns the verdict on a resource, by the resource alone.
+func Judge(mg v1alpha1.Managed, now time.Time) Verdict { return Veto{}.Judge(mg, now) }
+
+// Judge returns the verdict on a resource under this veto.
+func (veto Veto) Judge(mg v1alpha1.Managed, now time.Time) Verdict {
 	switch mg := mg.(type) {
 	case *v1alpha1.Subscription:
 		v := Verdict{End: cmp.Or(deletion(mg), vetoed(veto, mg.Status.Grant), tokenEnd(mg, now)), State: tokenState(mg)}
-		return v.withPending(mg, "token", mg.Status.Leaks)
+		return v.withPending(mg, "token", mg.Status.Leaks, veto)
 	case *v1alpha1.ApiKey:
 		v := Verdict{End: cmp.Or(deletion(mg), vetoed(veto, mg.Status.Grant), keyEnd(mg, now)), State: keyState(mg, now)}
-		return v.withPending(mg, "key", mg.Status.Leaks)
+		return v.withPending(mg, "key", mg.Status.Leaks, veto)
 	case *v1alpha1.Certificate:
 		return Verdict{Pending: ofCertificate(mg)}
 	case *v1alpha1.RestApi:
@@ -97,12 +116,15 @@ func describe(effect string, mayHold bool, cause string) string {
 	return prefix + effect + ", although " + cause
 }
 
-// deletion ignores a resource whose management policies leave its object at the gateway.
-func deletion(mg v1alpha1.Managed) End {
+// DeletesObject reports whether a resource's management policies let its deletion reach the gateway.
+func DeletesObject(mg v1alpha1.Managed) bool {
 	policies := mg.GetManagementPolicies()
-	deletes := len(policies) == 0 || slices.Contains(policies, xpv2.ManagementActionAll) || slices.Contains(policies, xpv2.ManagementActionDelete)
-	if meta.WasDeleted(mg) && deletes {
-		return End{xpv2.ReasonDeleting, "the resource is being deleted"}
+	return len(policies) == 0 || slices.Contains(policies, xpv2.ManagementActionAll) || slices.Contains(policies, xpv2.ManagementActionDelete)
+}
+
+func deletion(mg v1alpha1.Managed) End {
+	if meta.WasDeleted(mg) && DeletesObject(mg) {
+		return End{Reason: xpv2.ReasonDeleting, Cause: "the resource is being deleted"}
 	}
 	return End{}
 }

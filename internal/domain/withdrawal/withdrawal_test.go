@@ -89,7 +89,7 @@ func TestJudge(t *testing.T) {
 		"DeletedAPI":       {api(t, owns, deleted), "", "", "being deleted"},
 		"HeldFinalizer":    {api(t, owns, deleted, gone), "", "", ""},
 	} {
-		got := Judge(tc.mg, "", time.Now())
+		got := Judge(tc.mg, time.Now())
 		if got.End.Reason != tc.end || got.State != tc.state || !strings.HasSuffix(got.Pending, tc.pending) || tc.pending == "" && got.Pending != "" {
 			t.Errorf("%s: want %q, %q and %q, got %+v", name, tc.end, tc.state, tc.pending, got)
 		}

@@ -407,7 +407,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 	if err != nil {
 		return ko, changes, err
 	}
-	if ko.Products, err = watchProducts(mgr, ko, gated, o.Logger); err != nil {
+	if ko.SelfService, err = watchSelfService(mgr, ko, gated, o.Logger); err != nil {
 		return ko, changes, errors.Wrap(err, "cannot watch APIProducts")
 	}
 	if !gated {

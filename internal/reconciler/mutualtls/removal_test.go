@@ -72,7 +72,7 @@ func TestMisspeltCA(t *testing.T) {
 			w.setAccept(api, with("partnres")...)
 			w.wantProblem(api, v1alpha1.ReasonCertificateMissing, tc.first)
 			w.WantKStatus(api, kstatus.InProgressStatus)
-			if pending := withdrawal.Judge(api, "", w.Now()).Pending; !w.hasWarned(tc.first) || pending == "" {
+			if pending := withdrawal.Judge(api, w.Now()).Pending; !w.hasWarned(tc.first) || pending == "" {
 				t.Fatalf("want a warning and a pending withdrawal, got %v and %q", w.Events.All(), pending)
 			}
 
@@ -85,7 +85,7 @@ func TestMisspeltCA(t *testing.T) {
 			w.reconcileAfter(6*time.Second, api)
 			w.wantCall("partners", http.StatusUnauthorized)
 			w.wantProblem(api, v1alpha1.ReasonCertificateMissing, tc.lasted)
-			if pending := withdrawal.Judge(api, "", w.Now()).Pending; pending != "" {
+			if pending := withdrawal.Judge(api, w.Now()).Pending; pending != "" {
 				t.Fatal(pending)
 			}
 

@@ -109,7 +109,7 @@ func (w *world) wantNoAcceptedWrite() {
 func (w *world) wantPending(c *v1alpha1.Certificate, pending bool) {
 	w.t.Helper()
 	framework.Must(w.t, w.Kube.Get(w.t.Context(), keyOf(c), c))
-	if got := withdrawal.Judge(c, "", w.Now()).Pending; (got != "") != pending {
+	if got := withdrawal.Judge(c, w.Now()).Pending; (got != "") != pending {
 		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, pending)
 	}
 }

@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
 // scrapeTimeout bounds the reads that counting withdrawals may need, well within Prometheus's ten seconds.
@@ -93,14 +93,15 @@ func (s *reconcileState) outlook() progress.Outlook {
 	return progress.Unsure
 }
 
-func verdictOn(mg resource.Managed, veto products.Veto, now time.Time) withdrawal.Verdict {
+func verdictOn(mg resource.Managed, veto selfservice.Veto, now time.Time) withdrawal.Verdict {
 	ours, _ := mg.(v1alpha1.Managed)
-	return withdrawal.Judge(ours, veto.Cause, now)
+	return veto.Judge(ours, now)
 }
 
 // pendingWithdrawal describes a withdrawal that the gateway does not have yet, or returns "".
 func (k *Kind[T]) pendingWithdrawal(ctx context.Context, o Options, mg T) string {
-	pending := verdictOn(mg, k.judge(ctx, o, mg), o.Clock.Now()).Pending
+	ours, _ := resource.Managed(mg).(v1alpha1.Managed)
+	pending := k.judge(ctx, o, mg).Pending(ours, o.Clock.Now())
 	// A reconcile that succeeds has recorded all that it has read in status.
 	recorded := mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue && mg.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionTrue
 	if pending == "" && !recorded && k.Withdrawal != nil {

@@ -74,10 +74,10 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 	}, nil
 }
 
-// prepare gives a resource the facts that are not in its spec: its product's veto, and its reported leaks.
+// prepare gives a resource the facts that are not in its spec: its veto, and its reported leaks.
 // Kind.Preview calls it too, so a step that changes what Observe decides belongs here.
 func (c *Connector[T]) prepare(ctx context.Context, mg T) {
-	c.options.Products.AwaitList(ctx, mg)
+	c.options.SelfService.AwaitList(ctx, mg)
 	stateFrom(ctx).memory = c.kind.memoryOf(mg, c.options)
 	stateFrom(ctx).veto = c.kind.judge(ctx, c.options, mg)
 	c.kind.recordVeto(ctx, mg)

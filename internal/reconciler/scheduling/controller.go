@@ -72,7 +72,7 @@ func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder 
 	}
 	return &Controller{Reconciler: r, Handlers: r.handlers(), Source: source.Func(func(ctx context.Context, q Queue) error {
 		o.Enqueuer.register(gateway.Kind(k.GroupVersionKind.Kind), limitedQueue{queue: q, limiter: r.limiter, memories: &k.memories})
-		r.followProducts(ctx, q)
+		r.followVetoes(ctx, q)
 		return nil
 	})}
 }
@@ -83,7 +83,7 @@ func (r *reconciler[T]) handlers() []Handler {
 		{Object: r.kind.New(), EventHandler: r.kind.memories.enqueueEditedRecords()},
 		{Object: r.kind.New(), EventHandler: r.enqueueWaiters()},
 	}
-	if r.kind.Composable != nil && r.options.Products != nil {
+	if r.kind.Composable != nil && r.options.SelfService != nil {
 		all = append(all, Handler{Object: r.kind.New(), EventHandler: r.enqueueOutdatedGrant()})
 	}
 	for _, w := range slices.Concat(r.commonWatches(), r.kind.Watches) {

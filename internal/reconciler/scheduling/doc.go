@@ -30,7 +30,7 @@ limitations under the License.
 //
 // With or without a problem, a resource is enqueued when it is edited (edits.go),
 // when its Secrets, provider config or references change (watch.go),
-// when its gateway object changes (enqueue.go), when its APIProduct answers differently (veto.go),
+// when its gateway object changes (enqueue.go), when its APIProduct or APIAccess changes its veto (veto.go),
 // and at the times that it names (next.go).
 //
 // An external client selects the retry by the error that it returns: Blocked if only a change can

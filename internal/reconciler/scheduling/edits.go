@@ -31,17 +31,17 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
-// A demand identifies all that a user or an APIProduct asks of a resource: its spec, its deletion, the product's
+// A demand identifies all that a user or an APIProduct asks of a resource: its spec, its deletion, its
 // veto, and the annotations that the provider obeys. A new withdrawal is a new demand, unless its cause is a time or an input.
 type demand string
 
-func demandOf(mg client.Object, veto products.Veto) demand {
+func demandOf(mg client.Object, veto selfservice.Veto) demand {
 	a := mg.GetAnnotations()
 	return demand(fmt.Sprintf("%d %t %q", mg.GetGeneration(), meta.WasDeleted(mg), []string{
-		veto.Cause, veto.PlanCause,
+		veto.Cause, veto.PlanCause, veto.Leaked,
 		a[meta.AnnotationKeyExternalName], a[meta.AnnotationKeyReconciliationPaused], a[meta.AnnotationKeyReconcileRequestedAt], a[meta.AnnotationKeyPollInterval],
 		a[v1alpha1.AnnotationLeaked], a[v1alpha1.AnnotationRotateToken], a[v1alpha1.AnnotationFormerGateways], a[v1alpha1.AnnotationGatewayRestartedAt],
 	}))

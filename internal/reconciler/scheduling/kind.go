@@ -38,7 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -78,8 +78,8 @@ type Options struct {
 	// Gateways are the connections to gateways.
 	Gateways *connection.Pool
 
-	// Products are the APIProducts, which can veto the resources of their accesses. Optional.
-	Products *products.Products
+	// SelfService has the products and accesses, which can veto the resources that accesses compose. Optional.
+	SelfService *selfservice.Cache
 
 	// Enqueuer enqueues managed resources when their gateway objects change.
 	Enqueuer *Enqueuer
@@ -159,8 +159,8 @@ type Environment struct {
 	// Policies are the managed resource's management policies.
 	Policies managed.ManagementPoliciesChecker
 
-	// Veto is the answer of the resource's APIProduct, if an APIAccess composed the resource.
-	Veto products.Veto
+	// Veto is the answer of the resource's APIProduct and team, if an APIAccess composed the resource.
+	Veto selfservice.Veto
 
 	// NewLeak is true if this reconcile has added to status.leaks.
 	NewLeak bool

@@ -24,12 +24,13 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
-// reportedLeaks returns a resource's status.leaks together with those of its annotation, and whether the
-// annotation has news.
-func (k *Kind[T]) reportedLeaks(mg T) (_ leak.Record, added bool) {
-	annotation := mg.GetAnnotations()[v1alpha1.AnnotationLeaked]
+// reportedLeaks returns a resource's status.leaks together with those in its own annotation and its access's,
+// and whether the annotations have news.
+func (k *Kind[T]) reportedLeaks(mg T, veto selfservice.Veto) (_ leak.Record, added bool) {
+	annotation := veto.Leaks(mg)
 	if k.Leaks == nil || annotation == "" {
 		return nil, false
 	}
@@ -43,7 +44,7 @@ func (c *Connector[T]) recordLeaks(ctx context.Context, mg T) {
 		return
 	}
 	recorded := c.kind.Leaks(mg)
-	if all, added := c.kind.reportedLeaks(mg); added {
+	if all, added := c.kind.reportedLeaks(mg, stateFrom(ctx).veto); added {
 		*recorded, stateFrom(ctx).leaked = all, true
 	}
 	leak.Record(*recorded).ReopenUnconfirmed()

@@ -81,7 +81,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 
 	state := &reconcileState{stored: mg, version: mg.GetResourceVersion(), veto: r.kind.judge(ctx, r.options, mg), began: r.clock.Now()}
-	_, state.leaked = r.kind.reportedLeaks(mg)
+	_, state.leaked = r.kind.reportedLeaks(mg, state.veto)
 	state.userWaits = userIsWaiting(mg, state)
 	state.memory = r.kind.memoryOf(mg, r.options)
 	state.newDemand = demandOf(mg, state.veto) != state.memory.demand

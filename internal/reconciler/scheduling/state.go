@@ -25,7 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -48,8 +48,8 @@ type reconcileState struct {
 	// stored is the managed resource as the reconcile found it, and reconciled the copy that the external client works on.
 	stored, reconciled resource.Managed
 
-	// veto is the answer of the resource's APIProduct. It holds for the whole reconcile.
-	veto products.Veto
+	// veto is the answer of the resource's APIProduct and team. It holds for the whole reconcile.
+	veto selfservice.Veto
 
 	// leaked is true if the annotation has reported a leak that status did not have.
 	leaked bool

@@ -20,38 +20,39 @@ import (
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"k8s.io/apimachinery/pkg/types"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
 	"sigs.k8s.io/controller-runtime/pkg/handler"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
-// indexProduct finds the managed resources that accesses to an APIProduct have composed.
-const indexProduct = "kind.product"
+// indexVeto finds the managed resources that a product or an access can veto.
+const indexVeto = "kind.veto"
 
-// A Composable connects a kind that APIAccesses compose with the vetoes of their products.
+// A Composable connects a kind that APIAccesses compose with the vetoes of their products and teams.
 type Composable[T any] struct {
 	// SetGrant sets a resource's status.grant.
 	SetGrant func(mg T, g *v1alpha1.ProductGrant)
 }
 
-func productKeys(o client.Object) []string {
-	if name, composed := products.NameOf(o); composed {
-		return []string{name.String()}
+func vetoKeys(o client.Object) (keys []string) {
+	for _, key := range selfservice.KeysOf(o) {
+		keys = append(keys, key.String())
 	}
-	return nil
+	return keys
 }
 
-// judge returns the product's veto on a managed resource.
-func (k *Kind[T]) judge(ctx context.Context, o Options, mg T) products.Veto {
-	if k.Composable == nil || meta.WasDeleted(mg) {
-		return products.Veto{}
+// judge returns the veto on a managed resource.
+func (k *Kind[T]) judge(ctx context.Context, o Options, mg T) selfservice.Veto {
+	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
+	if !ok || k.Composable == nil || meta.WasDeleted(mg) {
+		return selfservice.Veto{}
 	}
-	return o.Products.Judge(ctx, mg)
+	return o.SelfService.Judge(ctx, ours)
 }
 
 // recordVeto puts the reconcile's veto into status, where it outlasts the product and a restart.
@@ -61,20 +62,20 @@ func (k *Kind[T]) recordVeto(ctx context.Context, mg T) {
 	}
 }
 
-// followProducts enqueues the resources whose product may have changed its answer. A change of a
+// followVetoes enqueues the resources whose product or access may have changed its veto. A change of a
 // namespace's labels enqueues all of its resources anyway.
-func (r *reconciler[T]) followProducts(ctx context.Context, q Queue) {
+func (r *reconciler[T]) followVetoes(ctx context.Context, q Queue) {
 	k, o := r.kind, r.options
-	if k.Composable == nil || o.Products == nil {
+	if k.Composable == nil || o.SelfService == nil {
 		return
 	}
-	o.Products.OnChange(func(product types.NamespacedName) {
+	o.SelfService.OnChange(func(key selfservice.Key) {
 		l := k.NewList()
-		if err := r.client.List(ctx, l, client.MatchingFields{indexProduct: product.String()}, client.UnsafeDisableDeepCopy); err != nil {
+		if err := r.client.List(ctx, l, client.MatchingFields{indexVeto: key.String()}, client.UnsafeDisableDeepCopy); err != nil {
 			return
 		}
 		for _, item := range l.GetItems() {
-			if mg, ok := item.(T); ok && k.concerns(k.judge(ctx, o, mg), mg) {
+			if mg, ok := item.(T); ok && k.concerns(ctx, o, mg) {
 				req := reconcile.Request{NamespacedName: client.ObjectKeyFromObject(mg)}
 				k.memories.noteChange(req)
 				q.Add(req)
@@ -93,8 +94,16 @@ func (r *reconciler[T]) enqueueOutdatedGrant() handler.EventHandler {
 	}}
 }
 
-// concerns reports whether a change of its product may give a resource work. Status does not record the
-// answer about a second subscription, nor about a plan that is held back.
-func (k *Kind[T]) concerns(veto products.Veto, mg T) bool {
-	return veto.Outdated || products.ObservedOf(mg).Replacing || mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonPlanRefused
+// concerns reports whether a change of its product or access may give a resource work.
+func (k *Kind[T]) concerns(ctx context.Context, o Options, mg T) bool {
+	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
+	if !ok || meta.WasDeleted(mg) {
+		return false
+	}
+	veto := k.judge(ctx, o, mg)
+	_, leaked := k.reportedLeaks(mg, veto)
+	// status.grant does not record the answer about a second subscription, a plan that is held back, or a paused access.
+	unrecorded := selfservice.ObservedOf(mg).Replacing || mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonPlanRefused ||
+		veto.Pending(ours, o.Clock.Now()) != ours.CommonStatus().Withdrawal.PendingWithdrawal
+	return veto.Outdated || leaked || unrecorded
 }

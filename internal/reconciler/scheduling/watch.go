@@ -150,8 +150,8 @@ func (k *Kind[T]) index(ctx context.Context, indexer client.FieldIndexer, of cli
 		return errors.Wrap(err, "cannot index by provider config")
 	}
 	if k.Composable != nil {
-		if err := indexer.IndexField(ctx, of, indexProduct, productKeys); err != nil {
-			return errors.Wrap(err, "cannot index by APIProduct")
+		if err := indexer.IndexField(ctx, of, indexVeto, vetoKeys); err != nil {
+			return errors.Wrap(err, "cannot index by APIProduct and APIAccess")
 		}
 	}
 	return errors.Wrap(indexer.IndexField(ctx, of, IndexSecret, k.SecretKeys), "cannot index by Secret")

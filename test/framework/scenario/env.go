@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
@@ -96,8 +96,8 @@ type Env struct {
 	// Pool has the provider's connections. A restart replaces it.
 	Pool *connection.Pool
 
-	// Products are the APIProducts that the provider has seen. A restart empties them.
-	Products *products.Products
+	// SelfService has the products and accesses that the provider has seen. A restart empties it.
+	SelfService *selfservice.Cache
 
 	// Events are those of all kinds. They survive a restart.
 	Events *Events
@@ -161,7 +161,7 @@ func (e *Env) start(o Options, index func(client.FieldIndexer) error) {
 }
 
 func (e *Env) newPool() {
-	e.Products = products.New(e.provider, e.Clock)
+	e.SelfService = selfservice.NewCache(e.provider, e.Clock)
 	e.enqueuer = &scheduling.Enqueuer{Metrics: metrics.New("test")}
 	e.Pool = connection.NewPool(connection.Options{
 		Live: e.provider, Cache: e.provider, Metadata: e.provider,

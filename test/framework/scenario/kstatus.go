@@ -71,7 +71,7 @@ func (e *Env) checkKStatus(mg resource.Managed, failure error) {
 		mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
 	excused := failure == nil && (meta.IsPaused(mg) || !policies.ShouldUpdate())
-	if ours, ok := mg.(v1alpha1.Managed); ok && withdrawal.Judge(ours, "", e.Now()).Pending != "" {
+	if ours, ok := mg.(v1alpha1.Managed); ok && withdrawal.Judge(ours, e.Now()).Pending != "" {
 		excused = false
 	}
 	if got := e.KStatus(mg); got.Status == status.CurrentStatus && !succeeded && !excused {

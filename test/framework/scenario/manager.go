@@ -196,7 +196,7 @@ func (e *Env) options() scheduling.Options {
 			GlobalRateLimiter: workqueue.NewTypedMaxOfRateLimiter[string](),
 		},
 		ResyncInterval: time.Hour, ClusterID: ClusterID, NamespaceLabels: true, Clock: e.Clock, Jitter: func() float64 { return 0.5 },
-		Gateways: e.Pool, Products: e.Products, Enqueuer: e.enqueuer, Metrics: e.enqueuer.Metrics, Writes: &scheduling.Writes{},
+		Gateways: e.Pool, SelfService: e.SelfService, Enqueuer: e.enqueuer, Metrics: e.enqueuer.Metrics, Writes: &scheduling.Writes{},
 	}
 	o.Features.Enable(feature.EnableBetaManagementPolicies)
 	return o

@@ -40,9 +40,13 @@ rules:
   resources: [namespaces]
   verbs: [get, list, watch]
 # With self-service, the provider itself suspends a Subscription or ApiKey that its APIProduct
-# no longer grants, so that a withdrawal does not wait for Crossplane. Unused without the XRDs.
+# no longer grants, or that its team has ended, so that a withdrawal does not wait for Crossplane.
+# Unused without the XRDs.
 - apiGroups: [access.apiplatform.crossplane.io]
-  resources: [apiproducts]
+  resources: [apiproducts, apiaccesses]
+  verbs: [get, list, watch]
+- apiGroups: [legacy.apiplatform.crossplane.io]
+  resources: [apiaccesses, xapiaccesses]
   verbs: [get, list, watch]
 # Each controller starts once its CRD exists.
 - apiGroups: [apiextensions.k8s.io]

@@ -20,6 +20,7 @@ package credentialtest
 import (
 	"context"
 	"errors"
+	"slices"
 	"strings"
 
 	xpresource "github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -112,10 +113,10 @@ func connection(mg v1alpha1.Managed, pairs ...string) *corev1.Secret {
 // A Role reports whether a request is allowed. The namespace is empty for a list of all namespaces.
 type Role func(verb, kind, namespace string) bool
 
-// Team may edit the accesses of its namespace, and get its Secrets.
+// Team may edit the accesses of its namespace, and get its Secrets, Subscriptions and ApiKeys.
 func Team(own string) Role {
 	return func(verb, kind, namespace string) bool {
-		return namespace == own && (kind == grant.KindAccess || kind == "Secret" && verb == "get")
+		return namespace == own && (kind == grant.KindAccess || verb == "get" && slices.Contains([]string{"Secret", v1alpha1.SubscriptionKind, v1alpha1.ApiKeyKind}, kind))
 	}
 }
 

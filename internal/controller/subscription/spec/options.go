@@ -25,12 +25,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
-// Status is the status that the spec asks for now, or "" if the spec sets none. An expiry and the
-// product's veto suspend like the spec itself.
-func Status(cr *v1alpha1.Subscription, now time.Time, veto products.Veto) string {
+// Status is the status that the spec asks for now, or "" if the spec sets none. An expiry and a
+// veto suspend like the spec itself.
+func Status(cr *v1alpha1.Subscription, now time.Time, veto selfservice.Veto) string {
 	status := Value(cr.Spec.ForProvider.Status)
 	if Expired(cr, now) || veto.Cause != "" {
 		return Suspended(status)

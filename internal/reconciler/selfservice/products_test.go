@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package products
+package selfservice
 
 import (
 	"context"
@@ -29,7 +29,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
-	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/watch"
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	clienttesting "k8s.io/client-go/testing"
@@ -48,9 +48,9 @@ func productNamed(t *testing.T, name, fields string) *unstructured.Unstructured 
 	return o
 }
 
-func set(t *testing.T, p *Products, name, fields string) {
+func set(t *testing.T, p *Cache, name, fields string) {
 	t.Helper()
-	if err := p.Set(productNamed(t, name, fields)); err != nil {
+	if err := p.SetProduct(productNamed(t, name, fields)); err != nil {
 		t.Fatal(err)
 	}
 }
@@ -58,8 +58,8 @@ func set(t *testing.T, p *Products, name, fields string) {
 // Listeners hear of an edit and of an expiry, and not of a status that changes no answer.
 func TestOnChange(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
-		p, heard := New(nil, clock.RealClock{}), &atomic.Int64{}
-		p.OnChange(func(types.NamespacedName) { heard.Add(1) })
+		p, heard := NewCache(nil, clock.RealClock{}), &atomic.Int64{}
+		p.OnChange(func(Key) { heard.Add(1) })
 		want := func(n int64, after string) {
 			t.Helper()
 			if synctest.Wait(); heard.Load() != n {
@@ -79,7 +79,7 @@ func TestOnChange(t *testing.T) {
 }
 
 func TestWaiting(t *testing.T) {
-	p := New(nil, clock.RealClock{})
+	p := NewCache(nil, clock.RealClock{})
 	set(t, p, "books", `spec: {plans: [{name: gold, approval: Manual}]}, status: {waitingCount: 30, waitingSince: "2027-01-01T00:00:00Z"}`)
 	set(t, p, "films", `spec: {plans: [{name: bronze}]}`)
 	want := []metrics.WaitingRequests{{Namespace: "platform", Product: "books", Count: 30, Oldest: time.Date(2027, 1, 1, 0, 0, 0, 0, time.UTC)}}
@@ -92,7 +92,7 @@ func TestWaiting(t *testing.T) {
 func TestWatchFollowsTheXRD(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		c, served, events := dynamicfake.NewSimpleDynamicClient(runtime.NewScheme(), productNamed(t, "books", `spec: {}`)), &atomic.Bool{}, watch.NewFake()
-		gone := kerrors.NewNotFound(Resource().GroupResource(), "")
+		gone := kerrors.NewNotFound(ProductResource().GroupResource(), "")
 		c.PrependReactor("list", "*", func(clienttesting.Action) (bool, runtime.Object, error) { return !served.Load(), nil, gone })
 		c.PrependWatchReactor("*", func(clienttesting.Action) (bool, watch.Interface, error) {
 			if !served.Load() {
@@ -100,8 +100,10 @@ func TestWatchFollowsTheXRD(t *testing.T) {
 			}
 			return true, events, nil
 		})
-		p, log := New(nil, clock.RealClock{}), funcr.New(func(_, line string) { t.Errorf("logged %s", line) }, funcr.Options{Verbosity: -1})
-		run := p.Watch(c, func(context.Context) bool { return served.Load() }, log)
+		p, log := NewCache(nil, clock.RealClock{}), funcr.New(func(_, line string) { t.Errorf("logged %s", line) }, funcr.Options{Verbosity: -1})
+		run := p.Watch(c, func(_ context.Context, r schema.GroupVersionResource) bool {
+			return r == ProductResource() && served.Load()
+		}, log)
 		go func() {
 			if err := run(t.Context()); err != nil {
 				t.Error(err)
@@ -110,7 +112,7 @@ func TestWatchFollowsTheXRD(t *testing.T) {
 		want := func(n int, when string) {
 			t.Helper()
 			time.Sleep(time.Minute)
-			if got := len(p.snapshot()); got != n {
+			if got := len(p.allProducts()); got != n {
 				t.Errorf("%s: want %d products, got %d", when, n, got)
 			}
 		}

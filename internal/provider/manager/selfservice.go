@@ -18,22 +18,24 @@ package manager
 
 import (
 	"context"
+	"sync"
 
 	"github.com/go-logr/logr"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlmanager "sigs.k8s.io/controller-runtime/pkg/manager"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/products"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
-// watchProducts has every replica watch the APIProducts, once the cluster has their XRD and the provider
-// the permission. watchesCRDs is true if the cache has the CRDs.
-func watchProducts(mgr ctrl.Manager, o scheduling.Options, watchesCRDs bool, log logr.Logger) (*products.Products, error) {
+// watchSelfService has every replica watch the products and accesses, once the cluster has their XRDs and the
+// provider the permission. watchesCRDs is true if the cache has the CRDs.
+func watchSelfService(mgr ctrl.Manager, o scheduling.Options, watchesCRDs bool, log logr.Logger) (*selfservice.Cache, error) {
 	c, err := dynamic.NewForConfigAndClient(mgr.GetConfig(), mgr.GetHTTPClient())
 	if err != nil {
 		return nil, err
@@ -42,9 +44,9 @@ func watchProducts(mgr ctrl.Manager, o scheduling.Options, watchesCRDs bool, log
 	if o.NamespaceLabels {
 		namespaces = mgr.GetCache()
 	}
-	all, resource := products.New(namespaces, o.Clock), products.Resource()
+	all := selfservice.NewCache(namespaces, o.Clock)
 
-	served := func(ctx context.Context) bool {
+	served := func(ctx context.Context, resource schema.GroupVersionResource) bool {
 		if !watchesCRDs {
 			_, err := o.Mapper.KindFor(resource)
 			return err == nil
@@ -52,19 +54,20 @@ func watchProducts(mgr ctrl.Manager, o scheduling.Options, watchesCRDs bool, log
 		crd := &apiextensionsv1.CustomResourceDefinition{}
 		return mgr.GetCache().Get(ctx, client.ObjectKey{Name: resource.GroupResource().String()}, crd) == nil && len(shims.Served(crd)) > 0
 	}
-	refused := false
-	possible := func(ctx context.Context) bool {
-		if !served(ctx) {
+	var refused sync.Map
+	possible := func(ctx context.Context, resource schema.GroupVersionResource) bool {
+		if !served(ctx, resource) {
 			return false
 		}
 		allowed, err := may(ctx, mgr.GetClient(), resource.Group, resource.Resource, watchVerbs...)
 		if err != nil {
 			return false
 		}
-		if !allowed && !refused {
-			log.Info("No permission to watch APIProducts, so their withdrawals wait for Crossplane; to grant it, apply examples/access/roles.yaml")
+		if allowed {
+			refused.Delete(resource)
+		} else if _, logged := refused.LoadOrStore(resource, true); !logged {
+			log.Info("No permission to watch " + resource.GroupResource().String() + ", so their withdrawals wait for Crossplane; to grant it, apply examples/access/roles.yaml")
 		}
-		refused = !allowed
 		return allowed
 	}
 	if err := mgr.Add(scheduling.EveryReplica(all.Watch(c, possible, log))); err != nil {

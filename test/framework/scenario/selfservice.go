@@ -32,6 +32,16 @@ func ComposeFor(o metav1.Object, api, plan string) {
 	meta.AddAnnotations(o, map[string]string{grant.AnnotationAccess: "app", grant.AnnotationAPI: api, grant.AnnotationPlan: plan})
 }
 
+// Product returns the APIProduct that SetProduct sets, without a spec.
+func Product() *unstructured.Unstructured {
+	product := &unstructured.Unstructured{}
+	product.SetAPIVersion(grant.Group + "/" + grant.Version)
+	product.SetKind(grant.KindProduct)
+	product.SetNamespace("platform")
+	product.SetName("books")
+	return product
+}
+
 // SetProduct shows the provider an APIProduct. Each YAML text has fields of its spec, or its status, and
 // replaces those of the texts before it.
 func (e *Env) SetProduct(fields ...string) {
@@ -40,8 +50,27 @@ func (e *Env) SetProduct(fields ...string) {
 	for _, text := range fields {
 		framework.Must(e.t, yaml.Unmarshal([]byte(text), &spec))
 	}
-	product := &unstructured.Unstructured{Object: map[string]any{"spec": spec, "status": spec["status"]}}
-	product.SetNamespace("platform")
-	product.SetName("books")
-	framework.Must(e.t, e.Products.Set(product))
+	product := Product()
+	product.Object["spec"], product.Object["status"] = spec, spec["status"]
+	framework.Must(e.t, e.SelfService.SetProduct(product))
+}
+
+// Access returns the APIAccess "app" of a namespace. The YAML text has its further fields.
+func (e *Env) Access(namespace, fields string) *unstructured.Unstructured {
+	e.t.Helper()
+	access := &unstructured.Unstructured{}
+	framework.Must(e.t, yaml.Unmarshal([]byte(fields), &access.Object))
+	access.SetAPIVersion(grant.Group + "/" + grant.Version)
+	access.SetKind(grant.KindAccess)
+	access.SetNamespace(namespace)
+	access.SetName("app")
+	access.SetUID(accessUID)
+	return access
+}
+
+const accessUID = "uid-of-app"
+
+// ControlByAccess makes the APIAccess that Access returns the controller of a resource.
+func ControlByAccess(o metav1.Object) {
+	o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: grant.Group + "/" + grant.Version, Kind: grant.KindAccess, Name: "app", UID: accessUID, Controller: new(true)}})
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package products
+package selfservice
 
 import (
 	"cmp"
@@ -22,6 +22,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 
@@ -32,7 +33,7 @@ import (
 
 // Observed is what a Subscription or ApiKey says, beyond its labels and annotations.
 type Observed struct {
-	// Grant is the product's last answer, or nil.
+	// Grant is the last answer, or nil.
 	Grant *v1alpha1.ProductGrant
 	// PlanID is the plan that the gateway has, or empty.
 	PlanID string
@@ -57,11 +58,14 @@ func ObservedOf(o metav1.Object) Observed {
 	return Observed{}
 }
 
-// A Veto is a product's answer about a Subscription or ApiKey. The zero value objects to nothing.
+// A Veto is the answer of a product and a team about a Subscription or ApiKey. The zero value objects to nothing.
 type Veto struct {
-	// Cause says why the resource has to be suspended. It is empty if the product grants the plan that
-	// the gateway has.
-	Cause string
+	// Veto is the withdrawal that the provider enforces. Its Cause is empty if the product grants the plan that
+	// the gateway has, and the team has ended nothing that the spec does not end.
+	withdrawal.Veto
+
+	// Paused is the team's withdrawal that a pause of its access holds back.
+	Paused withdrawal.Veto
 	// PlanCause says why the spec's plan, which the gateway does not have yet, must not be applied.
 	PlanCause string
 
@@ -89,22 +93,36 @@ type facts struct {
 	// Product is nil if the product is unknown. LabelsUnknown is true if the labels that it selects by are.
 	Product       *product
 	LabelsUnknown bool
+	Team          teamFacts
 	Now           time.Time
 }
 
-// decideVeto judges an access by the plan that the gateway has: a change of plan that has not taken
-// effect neither ends a suspension nor causes one.
+// decideVeto prefers the product's cause to the team's, because the team cannot undo it.
 func decideVeto(f facts) Veto {
-	last := cmp.Or(f.Grant, &v1alpha1.ProductGrant{})
+	last := ptr.Deref(f.Grant, v1alpha1.ProductGrant{})
+	v, g := decideProductVeto(f, last)
+	team, paused := decideTeamVeto(f, last)
+	if g.Withdrawn == "" {
+		g.Withdrawn, g.Reason = team.Cause, team.Reason
+	}
+	v.Veto, v.Paused = withdrawal.Veto{Reason: g.Reason, Cause: g.Withdrawn, Leaked: team.Leaked}, paused
+	return v.withGrant(g, last)
+}
+
+// decideProductVeto judges an access by the plan that the gateway has: a change of plan that has not taken
+// effect neither ends a suspension nor causes one. It returns the product's part of status.grant too.
+func decideProductVeto(f facts, last v1alpha1.ProductGrant) (Veto, v1alpha1.ProductGrant) {
+	if grant.IsTeamReason(last.Reason) {
+		last.Withdrawn, last.Reason = "", ""
+	}
 	if f.Product == nil {
 		// Without the digest, the access watches its product again.
-		kept := *last
-		kept.DecisionsDigest = ""
-		return Veto{Cause: last.Withdrawn, of: &f}.withGrant(kept, *last)
+		last.DecisionsDigest = ""
+		return Veto{of: &f}, last
 	}
 	if f.LabelsUnknown {
 		// A namespace that was closed stays closed, and the product's other rules still count.
-		f.Access.Excluded = withdrawal.IsExclusion(last)
+		f.Access.Excluded = withdrawal.IsExclusion(&last)
 	}
 	if a, ok := f.Product.Spec.ModelApproval(f.Access.Namespace, f.Access.Name); ok {
 		// The proxy has the budget of the approved plan, whichever plan the access asks for.
@@ -116,7 +134,7 @@ func decideVeto(f facts) Veto {
 
 	applied := f.planWithID(f.PlanID)
 	held, both := f.permit(applied), f.permit(applied, f.Plan)
-	v := Veto{Cause: held.Cause, of: &f}
+	v := Veto{of: &f}
 	if applied != f.Plan && !f.Access.Excluded {
 		if asked := f.permit(f.Plan); asked.Withheld != grant.ReasonSunset {
 			v.PlanCause = asked.Cause
@@ -128,7 +146,7 @@ func decideVeto(f facts) Veto {
 	if !f.LabelsUnknown {
 		g.DecisionsDigest = f.Product.Spec.DecisionsDigest(f.Access.Namespace, f.Access.Name)
 	}
-	return v.withGrant(g, *last)
+	return v, g
 }
 
 func (v Veto) withGrant(g, last v1alpha1.ProductGrant) Veto {
@@ -161,6 +179,19 @@ func (f facts) planWithID(id string) string {
 	return f.Product.Spec.NameFor(f.Access, f.Now, names)
 }
 
+// Pending describes a withdrawal that the gateway may not have yet, or returns "". Unlike Judge, it includes the
+// withdrawal of a paused access, which the provider reports and does not enforce.
+func (v Veto) Pending(mg v1alpha1.Managed, now time.Time) string {
+	pending := v.Judge(mg, now).Pending
+	if pending != "" || v.Paused == (withdrawal.Veto{}) {
+		return pending
+	}
+	if pending = v.Paused.Judge(mg, now).Pending; pending != "" {
+		pending += "; remove the annotation " + meta.AnnotationKeyReconciliationPaused + " from the APIAccess"
+	}
+	return pending
+}
+
 // IsUnanswered reports whether the provider enforces the product, and status.grant is its answer to an earlier
 // decision. Unlike Outdated it compares no text, which another release may word differently.
 func (v Veto) IsUnanswered() bool {
@@ -168,7 +199,8 @@ func (v Veto) IsUnanswered() bool {
 	if f == nil || f.Product == nil || f.Grant == nil || f.Grant.DecisionsDigest == "" {
 		return false
 	}
-	return v.Changed || f.Grant.DecisionsDigest != f.Product.Spec.DecisionsDigest(f.Access.Namespace, f.Access.Name)
+	byTeam := grant.IsTeamReason(v.Reason) || grant.IsTeamReason(f.Grant.Reason)
+	return v.Changed && !byTeam || f.Grant.DecisionsDigest != f.Product.Spec.DecisionsDigest(f.Access.Namespace, f.Access.Name)
 }
 
 // RefusesPlan reports whether the product refuses the access a subscription on this plan, if that is known.
