@@ -259,3 +259,24 @@ func TestSecondRunSparesTheReplacement(t *testing.T) {
 		t.Errorf("got %+v and the patches %q", got, w.patches)
 	}
 }
+
+// Crossplane is down, so only the Subscription has the provider's answer.
+//
+// contract: I3, R15
+func TestTeamWithoutCrossplane(t *testing.T) {
+	for namespace, name := range map[string]string{"shop": "jukebox", "mobile": "player"} {
+		for state, code := range map[v1alpha1.LeakState]int{v1alpha1.LeakRemoved: 0, v1alpha1.LeakReported: 2} {
+			w := newWorld()
+			w.role, w.answer = credentialtest.Team(namespace), ""
+			w.afterPatch = func() {
+				s := &v1alpha1.Subscription{}
+				framework.Must(t, w.Get(t.Context(), client.ObjectKey{Namespace: namespace, Name: name + "-x1"}, s))
+				s.Status.Leaks = []v1alpha1.Leak{{SHA256: sums("s3cret-" + name), State: state}}
+				framework.Must(t, w.Update(t.Context(), s))
+			}
+			if got := w.run(t, "", "-n", namespace, "apiaccess/"+name); got.Code != code || code == 2 && !strings.Contains(got.Stderr, "The report is recorded") {
+				t.Errorf("%s, whose leak is %s: want exit %d, got %+v", name, state, code, got)
+			}
+		}
+	}
+}

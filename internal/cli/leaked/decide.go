@@ -21,6 +21,8 @@ import (
 	"slices"
 	"strings"
 
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
@@ -39,6 +41,8 @@ type report struct {
 
 	// access is the owner's access as it was last read, if the owner has one.
 	access credential.Owner
+	// composed is the owner's Subscription or ApiKey, if the owner is an access whose status lacked the answer.
+	composed client.Object
 	// accessErr and err are those of the last attempt to annotate the owner's access, and the owner.
 	accessErr, err error
 	// idleRounds counts the rounds in which the provider had the report, but was not allowed to act on it.

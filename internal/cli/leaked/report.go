@@ -51,6 +51,13 @@ func (r *report) deliver(ctx context.Context, cluster client.Client) {
 		r.accessErr = annotate(ctx, cluster, &r.access, r.fingerprints)
 	}
 	r.err = annotate(ctx, cluster, &r.owner, r.fingerprints)
+	if r.err == nil && r.owner.Kind == credential.AccessKind.Kind && !r.isEnded() {
+		// Only Crossplane copies the provider's answer to the access, and Crossplane may be busy or down.
+		if mg, found := credential.GetComposed(ctx, cluster, r.owner); found {
+			r.composed = mg
+			r.owner.Leaks = slices.Concat(credential.Describe(mg).Leaks, r.owner.Leaks)
+		}
+	}
 	if r.isRecorded() && lacksUpdate(r.owner.Object) {
 		r.idleRounds++
 	}
@@ -112,13 +119,13 @@ func lacksUpdate(object client.Object) bool {
 
 // obstacle says why the values are not ended.
 func (r *report) obstacle() string {
-	switch problems := problemsOf(r.owner.Object); {
+	switch problems := problemsOf(cmp.Or(r.composed, r.owner.Object)); {
 	case r.isUndelivered():
 		return fmt.Sprintf("cannot annotate it: %v", r.err)
 	case meta.IsPaused(r.owner.Object):
 		return "it is paused; remove its annotation " + meta.AnnotationKeyReconciliationPaused
 	case !r.isRecorded() && (r.err != nil || r.owner.Kind == credential.AccessKind.Kind):
-		return "the report has not reached the provider; check that Crossplane and the function run, and are as new as this plugin"
+		return "the report has not reached the provider; check that the provider, Crossplane and the function run, and are as new as this plugin"
 	case !r.isRecorded():
 		return "the provider has not seen the report; check that it runs, and is as new as this plugin"
 	case len(problems) > 0:
@@ -188,7 +195,7 @@ func (r *report) annotation() string {
 
 // allGaps adds to the gaps of an ended report what only the provider's answer shows.
 func (r *report) allGaps() []string {
-	mg, ok := r.owner.Object.(v1alpha1.Managed)
+	mg, ok := cmp.Or(r.composed, r.owner.Object).(v1alpha1.Managed)
 	if !ok || !r.isEnded() {
 		return r.gaps
 	}
