@@ -18,6 +18,7 @@ package crossplane
 
 import (
 	"fmt"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
@@ -41,7 +42,8 @@ func tricks() map[string]func(w, team *world, ask *unstructured.Unstructured) {
 			team.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
 		},
 		"finalizer": func(_, team *world, ask *unstructured.Unstructured) {
-			team.edit(ask, `{"metadata":{"finalizers":["composite.apiextensions.crossplane.io","finalizer.apiextensions.crossplane.io"]}}`)
+			// Without the pause, the deletion itself would end the token.
+			team.edit(ask, `{"metadata":{"annotations":{"crossplane.io/paused":"true"},"finalizers":["composite.apiextensions.crossplane.io","finalizer.apiextensions.crossplane.io"]}}`)
 			team.delete(ask)
 		},
 		"labels": func(_, team *world, ask *unstructured.Unstructured) {
@@ -123,7 +125,7 @@ func (c closing) withdraws(w *world, spec string) {
 }
 
 // productsClose withdraws the accesses of a team that tries every trick, without the admission policy: first
-// without Crossplane, and then with it.
+// without Crossplane, and then with it. Without Crossplane, the team also ends accesses of its own.
 func productsClose(w *world, server *rest.Config) {
 	w.apply(w.example("access/models/1-provider.yaml")...)
 	policy := w.example("access/policy.yaml")
@@ -146,30 +148,43 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: tricky}]`))
 	api := closing{product: renamed("access/teams/2-product.yaml", "music", "maps", "Music", "Maps"), plan: "gold", refusal: http.StatusForbidden, calls: map[string]emulator.Call{}}
 	model := closing{product: renamed("access/models/2-product.yaml", `"chat"`, `"oracle"`, "/llm", "/oracle"), plan: "team", refusal: http.StatusUnauthorized, calls: map[string]emulator.Call{}}
 
-	asks := map[string]*unstructured.Unstructured{"claim": w.variant(renamed("access/teams/4-claim.yaml", "music", "maps"), "claim", "")}
-	for name := range tricks() {
+	asks := map[string]*unstructured.Unstructured{}
+	for _, name := range []string{"claim", "leaving-claim"} {
+		asks[name] = w.variant(renamed("access/teams/4-claim.yaml", "music", "maps"), name, "")
+	}
+	for _, name := range append(slices.Collect(maps.Keys(tricks())), "leaving") {
 		asks[name] = w.variant(renamed("access/teams/3-access.yaml", "music", "maps"), name, "plan: gold")
 	}
 	for name := range asks {
 		api.calls[name] = emulator.Call{}
 	}
-	asker := w.variant(renamed("access/models/3-access.yaml", `"chat"`, `"oracle"`), "asker", "plan: team")
-	model.calls["asker"] = emulator.Call{}
+	askers := map[string]*unstructured.Unstructured{}
+	for _, name := range []string{"asker", "leaving-asker"} {
+		askers[name], model.calls[name] = w.variant(renamed("access/models/3-access.yaml", `"chat"`, `"oracle"`), name, "plan: team"), emulator.Call{}
+	}
+	asker := askers["asker"]
 	for _, c := range []closing{api, model} {
 		w.apply(c.product)
 		w.edit(c.product, `{"spec":{"approvals":`+c.entries("")+`}}`)
 	}
 	w.has(ready, api.product, model.product)
-	team.apply(asker)
-	for _, ask := range asks {
-		team.apply(ask)
+	team.apply(slices.Collect(maps.Values(askers))...)
+	team.apply(slices.Collect(maps.Values(asks))...)
+	callAPI := func(ask *unstructured.Unstructured) emulator.Call {
+		return emulator.Call{Method: http.MethodGet, Path: "/maps/v1.0/albums", Header: http.Header{"Subscription-Key": {string(team.secretOf(ask, "token").Data["token"])}}}
+	}
+	callModel := func(ask *unstructured.Unstructured) emulator.Call {
+		return emulator.Chat("/oracle/tricky/"+ask.GetName(), string(team.secretOf(ask, "apiKey").Data["apiKey"]))
 	}
 	for name, ask := range asks {
-		api.calls[name] = emulator.Call{Method: http.MethodGet, Path: "/maps/v1.0/albums", Header: http.Header{"Subscription-Key": {string(team.secretOf(ask, "token").Data["token"])}}}
+		api.calls[name] = callAPI(ask)
 		w.has(ready, ask)
 	}
-	model.calls["asker"] = emulator.Chat("/oracle/tricky/asker", string(team.secretOf(asker, "apiKey").Data["apiKey"]))
-	w.has(ready, asker)
+	for name, ask := range askers {
+		model.calls[name] = callModel(ask)
+		w.has(ready, ask)
+	}
+	leavers := []leaver{{asks["leaving"], api, callAPI}, {asks["leaving-claim"], api, callAPI}, {askers["leaving-asker"], model, callModel}}
 
 	for name, trick := range tricks() {
 		trick(w, team, asks[name])
@@ -222,9 +237,16 @@ subjects: [{apiGroup: rbac.authorization.k8s.io, kind: Group, name: tricky}]`))
 		for _, c := range both {
 			c.answers(w, http.StatusOK)
 		}
+
+		for _, l := range leavers {
+			l.leave(w, w.as("tricky"))
+		}
 	})
 
 	w.then("WithCrossplane", func(w *world) {
+		for _, l := range leavers {
+			w.gone(l.ask)
+		}
 		// Crossplane would also delete the proxy of a removed approval.
 		model.withdraws(w, `"allowedNamespaces":null`)
 		w.edit(api.product, `{"spec":{"approvals":[{"namespace":"tricky","name":"bystander","plan":"gold"}]}}`)
