@@ -586,6 +586,16 @@ var mutants = []mutant{
 		test: "TestLeakedTokenIsNeverSent", testPkg: subscription,
 	},
 	{
+		name: "leak-is-deleted-with-its-resource", promise: "A14",
+		pkg: "internal/reconciler/successor", fn: "PassLeaks", edit: returns("nil"),
+		test: "TestALeakedTokenNeverPassesToASuccessor", testPkg: subscription,
+	},
+	{
+		name: "deleted-access-passes-its-token-on", promise: "A14",
+		pkg: subscription, fn: "leavesAPIAccess", edit: returns("false"),
+		test: "TestAnAccessHasNoSuccessor",
+	},
+	{
 		name: "leak-is-removed-without-proof", promise: "S50",
 		pkg: subscription + "/leakguard", fn: "Guard.describeActive", edit: returns(`""`),
 		test: "TestShortLives", testPkg: life,

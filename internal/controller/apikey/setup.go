@@ -122,7 +122,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		Composable: &scheduling.Composable[apiKey]{
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 		},
-		Close: c.closeExcluded,
+		Close:         c.closeExcluded,
+		BeforeRemoval: handOver,
 		Secrets: func(cr apiKey) []string {
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 				return []string{connectionsecret.Name(cr), ref.Name}

@@ -30,11 +30,14 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // followRenamedAPI returns the baseline to recreate a subscription with. A renamed RestApi has
@@ -56,6 +59,30 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (*recor
 	return &moved, nil
 }
 
+// handOver prepares the successors of a deleted Subscription. They learn of its leaks before one of them gets its
+// connection Secret, so that none can send a leaked token.
+func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
+	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, mayGetToken); err != nil {
+		return err
+	}
+	return passSecretOn(ctx, kube, cr)
+}
+
+// mayGetToken reports whether a Subscription may get a token of a deleted Subscription: from the same Secret, or
+// with the subscription, if that is orphaned. Other Subscriptions must not get the deleted one's leaks, because a
+// report suspends a subscription whose token is unknown.
+func mayGetToken(deleted, o *v1alpha1.Subscription) bool {
+	name, key := spec.TokenSource(deleted)
+	theirName, theirKey := spec.TokenSource(o)
+	isNew, named := !o.Status.Deployed, meta.GetExternalName(o)
+
+	// A user's token may serve several APIs, whose Subscriptions are no successors.
+	bySecret := name != "" && theirName == name && theirKey == key && (isNew || sameAccess(deleted, o))
+	byImport := named != "" && named == meta.GetExternalName(deleted) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
+	byTakeover := isNew && named == "" && o.Spec.ForProvider.ApplicationID != nil && sameAccess(deleted, o)
+	return bySecret || byImport || byTakeover
+}
+
 // passSecretOn gives the connection Secret of a deleted Subscription to the Subscription that it was
 // renamed to, which then sends the same token. Otherwise the garbage collector would delete the only
 // copy of a generated token.
@@ -75,17 +102,34 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 	if s == nil || !metav1.IsControlledBy(s, cr) {
 		return err
 	}
+	if secrets.OlderThanStatus(cr, kubestore.IssuedAtOf(s)) {
+		// The Secret is from a backup. The heir could not tell that a rotation has withdrawn its token.
+		return nil
+	}
 	return kubestore.GiveSecret(ctx, kube, s, &heirs[0])
 }
 
 // renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same
-// connection Secret, as a deleted Subscription of its namespace.
+// connection Secret, as a deleted Subscription of its namespace. It is false if the deleted Subscription's token
+// has ended for good.
 func renamedTo(deleted, o *v1alpha1.Subscription) bool {
+	sameSecret := spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted)
+	revives := spec.Revives(cmp.Or(spec.Value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), spec.Value(o.Spec.ForProvider.Status))
+	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && sameSecret && sameAccess(deleted, o) && !revives && !leavesAPIAccess(deleted, o)
+}
+
+func sameAccess(a, b *v1alpha1.Subscription) bool {
 	access := func(cr *v1alpha1.Subscription) v1alpha1.SubscriptionParameters {
 		p := cr.Spec.ForProvider
 		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}
 	}
-	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted) &&
-		scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted) && equality.Semantic.DeepEqual(access(o), access(deleted)) &&
-		!spec.Revives(cmp.Or(spec.Value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), spec.Value(o.Spec.ForProvider.Status))
+	return scheduling.ConfigOf(a) == scheduling.ConfigOf(b) && equality.Semantic.DeepEqual(access(a), access(b))
+}
+
+// leavesAPIAccess reports whether the token of an APIAccess or a claim would go to a Subscription that is not that
+// access's. Deleting the access is how a team ends its token, also if the team applies the same manifest again.
+func leavesAPIAccess(deleted, o *v1alpha1.Subscription) bool {
+	_, _, composed := grant.AccessOf(deleted)
+	from, to := metav1.GetControllerOf(deleted), metav1.GetControllerOf(o)
+	return composed && from != nil && (to == nil || to.UID != from.UID)
 }

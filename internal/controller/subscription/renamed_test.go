@@ -17,13 +17,21 @@ limitations under the License.
 package subscription
 
 import (
+	"net/http"
 	"testing"
+	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // rename replaces Subscription s by Subscription renamed, as a GitOps tool does that applies and then
@@ -44,7 +52,7 @@ func TestARenamedSubscriptionKeepsItsGeneratedToken(t *testing.T) {
 	for gname, g := range sorted(generations()) {
 		for name, c := range sorted(map[string]change{
 			"Deleted":  adopt(v1alpha1.SubscriptionAdoptNever),
-			"Orphaned": policies(xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate),
+			"Orphaned": orphans,
 		}) {
 			t.Run(gname+"/"+name, func(t *testing.T) {
 				w, token := settled(t, g, generated, c)
@@ -77,6 +85,188 @@ func TestAnotherSubscriptionDoesNotInheritAToken(t *testing.T) {
 			if w.settle("renamed"); w.published() == token {
 				t.Error("the Secret has the old token")
 			}
+			w.wantCalls(false, token)
+		})
+	}
+}
+
+// beginOutage has the gateway refuse the provider's login, and returns the function that mends the login.
+func (w *world) beginOutage() (mend func()) {
+	w.Inject(emulator.While(func() bool { return true }, emulator.Match{}, emulator.Status(http.StatusUnauthorized, "unauthorized")))
+	return w.ClearFaults
+}
+
+func orphans(cr *v1alpha1.Subscription) {
+	policies(xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate)(cr)
+}
+
+func managesAll(cr *v1alpha1.Subscription) { policies(xpv2.ManagementActionAll)(cr) }
+
+// ofAccess makes a Subscription that of the APIAccess with a UID.
+func ofAccess(uid types.UID) change {
+	return func(cr *v1alpha1.Subscription) {
+		scenario.ComposeFor(cr, "v1", "gold")
+		cr.OwnerReferences = []metav1.OwnerReference{{APIVersion: grant.Group + "/" + grant.Version, Kind: grant.KindAccess, Name: "app", UID: uid, Controller: new(true)}}
+	}
+}
+
+// contract: A14
+func TestASuccessorKeepsATokenThatAnEditWouldKeep(t *testing.T) {
+	unchanged := func(*v1alpha1.Subscription) {}
+	for name, tc := range sorted(map[string]struct{ old, renamed change }{
+		"Suspended":       {status(v1alpha1.SubscriptionInactive), status(v1alpha1.SubscriptionActive)},
+		"LeakOfAnother":   {annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(otherToken)), unchanged},
+		"WithinOneAccess": {ofAccess("first"), ofAccess("first")},
+		"OrphanToAccess":  {orphans, func(cr *v1alpha1.Subscription) { managesAll(cr); ofAccess("first")(cr) }},
+	}) {
+		for gname, g := range sorted(generations()) {
+			t.Run(name+"/"+gname, func(t *testing.T) {
+				w := leakWorld(t, g, tokenKind{spec: generated}, tc.old)
+				w.exclusive()
+				token := w.published()
+				w.rename(tc.renamed)
+				wantApplied(t, w.settle("renamed"))
+				w.only()
+				w.wantCalls(true, token)
+			})
+		}
+	}
+}
+
+// contract: A14
+func TestALeakedTokenNeverPassesToASuccessor(t *testing.T) {
+	for gname, g := range sorted(generations()) {
+		for name, changes := range sorted(map[string][]change{
+			"Deleted":          {generated},
+			"Orphaned":         {generated, orphans},
+			"OwnToken":         {writesTo("conn")},
+			"OwnTokenOfAccess": {writesTo("conn"), ofAccess("first")},
+		}) {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w := leakWorld(t, g, tokenKind{spec: changes[0]}, changes[1:]...)
+				w.exclusive()
+				leaked, mend := w.published(), w.beginOutage()
+				w.report(leaked)
+				mend()
+				w.rename(managesAll)
+				for range 8 {
+					_, _ = w.reconcile("renamed")
+				}
+				w.wantCalls(false, leaked)
+
+				if !generatesToken(w.stored("renamed")) {
+					w.setToken("tok", otherToken)
+				}
+				wantApplied(t, w.settle("renamed"))
+				w.only()
+				w.wantCalls(true, w.published())
+			})
+		}
+	}
+}
+
+// A successor with another Secret gets the token too, if it takes over or imports the orphaned subscription.
+//
+// contract: A14
+func TestALeakFollowsAnOrphanedSubscription(t *testing.T) {
+	for name, imports := range sorted(map[string]bool{"Takeover": false, "Import": true}) {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, emulator.Legacy, tokenKind{spec: generated}, orphans)
+			leaked, successor := w.published(), []change{managesAll, writesTo("other")}
+			if imports {
+				successor = append(successor, externalName(w.only().ID))
+			} else {
+				w.exclusive()
+			}
+			w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(leaked)))
+			w.rename(successor...)
+			w.settle("renamed")
+			w.wantCalls(false, leaked)
+			wantApplied(t, w.settle("renamed"))
+			w.wantCalls(true, string(w.secret("other").Data[keyToken]))
+		})
+	}
+}
+
+// A report would suspend an import, whose token nobody knows.
+//
+// contract: A14
+func TestALeakSparesTheApplicationsOtherSubscription(t *testing.T) {
+	w := leakWorld(t, emulator.Legacy, tokenKind{spec: generated})
+	w.add(subscription("twin", generated, writesTo("other"), application("app"), externalName(w.twin(otherToken))))
+	w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(w.published())))
+	w.remove("s")
+	w.awaitGone("s")
+	w.settle("twin")
+	w.wantCalls(true, otherToken)
+}
+
+// The garbage collector may be slow, and kubectl delete --cascade=orphan keeps the Secret for good.
+//
+// contract: A14
+func TestALeakedTokenLeavesTheSecretOfADeletedSubscription(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKind{spec: generated}, orphans)
+	leaked := w.published()
+	w.editSecret("conn", func(s *corev1.Secret) { s.OwnerReferences = nil })
+	w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(leaked)))
+	w.remove("s")
+	w.awaitGone("s")
+	if owners := w.secret("conn").OwnerReferences; len(owners) > 0 {
+		t.Errorf("the Secret has the owners %+v", owners)
+	}
+
+	w.add(subscription("s", generated, application("app"), func(cr *v1alpha1.Subscription) { cr.UID = "again" }))
+	wantApplied(t, w.settle("s"))
+	w.wantCalls(false, leaked)
+	w.wantCalls(true, w.published())
+}
+
+// contract: A14
+func TestAnAccessHasNoSuccessor(t *testing.T) {
+	for gname, g := range sorted(generations()) {
+		for name, successor := range sorted(map[string]change{"Access": ofAccess("second"), "Subscription": func(*v1alpha1.Subscription) {}}) {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w := leakWorld(t, g, tokenKind{spec: generated}, ofAccess("first"))
+				w.exclusive()
+				old, token := w.stored("s"), w.published()
+				w.remove("s")
+				w.add(subscription("again", generated, application("app"), successor))
+				// The successor may come before the old Subscription's deletion, and before the garbage collector.
+				_, _ = w.reconcile("again")
+				w.awaitGone("s")
+				_, _ = w.reconcile("again")
+				if metav1.IsControlledBy(w.secret("conn"), old) {
+					w.deleteSecret("conn")
+				}
+				wantApplied(t, w.settle("again"))
+				w.wantCalls(false, token)
+				w.wantCalls(true, w.published())
+			})
+		}
+	}
+}
+
+// contract: A14
+func TestARenameBringsBackNoReplacedToken(t *testing.T) {
+	request := annotated(v1alpha1.AnnotationRotateToken, "1")
+	for name, replace := range sorted(map[string]func(*world){
+		"RotationIsDue": func(*world) {},
+		"SecretIsFromABackup": func(w *world) {
+			backup := w.secret("conn")
+			w.wait(time.Minute)
+			w.settle("s")
+			w.editSecret("conn", func(s *corev1.Secret) { s.Data, s.Annotations = backup.Data, backup.Annotations })
+			// A revert in Git requests no further rotation.
+			w.edit("s", func(cr *v1alpha1.Subscription) { meta.RemoveAnnotations(cr, v1alpha1.AnnotationRotateToken) })
+		},
+	}) {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, emulator.InPlace, tokenKind{spec: generated})
+			token := w.published()
+			w.edit("s", request)
+			replace(w)
+			w.rename(annotated(v1alpha1.AnnotationRotateToken, w.stored("s").Annotations[v1alpha1.AnnotationRotateToken]))
+			wantApplied(t, w.settle("renamed"))
 			w.wantCalls(false, token)
 		})
 	}

@@ -69,7 +69,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Composable:    composable(),
 		Close:         c.closeExcluded,
 		Shown:         shown,
-		BeforeRemoval: passSecretOn,
+		BeforeRemoval: handOver,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
 			return cmp.Or(owner.AddIndexes(ctx, indexer), kubestore.AddIndex(ctx, indexer), kubestore.IndexHandles(ctx, indexer),
 				references.IndexOffers(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))

@@ -91,7 +91,7 @@ func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, seen Seen) (*token
 	}
 	at, holder := k.CR.Status.AtProvider, seen.Owned
 	f.Restored = !applied && (at.Token == nil || at.Token.UID != t.Version.UID)
-	f.OlderThanStatus = at.TokenIssuedAt != nil && !t.IssuedAt.IsZero() && t.IssuedAt.Before(at.TokenIssuedAt.Time)
+	f.OlderThanStatus = OlderThanStatus(k.CR, t.IssuedAt)
 	if state := k.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) && seen.Second != nil {
 		// The second subscription has the published token, and its ID is new in each overlap.
 		holder = seen.Second
@@ -104,6 +104,13 @@ func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, seen Seen) (*token
 	}
 	k.memory.trusted = true
 	return nil, nil
+}
+
+// OlderThanStatus reports whether status knows of a generated token that was issued after the time in a
+// connection Secret.
+func OlderThanStatus(cr *v1alpha1.Subscription, inSecret time.Time) bool {
+	inStatus := cr.Status.AtProvider.TokenIssuedAt
+	return inStatus != nil && !inSecret.IsZero() && inSecret.Before(inStatus.Time)
 }
 
 // HoldBack returns the problem that keeps a token from Doubted from being sent until there is a verdict.

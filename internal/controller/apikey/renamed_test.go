@@ -1,0 +1,63 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package apikey_test
+
+import (
+	"testing"
+
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+)
+
+// contract: A14
+func TestALeakedOwnValueNeverPassesToASuccessor(t *testing.T) {
+	old, renamed := newKey(own), newKey(own, called("renamed"))
+	w := startWith(t, scenario.Options{Unrecorded: true}, old)
+	w.ready(old, 1)
+	w.report(old, first)
+	w.Add(renamed)
+	w.DeleteAndWait(old)
+	w.refused(renamed, 0, v1alpha1.ReasonCredentialLeaked, "has leaked")
+
+	w.setOwn(second)
+	w.ready(renamed, 1)
+	w.wantCalls(false, first)
+}
+
+// kubectl delete --cascade=orphan keeps the Secret, and an ApiKey of the same name owns the orphaned key.
+//
+// contract: A14
+func TestALeakedValueLeavesTheSecretOfADeletedKey(t *testing.T) {
+	old := newKey(policies(xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate))
+	w := startWith(t, scenario.Options{Unrecorded: true}, old)
+	value := w.ready(old, 1)
+	w.editSecret("shop", func(s *corev1.Secret) { s.OwnerReferences = nil })
+	w.Edit(old, leaked(value))
+	w.DeleteAndWait(old)
+
+	again := newKey()
+	w.Add(again)
+	for range 4 {
+		w.Settle(again)
+		w.Advance(routerWait)
+	}
+	w.wantEnded(value)
+	w.wantCalls(true, w.published())
+}
