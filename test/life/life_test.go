@@ -78,8 +78,8 @@ func live(t *rapid.T) {
 //
 // contract: A3, R15, S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
-	const report, unrelated = "report the latest value", "report an unrelated value"
 	const stalled = "withdraw while Crossplane is stalled"
+	const report, unrelated, recreate = "report the latest value", "report an unrelated value", "delete and create again in an outage"
 	editOfAPI := []string{"edit the API in vain", "rotate", "lose the API's status", "rebuild from Git", "apply the API's edit"}
 	for name, life := range map[string]struct {
 		setup setup
@@ -138,6 +138,9 @@ func TestShortLives(t *testing.T) {
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
 		"TeamWithdraws":                       {setup{Legacy: true}, []string{stalled, "restart", "rotate", "let Crossplane catch up"}},
 		"TeamWithdrawsKey":                    {setup{Keys: true}, []string{"stop or start", stalled, "stop or start", "restore the gateway"}},
+		"DeletedWithAnOpenLeak":               {setup{}, []string{recreate}},
+		"DeletedWithALeakedOwnToken":          {setup{Own: true}, []string{recreate}},
+		"DeletedWithALeakedOwnKey":            {setup{Keys: true, Own: true}, []string{recreate}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {
 		t.Run(name, func(t *testing.T) {

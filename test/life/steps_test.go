@@ -18,9 +18,11 @@ package life
 
 import (
 	"cmp"
+	"maps"
 	"net/http"
 	"slices"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -77,6 +79,7 @@ var steps = map[string]func(*world) bool{
 
 	"withdraw while Crossplane is stalled": (*world).withdrawByTeam,
 	"let Crossplane catch up":              (*world).catchUpWithTeam,
+	"delete and create again in an outage": (*world).recreateInOutage,
 
 	"edit the API in vain":  (*world).editAPI,
 	"apply the API's edit":  (*world).deployAPIs,
@@ -214,6 +217,66 @@ func (w *world) rename() bool {
 	c.good = nil
 	w.Add(clone(c.git))
 	framework.Must(w.t, w.Kube.Delete(w.t.Context(), old))
+	w.awaitGone(old)
+	w.expectLeaksToStayEnded(c)
+	w.noteLostReports(c)
+	return true
+}
+
+// recreateInOutage deletes a resource and applies its manifest again, while the gateway refuses the provider's
+// login. A leak was reported just before, which the provider has recorded but not ended, and which Git lacks.
+func (w *world) recreateInOutage() bool {
+	c := w.drawConsumer()
+	if w.down || !mayDelete(w.get(c)) {
+		return false
+	}
+	var mended atomic.Bool
+	w.Gateway.Inject(emulator.While(func() bool { return !mended.Load() }, emulator.Match{}, emulator.Status(http.StatusUnauthorized, "unauthorized")))
+	w.giveCause()
+	leaked := w.values[len(w.values)-1]
+	for _, c := range w.consumers {
+		w.patch(c, Report(leaked))
+		c.reported[leaked] = true
+	}
+	w.Run(round)
+
+	// Crossplane gives the Subscription of a new APIAccess another name, so that one need not wait for the old one.
+	old, waits := w.get(c), w.flip("same name")
+	c.git.SetName(w.newName(c.api))
+	meta.RemoveAnnotations(c.git, meta.AnnotationKeyExternalName)
+	framework.Must(w.t, w.Kube.Delete(w.t.Context(), old))
+	if !waits {
+		w.Add(clone(c.git))
+	}
+	w.Run(round)
+	mended.Store(true)
+	w.awaitGone(old)
+	if waits {
+		c.git.SetName(old.GetName())
+		w.Add(clone(c.git))
+	}
+	if !waits || !w.Own {
+		// The report of a user's own value is lost with its resource, if there is no successor yet.
+		w.expectLeaksToStayEnded(c)
+	}
+	w.noteLostReports(c)
+	return true
+}
+
+// expectLeaksToStayEnded expects a consumer's new resource to bring back no value that was reported to the old one.
+func (w *world) expectLeaksToStayEnded(c *consumer) {
+	reported := maps.Clone(c.reported)
+	w.expect = append(w.expect, func() {
+		for _, value := range w.values {
+			if reported[value] && w.passes(c, value) && !w.isTaken(c, value) {
+				w.fail(c, "a leaked value has passed to a successor", value)
+			}
+		}
+	})
+}
+
+// awaitGone runs the provider until a deleted resource is gone, and then the garbage collector.
+func (w *world) awaitGone(old object) {
 	key := client.ObjectKeyFromObject(old)
 	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.Empty()) == nil; i++ {
 		if w.Run(round); i == 12 {
@@ -221,8 +284,6 @@ func (w *world) rename() bool {
 		}
 	}
 	w.collectGarbage(old)
-	w.noteLostReports(c)
-	return true
 }
 
 // wait ends any overlap.
