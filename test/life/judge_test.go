@@ -104,9 +104,10 @@ func (w *world) wantTrueStates(c *consumer) {
 func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 	o := w.get(c)
 	v, message := w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message
-	asks := slices.ContainsFunc([]string{"no resource owns", "delete that subscription", "delete the unused subscriptions", "delete that key at the gateway"}, func(advice string) bool {
-		return strings.Contains(message, advice)
-	})
+	advices := []string{
+		"no resource owns", "delete that subscription", "delete the unused subscriptions", "delete that key at the gateway", "to end access, delete the key at the gateway",
+	}
+	asks := slices.ContainsFunc(advices, func(advice string) bool { return strings.Contains(message, advice) })
 	if len(leak.Record(v.leaks).Open()) == 0 || !asks {
 		return false
 	}

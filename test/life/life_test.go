@@ -136,6 +136,7 @@ func TestShortLives(t *testing.T) {
 		"ReportWithTheOldTokenRestored":       {setup{Overlap: true}, []string{"rotate", "restore the Secrets", "suspend or resume", unrelated}},
 		"UnownedHolderComesBack":              {setup{Own: true}, []string{"add an unowned subscription", "choose a taken value", "back up", report, "restore the gateway while the provider is down"}},
 		"RestoredGatewayUnseen":               {setup{}, []string{"rotate", "restore the gateway while the provider is down"}},
+		"LeakOfAKeyThatCannotBeImported":      {setup{Keys: true, Own: true, Imported: true}, []string{report, "choose a taken value", "manage all"}},
 		"TeamWithdraws":                       {setup{Legacy: true}, []string{stalled, "restart", "rotate", "let Crossplane catch up"}},
 		"TeamWithdrawsKey":                    {setup{Keys: true}, []string{"stop or start", stalled, "stop or start", "restore the gateway"}},
 		"DeletedWithAnOpenLeak":               {setup{}, []string{recreate}},
