@@ -23,15 +23,20 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // handOver keeps the leaks of a deleted ApiKey from being forgotten. A generated value is not passed on.
 func handOver(ctx context.Context, kube client.Client, cr apiKey) error {
-	return successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.ApiKeyList{}, sameOwnValue)
+	return successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.ApiKeyList{}, leaksFor)
 }
 
-func sameOwnValue(a, b apiKey) bool {
-	x, y := a.Spec.ForProvider.APIKeySecretRef, b.Spec.ForProvider.APIKeySecretRef
-	return x != nil && y != nil && x.Name == y.Name && cmp.Or(x.Key, keyValue) == cmp.Or(y.Key, keyValue)
+// leaksFor returns all leaks for an ApiKey that takes its value from the same Secret as the deleted one.
+func leaksFor(deleted, o apiKey, all leak.Record) leak.Record {
+	x, y := deleted.Spec.ForProvider.APIKeySecretRef, o.Spec.ForProvider.APIKeySecretRef
+	if x != nil && y != nil && x.Name == y.Name && cmp.Or(x.Key, keyValue) == cmp.Or(y.Key, keyValue) {
+		return all
+	}
+	return nil
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -62,25 +63,32 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (*recor
 // handOver prepares the successors of a deleted Subscription. They learn of its leaks before one of them gets its
 // connection Secret, so that none can send a leaked token.
 func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
-	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, mayGetToken); err != nil {
+	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, leaksFor); err != nil {
 		return err
 	}
 	return passSecretOn(ctx, kube, cr)
 }
 
-// mayGetToken reports whether a Subscription may get a token of a deleted Subscription: from the same Secret, or
-// with the subscription, if that is orphaned. Other Subscriptions must not get the deleted one's leaks, because a
-// report suspends a subscription whose token is unknown.
-func mayGetToken(deleted, o *v1alpha1.Subscription) bool {
+// leaksFor returns the leaks whose tokens a Subscription may get from a deleted Subscription: from the same Secret,
+// or with the subscription, if that is orphaned. It must get no other leak, because a report suspends a subscription
+// whose token is unknown.
+func leaksFor(deleted, o *v1alpha1.Subscription, all leak.Record) leak.Record {
 	name, key := spec.TokenSource(deleted)
 	theirName, theirKey := spec.TokenSource(o)
 	isNew, named := !o.Status.Deployed, meta.GetExternalName(o)
 
 	// A user's token may serve several APIs, whose Subscriptions are no successors.
-	bySecret := name != "" && theirName == name && theirKey == key && (isNew || sameAccess(deleted, o))
+	bySecret := name != "" && theirName == name && theirKey == key && (isNew || sameAPIAndApplication(deleted, o))
 	byImport := named != "" && named == meta.GetExternalName(deleted) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
-	byTakeover := isNew && named == "" && o.Spec.ForProvider.ApplicationID != nil && sameAccess(deleted, o)
-	return bySecret || byImport || byTakeover
+	byTakeover := isNew && named == "" && o.Spec.ForProvider.ApplicationID != nil && sameAPIAndApplication(deleted, o)
+	switch {
+	case bySecret:
+		return all
+	case byImport, byTakeover:
+		// The gateway has shown that the subscription no longer has the other tokens.
+		return all.Unconfirmed()
+	}
+	return nil
 }
 
 // passSecretOn gives the connection Secret of a deleted Subscription to the Subscription that it was
@@ -94,8 +102,8 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 	if err := kube.List(ctx, l, client.MatchingFields{scheduling.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
 		return errors.Wrapf(err, "cannot list the other Subscriptions that name connection Secret %q", name)
 	}
-	heirs := slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return !renamedTo(cr, &o) })
-	if len(heirs) != 1 {
+	successors := slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return !renamedTo(cr, &o) })
+	if len(successors) != 1 {
 		return nil
 	}
 	s, err := connectionsecret.Read(ctx, kube, cr)
@@ -103,10 +111,10 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 		return err
 	}
 	if secrets.OlderThanStatus(cr, kubestore.IssuedAtOf(s)) {
-		// The Secret is from a backup. The heir could not tell that a rotation has withdrawn its token.
+		// The Secret is from a backup. The successor could not tell that a rotation has withdrawn its token.
 		return nil
 	}
-	return kubestore.GiveSecret(ctx, kube, s, &heirs[0])
+	return kubestore.GiveSecret(ctx, kube, s, &successors[0])
 }
 
 // renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same
@@ -115,10 +123,10 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 func renamedTo(deleted, o *v1alpha1.Subscription) bool {
 	sameSecret := spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted)
 	revives := spec.Revives(cmp.Or(spec.Value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), spec.Value(o.Spec.ForProvider.Status))
-	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && sameSecret && sameAccess(deleted, o) && !revives && !leavesAPIAccess(deleted, o)
+	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && sameSecret && sameAPIAndApplication(deleted, o) && !revives && !leavesAPIAccess(deleted, o)
 }
 
-func sameAccess(a, b *v1alpha1.Subscription) bool {
+func sameAPIAndApplication(a, b *v1alpha1.Subscription) bool {
 	access := func(cr *v1alpha1.Subscription) v1alpha1.SubscriptionParameters {
 		p := cr.Spec.ForProvider
 		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}

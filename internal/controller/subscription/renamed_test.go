@@ -188,6 +188,21 @@ func TestALeakFollowsAnOrphanedSubscription(t *testing.T) {
 	}
 }
 
+// The successor cannot tell which token an import has, and so would take it for the leaked one.
+//
+// contract: A14
+func TestAnEndedLeakSparesARenameByImport(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKind{spec: generated})
+	leaked := w.published()
+	w.report(leaked)
+	w.endLeak(leaked)
+	token := w.published()
+	w.edit("s", orphans)
+	w.rename(managesAll, writesTo("other"), externalName(w.only().ID))
+	w.settle("renamed")
+	w.wantCalls(true, token)
+}
+
 // A report would suspend an import, whose token nobody knows.
 //
 // contract: A14

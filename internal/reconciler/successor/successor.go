@@ -37,8 +37,11 @@ import (
 )
 
 // PassLeaks reports the leaks of a deleted resource to its successors, and removes the leaked values from its
-// connection Secret. recorded is the resource's status.leaks, and others an empty list of its kind.
-func PassLeaks[T resource.ModernManaged](ctx context.Context, kube client.Client, deleted T, recorded leak.Record, others resource.ManagedList, succeeds func(deleted, o T) bool) error {
+// connection Secret. recorded is the resource's status.leaks, and others an empty list of its kind. leaksFor selects
+// the leaks that concern another resource, and none if that is no successor.
+func PassLeaks[T resource.ModernManaged](
+	ctx context.Context, kube client.Client, deleted T, recorded leak.Record, others resource.ManagedList, leaksFor func(deleted, o T, all leak.Record) leak.Record,
+) error {
 	// An orphaning deletion does not connect, so status may lack the latest report.
 	leaks, _ := recorded.With(deleted.GetAnnotations()[v1alpha1.AnnotationLeaked])
 	if len(leaks) == 0 {
@@ -48,8 +51,8 @@ func PassLeaks[T resource.ModernManaged](ctx context.Context, kube client.Client
 		return errors.Wrap(err, "cannot list the successors to report the leaks to")
 	}
 	for _, item := range others.GetItems() {
-		if o, ok := item.(T); ok && !meta.WasDeleted(o) && succeeds(deleted, o) {
-			if err := report(ctx, kube, o, leaks); err != nil {
+		if o, ok := item.(T); ok && !meta.WasDeleted(o) {
+			if err := report(ctx, kube, o, leaksFor(deleted, o, leaks)); err != nil {
 				return err
 			}
 		}
