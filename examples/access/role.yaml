@@ -3,6 +3,7 @@
 # Permissions for the team that owns the APIAccess web-shop, as a composite resource or a
 # claim. The team can list products, request access, edit its own APIAccess and read its
 # Secret. Create one Role per APIAccess, and replace web-shop with its name.
+# Unlike with roles.yaml, the plugin's leaked and doctor need Crossplane to confirm that a token has ended.
 apiVersion: rbac.authorization.k8s.io/v1
 kind: Role
 metadata:

@@ -96,8 +96,9 @@ func (c productFacts) countPermitted(add func(api, plan string)) {
 		}
 		r := &resource{Object: o}
 		recorded, p := c.permit(rules, access, r, c.planAtGateway(rules, access, asked, r.subscription()), asked)
-		// If only the provider suspends an access, the cause is not in the product's spec.
-		if p.Withheld == "" && (recorded.Withheld != "" || !isVetoed(r)) {
+		// If only the provider suspends an access for its product, the cause is not in the product's spec.
+		vetoedByProduct := isVetoed(r) && !grant.IsTeamReason(r.veto().Reason)
+		if p.Withheld == "" && (recorded.Withheld != "" || !vetoedByProduct) {
 			add(access.API, asked)
 		}
 	}

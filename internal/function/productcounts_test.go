@@ -48,6 +48,8 @@ func TestCounts(t *testing.T) {
 		"Counts": {"Each API and plan has its count.", []string{approved}, []testObject{composedBy(t, bronze), composedBy(t, onGold)}, nil, "2: v1 2, v2 0, bronze 1, gold 1, Matched"},
 		"Gone": {"Neither a suspended nor a deleted access counts.", []string{published},
 			[]testObject{composedBy(t, withdrawn), composedBy(t, bronze, `status: {grant: {withdrawn: closed}}`), composedBy(t, bronze, `metadata: {deletionTimestamp: "`+past+`"}`)}, nil, "0: v1 0, v2 0, bronze 0, gold 0, "},
+		"SuspendedByTeam": {"The product still grants an access that its team suspends.", []string{approved},
+			[]testObject{composedBy(t, onGold, `status: {grant: {withdrawn: suspended, reason: Suspended}}`)}, nil, "1: v1 1, v2 0, bronze 0, gold 1, Matched"},
 		"Typo": {"An approval for another plan, or name, matches nothing.", []string{approved}, []testObject{composedBy(t, bronze)}, nil, "1: v1 1, v2 0, bronze 1, gold 0, Unmatched"},
 		"JustApproved": {"The request matches and counts until the access follows.", []string{approved}, nil,
 			[]testObject{request}, "1: v1 1, v2 0, bronze 0, gold 1, Matched"},

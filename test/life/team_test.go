@@ -130,7 +130,7 @@ func (w *world) wantTeamsWithdrawal(c *consumer) {
 			w.fail(c, "a value passes although its team has ended it", value)
 		case w.down && (!w.kind.view(o).active || stateOf(w.kind.view(o).leaks, value) != ""):
 			// A stopped provider cannot know that the gateway has got the value back.
-		case w.SelfService.Judge(w.t.Context(), mg).Pending(mg, w.Now()) == "":
+		case w.SelfService.Judge(w.t.Context(), mg).PendingEvenIfPaused(mg, w.Now()) == "":
 			w.fail(c, "a value that its team has ended passes, and the alert is silent", value)
 		case !w.askDoctor(w.onRealClock(o), s.access):
 			w.fail(c, "a value that its team has ended passes, and doctor is silent", value)

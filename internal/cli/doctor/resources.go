@@ -75,9 +75,9 @@ func notAnswered(mg gatewayv1alpha1.Managed) *xpv2.Condition {
 		"the provider has not answered the latest decision of APIProduct %s; %s. The resource must not be paused", access.Product, checkProvider)}
 }
 
-// teamNotFollowed is the cause for a Subscription or ApiKey that shows nothing of its team's withdrawal.
-const teamNotFollowed = "neither Crossplane nor the provider has followed the withdrawal of the APIAccess; " + checkProvider +
-	". The provider needs the permission to watch APIAccesses, and the resource must not be paused"
+// teamNotApplied is the cause for a Subscription or ApiKey that shows nothing of its team's withdrawal.
+const teamNotApplied = "the APIAccess ends this token or key, but the provider has not applied that; " +
+	"check that the provider runs and may watch APIAccesses, and that the Subscription or ApiKey is not paused"
 
 // askVeto returns the present answer of the product and the access for which a managed resource was composed.
 type askVeto func(gatewayv1alpha1.Managed) selfservice.Veto
@@ -171,15 +171,15 @@ func judgeTyped(mg gatewayv1alpha1.Managed, ask askVeto, now time.Time) (cause *
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonApplied, Message: fmt.Sprintf(unprotected, s.Status.AtProvider.Status, s.Status.AtProvider.APIID)}, "its API checks no token on some or all calls"
 	}
 	veto := ask(mg)
-	verdict := veto.Judge(mg, now)
-	if pending = cmp.Or(veto.Pending(mg, now), withdrawal.Stored(mg)); pending == "" && verdict.Elsewhere != "" {
+	verdict, asked := veto.Judge(mg, now), veto.PendingEvenIfPaused(mg, now)
+	if pending = cmp.Or(asked, withdrawal.Stored(mg)); pending == "" && verdict.Elsewhere != "" {
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonGatewayChanged, Message: verdict.Elsewhere}, "it has moved from another gateway"
 	}
 	cause = progress.Decide(mg, pending)
 	// A cause in the resource's conditions, such as a pause, explains more than the missing answer.
 	unexplained := cause == nil || cause.Message == pending || cause.Reason == gatewayv1alpha1.ReasonReplacing
 	var (
-		heldByPause = verdict.Pending == "" && veto.Pending(mg, now) != ""
+		heldByPause = verdict.Pending == "" && asked != ""
 		// A pending withdrawal without an End is a leak.
 		onlyInAccess = verdict.Pending != "" && withdrawal.Judge(mg, now).Pending == "" && (verdict.End.ByTeam || verdict.End.Reason == "")
 	)
@@ -188,7 +188,7 @@ func judgeTyped(mg gatewayv1alpha1.Managed, ask askVeto, now time.Time) (cause *
 	case heldByPause:
 		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonNotApplied, Message: accessIsPaused}, pending
 	case onlyInAccess:
-		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonNotApplied, Message: teamNotFollowed}, pending
+		return &xpv2.Condition{Reason: gatewayv1alpha1.ReasonNotApplied, Message: teamNotApplied}, pending
 	case veto.IsUnanswered() || veto.Changed && pending != "":
 		return notAnswered(mg), pending
 	case cause != nil && cause.Message == pending:

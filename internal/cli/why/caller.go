@@ -292,7 +292,7 @@ func (g guard) closed(m credential.Match, mg v1alpha1.Managed, state string, fou
 		return g.refuse(state+", because "+m.String()+" is being deleted", "create "+target+" again")
 	case v1alpha1.ReasonWithdrawn:
 		if end.ByTeam {
-			return g.refuse(state+", because "+end.Cause, "undo that in "+target+", or create the access again")
+			return g.refuse(state+", because "+end.Cause, "ask the team of "+target+" whether it still wants the access")
 		}
 		return g.refuse(state+", because its product does not grant the access: "+end.Cause, "grant it again in "+productOf(m))
 	case v1alpha1.ReasonExpired:

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
@@ -174,6 +175,14 @@ func TestClaimWithdraws(t *testing.T) {
 	w.wantAfterReconcile(true)
 
 	w.h.SelfService.SetAccess(claim(`spec: {suspended: true, ` + bound + `}`))
+	w.wantAfterReconcile(false)
+	w.h.SelfService.SetAccess(claim(`spec: {` + bound + `}`))
+	w.wantAfterReconcile(true)
+
+	// Crossplane deletes the composite resource of an orphaning claim all the same.
+	deleted := `{spec: {` + bound + `}, metadata: {deletionTimestamp: "2020-01-01T00:00:00Z", finalizers: [%s]}}`
+	w.h.SelfService.SetAccess(claim(fmt.Sprintf(deleted, "orphan")))
+	w.h.SelfService.SetAccess(claim(fmt.Sprintf(deleted, "")))
 	w.wantAfterReconcile(false)
 	w.h.SelfService.SetAccess(claim(`spec: {` + bound + `}`))
 	w.wantAfterReconcile(true)

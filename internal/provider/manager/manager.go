@@ -408,7 +408,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 		return ko, changes, err
 	}
 	if ko.SelfService, err = watchSelfService(mgr, ko, gated, o.Logger); err != nil {
-		return ko, changes, errors.Wrap(err, "cannot watch APIProducts")
+		return ko, changes, errors.Wrap(err, "cannot watch APIProducts and APIAccesses")
 	}
 	if !gated {
 		return ko, changes, requireCRDs(mgr.GetRESTMapper(), o.Packaged)

@@ -101,7 +101,7 @@ func verdictOn(mg resource.Managed, veto selfservice.Veto, now time.Time) withdr
 // pendingWithdrawal describes a withdrawal that the gateway does not have yet, or returns "".
 func (k *Kind[T]) pendingWithdrawal(ctx context.Context, o Options, mg T) string {
 	ours, _ := resource.Managed(mg).(v1alpha1.Managed)
-	pending := k.judge(ctx, o, mg).Pending(ours, o.Clock.Now())
+	pending := k.judge(ctx, o, mg).PendingEvenIfPaused(ours, o.Clock.Now())
 	// A reconcile that succeeds has recorded all that it has read in status.
 	recorded := mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue && mg.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionTrue
 	if pending == "" && !recorded && k.Withdrawal != nil {

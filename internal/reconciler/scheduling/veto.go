@@ -104,6 +104,6 @@ func (k *Kind[T]) concerns(ctx context.Context, o Options, mg T) bool {
 	_, leaked := k.reportedLeaks(mg, veto)
 	// status.grant does not record the answer about a second subscription, a plan that is held back, or a paused access.
 	unrecorded := selfservice.ObservedOf(mg).Replacing || mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonPlanRefused ||
-		veto.Pending(ours, o.Clock.Now()) != ours.CommonStatus().Withdrawal.PendingWithdrawal
+		veto.PendingEvenIfPaused(ours, o.Clock.Now()) != ours.CommonStatus().Withdrawal.PendingWithdrawal
 	return veto.Outdated || leaked || unrecorded
 }

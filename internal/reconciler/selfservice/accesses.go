@@ -35,15 +35,18 @@ type access struct {
 
 	uid types.UID
 	// composite is the name of a claim's composite resource.
-	composite       string
-	paused, deleted bool
+	composite string
+	paused    bool
+	// orphaning is true once a deletion has asked to keep the composed resources.
+	orphaning bool
 }
 
 func accessOf(o *unstructured.Unstructured) access {
 	composite, _, _ := unstructured.NestedString(o.Object, "spec", "resourceRef", "name")
-	return access{
-		TeamWithdrawal: grant.TeamWithdrawalOf(o), uid: o.GetUID(), composite: composite, paused: meta.IsPaused(o), deleted: meta.WasDeleted(o),
-	}
+	a := access{TeamWithdrawal: grant.TeamWithdrawalOf(o), uid: o.GetUID(), composite: composite, paused: meta.IsPaused(o)}
+	// A claim's deletion orphans nothing, because Crossplane deletes the composite resource all the same.
+	a.orphaning = meta.WasDeleted(o) && !a.Deleted && composite == ""
+	return a
 }
 
 // trimAccess keeps only the fields that accessOf reads, because an informer stores each of thousands of accesses.
@@ -73,10 +76,10 @@ func (c *Cache) SetAccess(o *unstructured.Unstructured) {
 	key, next := keyOf(o), accessOf(o)
 	c.mu.Lock()
 	before := c.accesses[key]
-	if wasOrphaning := before.uid == next.uid && before.deleted && !before.Deleted; wasOrphaning {
+	if before.uid == next.uid && before.orphaning {
 		// The garbage collector removes the finalizer orphan once it has removed the owner references. The
 		// provider's cache may still show them.
-		next.Deleted = false
+		next.Deleted, next.orphaning = false, true
 	}
 	c.accesses[key] = next
 	c.mu.Unlock()
@@ -106,10 +109,15 @@ func (c *Cache) teamFactsOf(mg v1alpha1.Managed, now time.Time) teamFacts {
 	c.mu.RLock()
 	defer c.mu.RUnlock()
 	for _, key := range accessKeysOf(mg) {
-		// An access that was created again under the same name says nothing about the former one's resource.
-		if a, ok := c.accesses[key]; ok && (a.uid == owner.UID || a.composite == owner.Name) {
+		a, ok := c.accesses[key]
+		switch {
+		case !ok, a.uid != owner.UID && a.composite != owner.Name:
+			// An access that was created again under the same name says nothing about the former one's resource.
+		case key.kind == grant.KindAccess:
 			t.add(a)
-			t.Known = t.Known || key.kind == grant.KindAccess
+			t.Known, t.Paused = true, a.paused
+		case !a.paused:
+			t.add(a)
 		}
 	}
 	return t

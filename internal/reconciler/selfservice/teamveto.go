@@ -27,9 +27,8 @@ import (
 type teamFacts struct {
 	grant.TeamWithdrawal
 
-	// Known is true if the cache has the APIAccess or the claim.
-	Known  bool
-	Paused bool
+	// Known is true if the cache has the APIAccess or the claim, and Paused if that is paused.
+	Known, Paused bool
 	// EndedBySpec is true if the resource's own spec ends its token or key.
 	EndedBySpec bool
 	// Orphans is true if the resource's management policies keep its token or key after a deletion.
@@ -42,7 +41,6 @@ func (t *teamFacts) add(a access) {
 	t.Suspended = t.Suspended || a.Suspended
 	t.ExpiresAt = grant.Earliest(t.ExpiresAt, a.ExpiresAt)
 	t.Leaked = leak.Join(t.Leaked, a.Leaked)
-	t.Paused = t.Paused || a.paused
 }
 
 // decideTeamVeto returns the team's withdrawal that the provider enforces, and the withdrawal that a pause of

@@ -179,9 +179,9 @@ func (f facts) planWithID(id string) string {
 	return f.Product.Spec.NameFor(f.Access, f.Now, names)
 }
 
-// Pending describes a withdrawal that the gateway may not have yet, or returns "". Unlike Judge, it includes the
-// withdrawal of a paused access, which the provider reports and does not enforce.
-func (v Veto) Pending(mg v1alpha1.Managed, now time.Time) string {
+// PendingEvenIfPaused describes a withdrawal that the gateway may not have yet, or returns "". Unlike Judge, it
+// includes the withdrawal of a paused access, which the provider reports and does not enforce.
+func (v Veto) PendingEvenIfPaused(mg v1alpha1.Managed, now time.Time) string {
 	pending := v.Judge(mg, now).Pending
 	if pending != "" || v.Paused == (withdrawal.Veto{}) {
 		return pending
