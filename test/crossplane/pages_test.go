@@ -183,7 +183,10 @@ func TestGettingStarted(t *testing.T) {
 	w.getStarted()
 	w.sideBySide("Further", map[string]func(*world){
 		"Owner": ownerRunsProduct, "Entries": ownerDecides, "Models": teamsGetModels, "Git": entriesLeaveGit, "Denied": deniedRequestLetsProductGo,
-		"Nested": func(w *world) { w.play(installApps); nestedForm.teamManagesAccess(w) },
+		"Nested": func(w *world) {
+			w.play(installApps)
+			w.sideBySide("Apps", map[string]func(*world){"Team": nestedForm.teamManagesAccess, "NamesInUse": appTakesOnlyItsOwn})
+		},
 	})
 	w.play(protectNamespace)
 

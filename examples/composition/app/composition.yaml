@@ -1,5 +1,7 @@
 # Composes an App from an APIAccess and a Deployment that mounts its Secret. It needs self-service and
 # ../bundle/function.yaml. It leaves spec.suspended and the annotations of the APIAccess to the team.
+#
+# Apply ../bundle/policy.yaml too, or an App takes over a team's Deployment or APIAccess of the same name.
 apiVersion: apiextensions.crossplane.io/v1
 kind: Composition
 metadata:
