@@ -35,6 +35,7 @@ spec:
       apiVersion: pt.fn.crossplane.io/v1beta1
       kind: Resources
       resources:
+      # Renaming this entry deletes the Subscription, and ends its token at once. See docs/compositions.md#pitfalls.
       - name: subscription
         base:
           apiVersion: gateway.apiplatform.crossplane.io/v1alpha1

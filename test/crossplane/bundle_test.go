@@ -68,8 +68,31 @@ func bundle(w *world) {
 	w.shell(`kubectl patch gwapi orders --type merge -p '{"metadata":{"ownerReferences":null}}'
 		kubectl annotate apibundle orders example.org/restored=true
 		kubectl wait gwapi/orders --for=jsonpath='{.metadata.ownerReferences[0].kind}'=APIBundle --timeout=2m`)
+
+	w.then("RenameEntry", renamedEntryKeepsToken)
 	w.delete(orders)
 	w.bundleRemoved("orders")
+	w.apply(w.example("composition/bundle/composition.yaml")...)
+}
+
+// renamedEntryKeepsToken renames a Subscription's entry by the steps in docs/compositions.md#pitfalls.
+func renamedEntryKeepsToken(w *world) {
+	orders := w.example("composition/bundle/orders.yaml")[0]
+	token := w.token("orders-web")
+	w.edit(orders, `{"metadata":{"annotations":{"crossplane.io/paused":"true"}}}`)
+	w.tells(orders, synced, "ReconcilePaused", "")
+	w.shell(`subscription=$(kubectl get secret orders-web -o jsonpath='{.metadata.ownerReferences[0].name}')
+		kubectl annotate gwsub $subscription --overwrite crossplane.io/composition-resource-name=renamed-web`)
+	// The new status field shows when Crossplane has composed the bundle from the new revision.
+	w.apply(w.renamed(w.example("composition/bundle/composition.yaml")[0], "subscription-web", "renamed-web", "status.resources.web", "status.resources.renamed"))
+	w.shell(`timeout 60 sh -c 'until kubectl get compositionrevisions -o yaml | grep renamed-web; do sleep 0.2; done'`)
+	w.edit(orders, `{"metadata":{"annotations":{"crossplane.io/paused":null}}}`)
+
+	w.shell(`kubectl wait apibundle/orders --for=jsonpath='{.status.resources.renamed[?(@.type=="Applied")].reason}'=Applied --timeout=2m`)
+	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})
+	if w.token("orders-web") != token {
+		w.t.Error("the rename has replaced the token")
+	}
 }
 
 // bundleSparesAPI creates and deletes a bundle that has the name of the quickstart's RestApi.

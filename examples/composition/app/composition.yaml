@@ -19,6 +19,7 @@ spec:
       apiVersion: pt.fn.crossplane.io/v1beta1
       kind: Resources
       resources:
+      # Renaming this entry deletes the APIAccess, and ends its token at once. See docs/compositions.md#pitfalls.
       - name: access
         base:
           apiVersion: access.apiplatform.crossplane.io/v1alpha1

@@ -100,6 +100,7 @@ spec:
           fromFieldPath: status.conditions
           toFieldPath: status.resources.gold
 
+      # Renaming this entry deletes the Subscription, and ends its token at once. See docs/compositions.md#pitfalls.
       - name: subscription-web
         base:
           apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
@@ -135,6 +136,7 @@ spec:
           fromFieldPath: status.conditions
           toFieldPath: status.resources.web
 
+      # Renaming this entry deletes the Subscription, and ends its token at once. See docs/compositions.md#pitfalls.
       - name: subscription-mobile
         base:
           apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
