@@ -37,7 +37,8 @@ import (
 const unansweredSuffix = "-unanswered"
 
 // recordUnanswered records three withdrawals that the gateway has stored and not answered: a revocation,
-// an undeploy, and the deletion of a leaked key that was generated after a move.
+// an undeploy, and the deletion of a leaked key that was generated after a move. It also records the
+// access checks, whose resources are never Ready either.
 func recordUnanswered(t *testing.T, g emulator.Generation, dir string) {
 	w, version := newWorldToRecord(t, g, dir)
 	defer w.empty()
@@ -46,6 +47,7 @@ func recordUnanswered(t *testing.T, g emulator.Generation, dir string) {
 	former := w.gateway(emulator.Options{Generation: g, Version: version, GatewayID: "former-gateway"}, emulator.Listen{})
 	s, k := w.movesToRecord(former)
 	value := w.rotateAfterMove(k)
+	w.recordAccessChecks()
 
 	w.loseResponse(s, http.MethodPut, emulator.Subscriptions, func() {
 		framework.Edit(w.t, w.kube, s, func(s *gatewayv1alpha1.Subscription) {
@@ -70,6 +72,30 @@ func recordUnanswered(t *testing.T, g emulator.Generation, dir string) {
 	r := recordingOf(w.gw, map[string]string{externalName(s): w.token(s.Name)})
 	r.Version, r.At, r.Namespace, r.KeyValues = version, time.Now(), w.ns, w.keyValues()
 	w.write(dir, r, former.URL())
+}
+
+// recordAccessChecks withdraws a subscription, a key and an API that the gateway lacks. Only status.accessCheck
+// then proves that access has ended.
+func (w *world) recordAccessChecks() {
+	w.t.Helper()
+	s := w.subscription("names-no-subscription", "taken-over")
+	s.Spec.ForProvider.Status, s.Spec.ForProvider.SubscriptionTokenSecretRef = new(gatewayv1alpha1.SubscriptionRevoked), nil
+	k := w.apiKey("names-no-key", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: new("taken-over")})
+	k.Spec.Suspended = true
+	api := w.api("names-no-api")
+	api.Spec.ForProvider.DeploymentState = new(gatewayv1alpha1.DeploymentStateUndeployed)
+	for _, mg := range []gatewayv1alpha1.Managed{s, k, api} {
+		meta.SetExternalName(mg, "missing")
+		mg.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
+		framework.Create(w.t, w.kube, mg)
+		framework.Eventually(w.t, patience, mg.GetName()+" has an access check", func() error {
+			err := w.get(mg)
+			if check := mg.CommonStatus().Withdrawal.AccessCheck; err == nil && (check == nil || !check.Ended) {
+				return fmt.Errorf("the check is %+v, and the conditions are %s", check, conditionsOf(mg))
+			}
+			return err
+		})
+	}
 }
 
 // rotateAfterMove gives a moved ApiKey a value that its former gateway cannot have, and returns that value.
