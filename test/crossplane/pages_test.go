@@ -167,7 +167,7 @@ func (w *world) getStarted() {
 // A newcomer gets an access on what make sandbox CORE=1 starts, where the Configuration
 // brings provider and function. The product's owner then takes the product to the sunset of its API.
 //
-// contract: R12, R13, R15, G10
+// contract: R12, R13, R17, G10
 func TestGettingStarted(t *testing.T) {
 	ownCluster.join(t)
 	box, err := sandbox.Start(t.Context(), sandbox.Options{Packages: shared.packages, LogDir: t.TempDir()})

@@ -76,7 +76,7 @@ func live(t *rapid.T) {
 // TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each
 // runs several times, with other choices within its steps.
 //
-// contract: A3, R15, S27, S47, S50, S53, Y7, Y13
+// contract: A3, R17, S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
 	const stalled = "withdraw while Crossplane is stalled"
 	const report, unrelated, recreate = "report the latest value", "report an unrelated value", "delete and create again in an outage"

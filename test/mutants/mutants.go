@@ -710,12 +710,12 @@ var mutants = []mutant{
 		test: "TestOldTokenOfRefusedPlan", testPkg: subscription,
 	},
 	{
-		name: "team-waits-for-crossplane", promise: "R15",
+		name: "team-waits-for-crossplane", promise: "R17",
 		pkg: "internal/domain/grant", fn: "TeamWithdrawal.Reason", edit: returns(`""`),
 		test: "TestTeamWithdraws", testPkg: subscription,
 	},
 	{
-		name: "leak-of-access-waits-for-crossplane", promise: "R15",
+		name: "leak-of-access-waits-for-crossplane", promise: "R17",
 		pkg: withdrawal, fn: "Veto.Leaks", edit: returns("leak.Join($1.GetAnnotations()[v1alpha1.AnnotationLeaked])"),
 		test: "TestTeamReportsLeak", testPkg: subscription,
 	},

@@ -278,7 +278,7 @@ func TestAWholeProduct(t *testing.T) {
 
 // Crossplane is stalled, so only the provider's veto has suspended the access.
 //
-// contract: G5, R15
+// contract: G5, R17
 func TestResumeOfATeamsVeto(t *testing.T) {
 	w := newWorld(t, emulator.InPlace)
 	w.offer(productYAML + homeYAML)

@@ -38,7 +38,7 @@ import (
 
 // Crossplane is stopped, so the status of the access still says ACTIVE.
 //
-// contract: G9, R15
+// contract: G9, R17
 func TestTeamWithdrawalWithoutCrossplane(t *testing.T) {
 	const notEnded = "Error [resources]: access has not ended: "
 	suspend := func(reason string) func(*v1alpha1.Subscription) {

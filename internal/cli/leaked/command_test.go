@@ -262,7 +262,7 @@ func TestSecondRunSparesTheReplacement(t *testing.T) {
 
 // Crossplane is down, so only the Subscription has the provider's answer.
 //
-// contract: I3, R15
+// contract: I3, R17
 func TestTeamWithoutCrossplane(t *testing.T) {
 	for namespace, name := range map[string]string{"shop": "jukebox", "mobile": "player"} {
 		for state, code := range map[v1alpha1.LeakState]int{v1alpha1.LeakRemoved: 0, v1alpha1.LeakReported: 2} {

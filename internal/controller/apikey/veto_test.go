@@ -66,7 +66,7 @@ func TestProductWithdraws(t *testing.T) {
 	w.wantCalls(false, value)
 }
 
-// contract: R15
+// contract: R17
 func TestTeamWithdraws(t *testing.T) {
 	k := newKey(func(k key) {
 		scenario.ComposeFor(k, "", "small")

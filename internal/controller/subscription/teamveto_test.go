@@ -58,7 +58,7 @@ func (w *productWorld) access(fields ...string) *unstructured.Unstructured {
 // team shows the provider the APIAccess with these fields.
 func (w *productWorld) team(fields ...string) { w.h.SelfService.SetAccess(w.access(fields...)) }
 
-// contract: R15
+// contract: R17
 func TestTeamWithdraws(t *testing.T) {
 	cases := map[string]struct {
 		access string
@@ -100,7 +100,7 @@ func TestTeamWithdraws(t *testing.T) {
 	}
 }
 
-// contract: R15
+// contract: R17
 func TestTeamOnlyCloses(t *testing.T) {
 	t.Run("Resumed", func(t *testing.T) {
 		w := newTeamWorld(t, emulator.Legacy)
@@ -155,7 +155,7 @@ func TestTeamOnlyCloses(t *testing.T) {
 	})
 }
 
-// contract: R15
+// contract: R17
 func TestClaimWithdraws(t *testing.T) {
 	const bound = `resourceRef: {name: app-x1}`
 	w := newProductWorld(t, emulator.Legacy, "gold", func(cr *v1alpha1.Subscription) {
@@ -199,7 +199,7 @@ func TestClaimWithdraws(t *testing.T) {
 	w.wantAfterReconcile(false)
 }
 
-// contract: R15
+// contract: R17
 func TestTeamReportsLeak(t *testing.T) {
 	for gname, g := range sorted(generations()) {
 		t.Run(gname, func(t *testing.T) {

@@ -62,7 +62,7 @@ func TestTrimAccessKeepsAllThatCounts(t *testing.T) {
 
 // Listeners hear of an access and of its expiry, and not of its status.
 //
-// contract: R15
+// contract: R17
 func TestWatchFollowsAccesses(t *testing.T) {
 	synctest.Test(t, func(t *testing.T) {
 		claims := AccessResources()[1]
