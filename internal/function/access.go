@@ -117,7 +117,12 @@ type accessFacts struct {
 	// TakesOver is true if takeOverFormer has composed a Subscription or ApiKey that has found nothing yet.
 	// That resource is left out of Observed.
 	TakesOver bool
-	Now       time.Time
+	// Taken has the ApiKey if its name is taken. TakenAPI and TakenPlan are the names of the requested RestApi and
+	// SubscriptionPlan, if the product cannot compose them for that reason.
+	Taken               TakenNames
+	TakenAPI, TakenPlan string
+
+	Now time.Time
 }
 
 // A product is the part of an APIProduct that an APIAccess needs.

@@ -199,6 +199,11 @@ func (c accessFacts) checkApproval(current *target) *condition {
 // resolveIDs sets the API's and the plan's IDs for a product in another namespace. It takes them from the product's
 // status. IDs derived from the names could belong to another product's API or plan at the gateway.
 func (c accessFacts) resolveIDs(t, current *target) *condition {
+	notReady := refusal(reasonProductNotReady, "API %q or plan %q is not at the gateway yet; if this persists, the owner of APIProduct %s has to look at its conditions %s and %s",
+		t.API, t.Plan, t.Product, TypeAPIsReady, TypePlansReady)
+	if c.TakenAPI != "" && c.TakenAPI == t.APIObject || c.TakenPlan != "" {
+		return notReady
+	}
 	if t.Product.Namespace == "" {
 		return nil
 	}
@@ -212,8 +217,7 @@ func (c accessFacts) resolveIDs(t, current *target) *condition {
 	if t.APIID != "" && t.PlanID != "" {
 		return nil
 	}
-	return refusal(reasonProductNotReady, "API %q or plan %q is not at the gateway yet; if this persists, the owner of APIProduct %s has to look at its conditions %s and %s",
-		t.API, t.Plan, t.Product, TypeAPIsReady, TypePlansReady)
+	return notReady
 }
 
 // planInUse returns the SubscriptionPlan for a plan name that the Subscription has in its spec or at the

@@ -41,6 +41,8 @@ type decision struct {
 	Events     []event
 	// Withdrawing describes a denial that the gateway does not have yet, if there is one.
 	Withdrawing string
+	// Conflict describes a taken name that none of the conditions shows, if there is one.
+	Conflict string
 
 	// NotReady makes the composite unready even if all of Composed is ready.
 	NotReady bool

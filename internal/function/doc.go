@@ -34,6 +34,8 @@ limitations under the License.
 // A product also composes a ConfigMap that lists its accesses for its owner (productroster.go), and
 // another that settled accesses watch in its place (terms.go).
 //
+// A resource with a fixed name is composed only if that name is free, or a composition made the object (taken.go).
+//
 // decideProduct and decideAccess are pure functions of the facts that lookup.go reads from
 // the request. They do not use protocol buffers.
 //

@@ -67,26 +67,32 @@ func (*Function) RunFunction(_ context.Context, req *fnv1.RunFunctionRequest) (*
 }
 
 func run(req *fnv1.RunFunctionRequest, rsp *fnv1.RunFunctionResponse) error {
-	xr := req.GetObserved().GetComposite().GetResource().AsMap()
+	l, xr := lookup{req, rsp}, req.GetObserved().GetComposite().GetResource().AsMap()
 	apiVersion, kind := text(xr, "apiVersion"), text(xr, "kind")
 	switch {
 	case apiVersion == compositeAPIVersion && kind == grant.KindProduct:
-		facts, err := lookup{req, rsp}.productFacts(xr)
+		facts, err := l.productFacts(xr)
 		if err != nil {
 			return err
 		}
-		return respond(req, rsp, decideProduct(facts))
+		return respond(req, rsp, l.lookBeforeComposing(nil, func(taken TakenNames) decision {
+			facts.Taken = taken
+			return decideProduct(facts)
+		}))
 	case apiVersion == compositeAPIVersion && kind == grant.KindAccess,
 		apiVersion == grant.LegacyGroup+"/"+grant.Version && kind == grant.KindLegacyAccess:
 		// Repair the team's words first, so that they compare equal to those in the composed resources.
 		repairTexts(xr["spec"])
 		metadata, _ := xr["metadata"].(map[string]any)
 		repairTexts(metadata["annotations"])
-		facts, err := lookup{req, rsp}.accessFacts(xr)
+		facts, err := l.accessFacts(xr)
 		if err != nil {
 			return err
 		}
-		l, v := lookup{req, rsp}, decideWithMembers(facts)
+		v := l.lookBeforeComposing(facts.Members, func(taken TakenNames) decision {
+			facts.Taken = taken
+			return decideWithMembers(facts)
+		})
 		if l.watchTerms(facts, v); l.resumesWatch() {
 			v.Soon = true
 		}

@@ -19,6 +19,7 @@ package function
 import (
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -102,6 +103,8 @@ func TestRunFunction(t *testing.T) {
 			// Nearly every access has these two. TestMembersAreLookedUp checks them.
 			delete(got.GetRequirements().GetResources(), requireOwnSubscriptions)
 			delete(got.GetRequirements().GetResources(), requireOwnKeys)
+			// TestTakenNames checks the lookups of names.
+			maps.DeleteFunc(got.GetRequirements().GetResources(), func(name string, _ *fnv1.ResourceSelector) bool { return looksUpName(name) })
 			// Every product has this one. TestTermsDigest checks it.
 			delete(got.GetDesired().GetResources(), nameTerms)
 			if diff := cmp.Diff(want, got, protocmp.Transform()); diff != "" {

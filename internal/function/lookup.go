@@ -205,6 +205,7 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 	if c = l.withMembers(c); c.isModelAccess() {
 		return l.withModel(c)
 	}
+	c = l.withTakenParts(c)
 	sub := c.Observed[nameSubscription]
 	if sub == nil {
 		return c, nil

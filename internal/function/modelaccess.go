@@ -119,8 +119,11 @@ func (c accessFacts) checkModel(current *target) *condition {
 	}
 	// Wait until the LlmProxy owns its handle at the gateway. Otherwise the key could be issued for
 	// somebody else's proxy with that handle.
-	if c.Proxy == nil || !flag(c.Proxy.Object.Object, "status", "deployed") || text(c.Proxy.Object.Object, "status", "atProvider", "id") == "" {
+	if c.Proxy == nil || isForeign(c.Proxy.Object) || !flag(c.Proxy.Object.Object, "status", "deployed") || text(c.Proxy.Object.Object, "status", "atProvider", "id") == "" {
 		return refusal(reasonProductNotReady, "the proxy of this access is not at the gateway yet; if this persists, the owner of APIProduct %s has to look at its condition %s", s.ProductRef, TypeModelReady)
+	}
+	if o := c.Taken[nameKey]; o != nil {
+		return new(notAccepted(reasonConflict, explainTaken(o)))
 	}
 	return nil
 }

@@ -52,7 +52,7 @@ func (c productFacts) decideModel() decision {
 	provider := c.Spec.LLM.ProviderRef.Name
 	providerKey := c.providerKey(provider)
 	key := text(providerKey, "metadata", "name")
-	parts := []part{v.compose(prefixProviderKey+provider, c.Observed[prefixProviderKey+provider], providerKey, part{name: fmt.Sprintf("ApiKey %q", key)})}
+	parts := []part{c.compose(&v, prefixProviderKey+provider, providerKey, part{name: fmt.Sprintf("ApiKey %q", key)})}
 
 	approvals := map[string]grant.Request{}
 	for _, a := range c.Spec.Approvals {
@@ -61,8 +61,12 @@ func (c productFacts) decideModel() decision {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(approvals)) {
+		if parts[0].taken && c.Observed[name] == nil {
+			// The proxy would send the value of somebody else's ApiKey.
+			continue
+		}
 		if proxy := c.proxy(approvals[name], key, c.Observed[name]); proxy != nil {
-			parts = append(parts, v.compose(name, c.Observed[name], proxy, part{name: fmt.Sprintf("LlmProxy %q", text(proxy, "metadata", "name"))}))
+			parts = append(parts, c.compose(&v, name, proxy, part{name: fmt.Sprintf("LlmProxy %q", text(proxy, "metadata", "name"))}))
 		}
 	}
 
@@ -199,7 +203,7 @@ func modelCondition(all []part) condition {
 	if len(parts) == 0 {
 		return modelReady(all)
 	}
-	c := condition{Type: TypeModelReady, Status: isFalse, Reason: reasonNotReady}
+	c := condition{Type: TypeModelReady, Status: isFalse, Reason: whyNotReady(parts)}
 	if !slices.ContainsFunc(parts, func(p part) bool { return !p.ready || p.reason != string(v1alpha1.ReasonGatewayUnavailable) }) {
 		c.Status, c.Reason, parts = isUnknown, string(v1alpha1.ReasonGatewayUnavailable), parts[:1]
 	}

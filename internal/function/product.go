@@ -82,6 +82,7 @@ type productFacts struct {
 	ProviderLookedUp bool
 	// Requests are the Usages of the accesses that wait for approval, or are denied.
 	Requests []*unstructured.Unstructured
+	Taken    TakenNames
 }
 
 // A part of a product: an API or a plan.
@@ -94,6 +95,8 @@ type part struct {
 	withdrawn string
 	// observed is the managed resource, or nil.
 	observed *resource
+	// taken is true if somebody else's object has the name of the managed resource.
+	taken bool
 }
 
 // decideProduct returns the desired resources, status and conditions of an APIProduct.
@@ -112,6 +115,7 @@ func decideProduct(c productFacts) decision {
 	c.showUngranted(&v)
 	c.composeRoster(&v, listings, unmatched.former)
 	c.composeTerms(&v)
+	v.Conflict = c.takenConfigMap()
 	c.warnOfEmptySelector(&v)
 	avoidInvalidNames(c.Root.Name, v.Composed)
 	return v
@@ -166,8 +170,17 @@ func (c productFacts) decideAPIs() decision {
 	var apis, plans []part
 	for _, a := range c.Spec.APIs {
 		name, object := prefixAPI+a.Name, objectName(c.Name, a.Name)
-		apis = append(apis, explainDeprecation(a.Deprecation, v.compose(name, c.Observed[name], c.restAPI(a, refs), part{name: a.Name, object: object})))
-		c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
+		entry := part{name: a.Name, object: object}
+		if len(refs) == 0 && c.Taken[name] == nil {
+			// An API without a list of plans would accept every plan of the gateway.
+			entry.reason, entry.message = string(v1alpha1.ReasonPlanMissing), "it waits for a plan; see the condition "+TypePlansReady
+			apis = append(apis, entry)
+			continue
+		}
+		entry = explainDeprecation(a.Deprecation, c.compose(&v, name, c.restAPI(a, refs), entry))
+		if apis = append(apis, entry); !entry.taken {
+			c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
+		}
 	}
 	for _, p := range c.Spec.Plans {
 		if p.SubscriptionPlanRef != nil {
@@ -188,13 +201,13 @@ func (c productFacts) decideAPIs() decision {
 			forProvider["planName"] = object
 		}
 		spec["forProvider"] = forProvider
-		plans = append(plans, v.compose(name, c.Observed[name], c.object(v1alpha1.SubscriptionPlanKind, object, spec), part{name: p.Name, object: object}))
+		plans = append(plans, c.compose(&v, name, c.object(v1alpha1.SubscriptionPlanKind, object, spec), part{name: p.Name, object: object}))
 	}
 	for _, name := range slices.Sorted(maps.Keys(withdrawn.apis)) {
 		r := c.Observed[name]
 		spec := c.observedSpec(r)
 		spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", refs)
-		apis = append(apis, v.compose(name, r, c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec), part{
+		apis = append(apis, c.compose(&v, name, c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec), part{
 			name: strings.TrimPrefix(name, prefixAPI), object: r.Object.GetName(), withdrawn: withdrawn.apis[name].why}))
 		if !withdrawn.apis[name].deleting {
 			c.protect(&v, prefixAPIUsage+strings.TrimPrefix(name, prefixAPI), v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, r.Object.GetName(), apiReason(c.Name))
@@ -205,7 +218,7 @@ func (c productFacts) decideAPIs() decision {
 		if name, r := c.composedPlan(object); r != nil {
 			spec := c.observedSpec(r)
 			spec["forProvider"] = fields(r.Object.Object, "spec", "forProvider")
-			entry = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, object, spec), entry)
+			entry = c.compose(&v, name, c.object(v1alpha1.SubscriptionPlanKind, object, spec), entry)
 		}
 		plans = append(plans, entry)
 	}
@@ -232,7 +245,12 @@ func (c productFacts) decideAPIs() decision {
 }
 
 // compose adds a desired resource, and returns p with the resource's readiness and message.
-func (v *decision) compose(name string, r *resource, desired map[string]any, p part) part {
+func (c productFacts) compose(v *decision, name string, desired map[string]any, p part) part {
+	if o := c.Taken[name]; o != nil {
+		p.taken, p.reason, p.message = true, reasonConflict, explainTaken(o)
+		return p
+	}
+	r := c.Observed[name]
 	ready, applied := managedState(desired, r)
 	v.Composed[name] = desiredResource{Object: desired, Ready: ready}
 	p.observed = r
@@ -339,7 +357,7 @@ func (v *decision) keepComposedPlan(c productFacts, entry part) part {
 	}
 	spec := c.observedSpec(r)
 	spec["forProvider"] = fields(r.Object.Object, "spec", "forProvider")
-	entry = v.compose(name, r, c.object(v1alpha1.SubscriptionPlanKind, entry.object, spec), entry)
+	entry = c.compose(v, name, c.object(v1alpha1.SubscriptionPlanKind, entry.object, spec), entry)
 	entry.ready, entry.reason = false, reasonOwnPlan
 	entry.message = fmt.Sprintf("SubscriptionPlan %q is composed by this product and would be deleted if the product only referred to it, so it is kept unchanged; give plan %q its forProvider back and drop subscriptionPlanRef. Other products can still refer to it", entry.object, strings.TrimPrefix(name, prefixPlan))
 	return entry

@@ -40,9 +40,18 @@ func summary(t, kind string, parts []part) condition {
 		return condition{Type: t, Status: isUnknown, Reason: unavailable, Message: problems[0]}
 	}
 	if len(problems) > 0 {
-		return condition{Type: t, Status: isFalse, Reason: reasonNotReady, Message: strings.Join(problems, "; ")}
+		return condition{Type: t, Status: isFalse, Reason: whyNotReady(parts), Message: strings.Join(problems, "; ")}
 	}
 	return condition{Type: t, Status: isTrue, Reason: reasonReady, Message: strings.Join(warnings, "; ")}
+}
+
+// whyNotReady returns the reason of a condition about several parts. NotReady counts as a wait, and leaves it to the
+// managed resources to fail a deployment. A part whose name is taken has no managed resource.
+func whyNotReady(parts []part) string {
+	if slices.ContainsFunc(parts, func(p part) bool { return p.taken }) {
+		return reasonConflict
+	}
+	return reasonNotReady
 }
 
 // withdrawnCondition lists the APIs and plans that are kept after their removal from the spec.

@@ -72,12 +72,20 @@ func (c productFacts) removed() (apis, plans []string) {
 				apis = append(apis, name)
 			}
 			// A referenced plan is observed only through the APIs that offer it.
-			for _, ref := range objects(r.Object.Object, "spec", "forProvider", "subscriptionPlanRefs") {
-				addIfRemoved(text(ref, "name"))
+			for _, plan := range plansOf(r) {
+				addIfRemoved(plan)
 			}
 		}
 	}
 	return apis, plans
+}
+
+// plansOf returns the names of the SubscriptionPlans that a RestApi offers.
+func plansOf(api *resource) (names []string) {
+	for _, ref := range objects(api.Object.Object, "spec", "forProvider", "subscriptionPlanRefs") {
+		names = append(names, text(ref, "name"))
+	}
+	return names
 }
 
 // needsAccessLookup reports whether the decision depends on Subscriptions.
@@ -170,9 +178,24 @@ func (c productFacts) composedPlan(object string) (string, *resource) {
 // planRefs returns the plans for each of the product's APIs: those offered, and those
 // withdrawn but in use.
 func (c productFacts) planRefs(w withdrawals) []any {
-	names := c.offered()
+	names, listed := c.offered(), map[string]bool{}
 	for object := range w.plans {
 		names[object] = true
+	}
+	for _, r := range c.Observed {
+		for _, plan := range plansOf(r) {
+			listed[plan] = true
+		}
+	}
+	for _, p := range c.Spec.Plans {
+		// The product does not start to offer a plan whose name is taken. If it has referred to that plan so far,
+		// the APIs keep it, because it may have subscribers.
+		if object := planObject(c.Name, p); c.Taken[prefixPlan+p.Name] != nil && !listed[object] {
+			delete(names, object)
+		}
+	}
+	if len(names) == 0 {
+		names = listed
 	}
 	refs := make([]any, 0, len(names))
 	for _, n := range slices.Sorted(maps.Keys(names)) {

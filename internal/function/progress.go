@@ -82,8 +82,11 @@ func showProgress(v *decision, xr *unstructured.Unstructured, observed map[strin
 // that outranks a wait.
 func decideProgress(v *decision, xr *unstructured.Unstructured, observed map[string]*resource, now time.Time) condition {
 	var pending []condition
-	hasProblem := false
-	for _, c := range v.Conditions {
+	hasProblem, conditions := false, v.Conditions
+	if v.Conflict != "" {
+		conditions = append(slices.Clone(conditions), condition{Type: TypeApplied, Status: isFalse, Reason: reasonConflict, Message: v.Conflict})
+	}
+	for _, c := range conditions {
 		aboutSpec := slices.Contains([]string{TypeAccepted, TypeApplied, TypeAPIsReady, TypePlansReady, TypeModelReady}, c.Type)
 		// An expired key is not Applied, although the gateway matches the spec.
 		if aboutSpec && c.Status != isTrue && c.Reason != reasonExpired {

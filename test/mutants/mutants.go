@@ -724,4 +724,11 @@ var mutants = []mutant{
 		pkg: "internal/reconciler/scheduling", fn: "Kind.recordVeto", edit: forces("Outdated", false),
 		test: "TestProductOnlyCloses", testPkg: subscription,
 	},
+
+	// A composition takes nothing that it did not make.
+	{
+		name: "product-takes-any-name", promise: "R15",
+		pkg: "internal/function", fn: "isForeign", edit: returns("false"),
+		test: "TestTakenNames",
+	},
 }

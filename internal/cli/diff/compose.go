@@ -80,6 +80,7 @@ func (p *preview) compose(ctx context.Context) {
 		for _, name := range slices.Sorted(maps.Keys(c.parts)) {
 			p.addPart(c, c.parts[name])
 		}
+		p.addTaken(c)
 	}
 	p.addVetoed()
 }

@@ -300,6 +300,36 @@ func TestResumeOfATeamsVeto(t *testing.T) {
 	}
 }
 
+// contract: G5, R15
+func TestProductWithTakenNames(t *testing.T) {
+	plain := withAPIVersion(`---
+kind: RestApi
+metadata: {name: maps.v1}
+spec: {forProvider: {displayName: Atlas, version: v1.0, context: /atlas, upstream: {main: {url: "http://atlas.example.org"}}, operations: [{method: GET, path: /}]}}
+---
+kind: SubscriptionPlan
+metadata: {name: maps.gold}
+spec: {forProvider: {planName: Atlas}}
+`)
+	w := newWorld(t, emulator.InPlace)
+	inFiles := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: plain + productYAML}, "-f", "-")
+	if !strings.Contains(inFiles.Stdout, "the name belongs to the manifest at standard input") {
+		t.Errorf("a manifest with the name gives %+v", inFiles)
+	}
+
+	w.offer(plain)
+	want := map[string]Action{
+		"APIProduct/maps": Conflict, "RestApi/maps.v1": Conflict, "SubscriptionPlan/maps.gold": Conflict,
+		"SubscriptionPlan/maps.free": Create, "SubscriptionPlan/maps.spare": Create, "APIAccess/home": Refused,
+	}
+	if d := cmp.Diff(want, outcomes(w.predict(productYAML+homeYAML))); d != "" {
+		t.Errorf("-want +got:\n%s", d)
+	}
+	if w.offer(productYAML + homeYAML); len(outcomes(w.predict(plain))) > 0 || len(w.Gateway.Subscriptions()) > 0 {
+		t.Errorf("the product has changed the resources, or given access to them: %v", w.predict(plain))
+	}
+}
+
 // Crossplane applies its own fields to every product, whichever tool has made it.
 //
 // contract: G5

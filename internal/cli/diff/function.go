@@ -62,6 +62,8 @@ type rendering struct {
 	composed   map[string]fields
 	status     fields
 	conditions []condition
+	// taken are the objects whose names keep the function from composing a resource.
+	taken function.TakenNames
 }
 
 type condition struct{ kind, status, reason, message string }
@@ -91,7 +93,9 @@ func render(ctx context.Context, composite fields, observed map[string]*encodabl
 		}
 		required := rsp.GetRequirements().GetResources()
 		if maps.EqualFunc(required, met, func(a, b *fnv1.ResourceSelector) bool { return proto.Equal(a, b) }) {
-			return renderingOf(rsp), nil
+			r := renderingOf(rsp)
+			r.taken = function.TakenIn(req)
+			return r, nil
 		}
 		met, req.Context = required, rsp.GetContext()
 		if req.RequiredResources, err = fetch(required, find); err != nil {

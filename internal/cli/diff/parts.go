@@ -21,6 +21,8 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
@@ -71,7 +73,7 @@ func (s *simulation) newPart(c *composite, role string, desired fields) *part {
 		owner := metav1.GetControllerOf(stored)
 		part.taken = fmt.Sprintf("%s %q", owner.Kind, owner.Name)
 	default:
-		part.stored = stored // Crossplane takes over a resource without a controller.
+		part.stored = stored // It is restored, and Crossplane becomes its controller again.
 	}
 	return part
 }
@@ -146,6 +148,22 @@ func (p *preview) addPart(c *composite, part *part) {
 		if it.ComposedBy = r.ComposedBy; c.unknowns.has(affectsGateway) && part.isEdited() {
 			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, paths: c.unknowns.paths, madeUp: madeUpValues{texts: c.unknowns.madeUp.texts}}
 		}
+	}
+}
+
+// addTaken adds a conflict for each resource that a composite cannot compose, because its name is taken.
+func (p *preview) addTaken(c *composite) {
+	if c.Pruned {
+		return
+	}
+	for _, role := range slices.Sorted(maps.Keys(c.last.taken)) {
+		o := c.last.taken[role]
+		name := nameIn(o.GroupVersionKind().Group, o.GetKind(), o.GetNamespace(), o.GetName())
+		holder := "a resource that no composition made"
+		if doc := p.change.objects[name]; doc != nil {
+			holder = "the manifest at " + doc.Place()
+		}
+		p.addPart(c, &part{name: name, taken: holder})
 	}
 }
 

@@ -208,6 +208,7 @@ llmProvider:
       globalPolicies: [{name: api-key-auth, version: v1, params: {key: X-Provider-Key, in: header}}]
   status: *ready
 settled:
+  metadata: {annotations: {crossplane.io/composition-resource-name: any}}
   status:
     deployed: true
     atProvider: {creationStamp: "2020-01-01T00:00:00.000000Z"}
