@@ -160,13 +160,25 @@ spec:
                     name:
                       description: >-
                         Name of the API within the product, which an APIAccess gives in spec.api. The
-                        RestApi's name and the API's handle on the gateway are the product's name, a
-                        dot and this name, for example books.v1. Changing the name removes the API and
-                        adds a new one.
+                        RestApi's name is the product's name, a dot and this name, for example books.v1.
+                        Changing the name removes the API and adds a new one.
                       type: string
                       minLength: 1
                       maxLength: 63
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
+                    externalName:
+                      description: >-
+                        Handle of the API on the gateway, by default the RestApi's name. Set it to offer an
+                        API that the gateway already has. The product then overwrites that API with
+                        forProvider, and deletes it when you remove the entry. If a resource has managed
+                        the API before, also set adoptionPolicy to Takeover. The field cannot be changed,
+                        and adding or removing it does not change the handle of an API that exists.
+                      type: string
+                      minLength: 1
+                      maxLength: 255
+                      x-kubernetes-validations:
+                      - rule: self == oldSelf
+                        message: externalName cannot be changed; add the API under another name. If the product does not have the API at the gateway yet, remove externalName, and then set it again
                     adoptionPolicy:
                       $schemaOf: {kind: RestApi, path: [spec, adoptionPolicy], without: [default]}
                     forProvider:

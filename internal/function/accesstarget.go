@@ -150,7 +150,7 @@ func (c accessFacts) chooseAPI(t *target, sub *resource) *condition {
 	case current.APIID != "" || t.Product.Namespace != "":
 		// Refuse the change for a product in another namespace even before the Subscription is deployed. A
 		// create may be in flight, and afterwards the API server refuses a change of apiId.
-	case !atGateway || t.APIObject == current.APIObject || t.APIObject == deployedAPIHandle(sub):
+	case !atGateway || t.APIObject == current.APIObject || t.APIObject == c.deployedAPIName(sub):
 		return nil
 	}
 	remedy := "revert spec.api and spec.productRef, and request the other API with a second access of another name"
@@ -270,15 +270,6 @@ func (c accessFacts) currentTarget(sub *resource) (*target, bool) {
 // deployed reports whether a Subscription exists at the gateway.
 func deployed(sub *resource) bool {
 	return sub.subscription().Status.Deployed
-}
-
-// deployedAPIHandle returns the handle of the API that the gateway reports for a deployed
-// Subscription. A RestApi's handle defaults to its name.
-func deployedAPIHandle(sub *resource) string {
-	if !deployed(sub) {
-		return ""
-	}
-	return sub.subscription().Status.AtProvider.APIID
 }
 
 func beforeLastDot(s string) string {

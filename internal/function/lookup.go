@@ -212,9 +212,13 @@ func (l lookup) accessFacts(xr map[string]any) (c accessFacts, err error) {
 	}
 
 	namespace, referenced := sub.Object.GetNamespace(), text(sub.Object.Object, "spec", "forProvider", "apiIdRef", "name")
-	if handle := deployedAPIHandle(sub); handle != "" && referenced != "" && handle != referenced {
-		var known bool
-		c.DeployedAPI, known = l.byName(requireDeployedAPI, gatewayAPIVersion, v1alpha1.RestApiKind, namespace, handle)
+	// An applied Subscription has the API to which it refers, whatever the handle of that API is.
+	if api := c.deployedAPIName(sub); api != "" && referenced != "" && api != referenced && !isTrueNow(sub, TypeApplied) {
+		found, known := l.byName(requireDeployedAPI, gatewayAPIVersion, v1alpha1.RestApiKind, namespace, api)
+		// The plain RestApi from which a product has taken the API over may still observe it, under the handle's name.
+		if found != nil && found.GetLabels()[grant.LabelProduct] != "" {
+			c.DeployedAPI = found
+		}
 		c.LookedUp = c.LookedUp && known
 	}
 	current, _ := c.currentTarget(sub)

@@ -61,7 +61,7 @@ func (c productFacts) decideModel() decision {
 		}
 	}
 	for _, name := range slices.Sorted(maps.Keys(approvals)) {
-		if parts[0].taken && c.Observed[name] == nil {
+		if c.Taken[prefixProviderKey+provider] != nil && c.Observed[name] == nil {
 			// The proxy would send the value of somebody else's ApiKey.
 			continue
 		}

@@ -25,6 +25,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -95,8 +96,8 @@ type part struct {
 	withdrawn string
 	// observed is the managed resource, or nil.
 	observed *resource
-	// taken is true if somebody else's object has the name of the managed resource.
-	taken bool
+	// cause is the reason for the product's condition, if the part has a problem that no managed resource reports.
+	cause string
 }
 
 // decideProduct returns the desired resources, status and conditions of an APIProduct.
@@ -151,6 +152,7 @@ func (c productFacts) protectWhileInUse(v *decision) {
 func (c productFacts) restAPI(a productAPI, planRefs []any) map[string]any {
 	name, spec := objectName(c.Name, a.Name), c.managed(a.AdoptionPolicy)
 	object := c.object(v1alpha1.RestApiKind, name, spec)
+	setHandle(object, a.ExternalName, c.Observed[prefixAPI+a.Name])
 	if a.Deprecation != nil {
 		since := c.deprecatedAt(c.Observed[prefixAPI+a.Name])
 		annotate(object, AnnotationDeprecatedAt, string(since))
@@ -177,8 +179,9 @@ func (c productFacts) decideAPIs() decision {
 			apis = append(apis, entry)
 			continue
 		}
-		entry = explainDeprecation(a.Deprecation, c.compose(&v, name, c.restAPI(a, refs), entry))
-		if apis = append(apis, entry); !entry.taken {
+		entry = checkHandle(a.ExternalName, explainDeprecation(a.Deprecation, c.compose(&v, name, c.restAPI(a, refs), entry)))
+		apis, v.NotReady = append(apis, entry), v.NotReady || entry.cause != ""
+		if c.Taken[name] == nil {
 			c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
 		}
 	}
@@ -207,7 +210,11 @@ func (c productFacts) decideAPIs() decision {
 		r := c.Observed[name]
 		spec := c.observedSpec(r)
 		spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", refs)
-		apis = append(apis, c.compose(&v, name, c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec), part{
+		kept := c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec)
+		if handle := meta.GetExternalName(r.Object); handle != r.Object.GetName() {
+			setHandle(kept, handle, r)
+		}
+		apis = append(apis, c.compose(&v, name, kept, part{
 			name: strings.TrimPrefix(name, prefixAPI), object: r.Object.GetName(), withdrawn: withdrawn.apis[name].why}))
 		if !withdrawn.apis[name].deleting {
 			c.protect(&v, prefixAPIUsage+strings.TrimPrefix(name, prefixAPI), v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, r.Object.GetName(), apiReason(c.Name))
@@ -247,7 +254,7 @@ func (c productFacts) decideAPIs() decision {
 // compose adds a desired resource, and returns p with the resource's readiness and message.
 func (c productFacts) compose(v *decision, name string, desired map[string]any, p part) part {
 	if o := c.Taken[name]; o != nil {
-		p.taken, p.reason, p.message = true, reasonConflict, explainTaken(o)
+		p.reason, p.cause, p.message = reasonConflict, reasonConflict, explainTaken(o)
 		return p
 	}
 	r := c.Observed[name]
@@ -287,7 +294,7 @@ var inProductsTerms = strings.NewReplacer(
 )
 
 // object returns a composed resource. Its name must never change, because a RestApi's name is
-// its handle.
+// its default handle.
 func (c productFacts) object(kind, name string, spec map[string]any) map[string]any {
 	return map[string]any{
 		"apiVersion": v1alpha1.SchemeGroupVersion.String(),

@@ -46,10 +46,12 @@ func summary(t, kind string, parts []part) condition {
 }
 
 // whyNotReady returns the reason of a condition about several parts. NotReady counts as a wait, and leaves it to the
-// managed resources to fail a deployment. A part whose name is taken has no managed resource.
+// managed resources to fail a deployment.
 func whyNotReady(parts []part) string {
-	if slices.ContainsFunc(parts, func(p part) bool { return p.taken }) {
-		return reasonConflict
+	for _, p := range parts {
+		if p.cause != "" {
+			return p.cause
+		}
 	}
 	return reasonNotReady
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package function
 
 import (
+	"cmp"
 	"fmt"
 	"maps"
 	"slices"
@@ -101,8 +102,7 @@ func (c productFacts) withdrawn() withdrawals {
 	w := withdrawals{apis: map[string]withdrawnAPI{}, plans: map[string]string{}}
 	apis, plans := c.removed()
 	for _, name := range apis {
-		object := c.Observed[name].Object.GetName()
-		n := c.users(usesAPI(object))
+		n := c.users(usesAPI(c.Observed[name]))
 		switch {
 		case n > 0:
 			w.apis[name] = withdrawnAPI{why: fmt.Sprintf("%s: ask their owners to delete them, or put the API back into spec.apis", count(n, "access uses it", "accesses use it"))}
@@ -138,13 +138,15 @@ func (c productFacts) users(uses func(s map[string]any) bool) int {
 
 // usesAPI matches Subscriptions that name the API in their spec, at the gateway or in a pending create.
 // These three can name different APIs, and deleting any of them could delete the subscription.
-func usesAPI(object string) func(s map[string]any) bool {
+func usesAPI(api *resource) func(s map[string]any) bool {
+	object := api.Object.GetName()
+	handle := cmp.Or(ownedHandle(api), object)
 	return func(s map[string]any) bool {
 		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
-			text(s, "spec", "forProvider", "apiId") == object ||
+			text(s, "spec", "forProvider", "apiId") == handle ||
 			text(s, "metadata", "labels", grant.LabelProductNamespace) != "" && objectName(text(s, "metadata", "labels", grant.LabelProduct), text(s, "metadata", "annotations", grant.AnnotationAPI)) == object ||
-			text(s, "status", "atProvider", "apiId") == object ||
-			text(s, "status", "createAttempt", "apiId") == object
+			text(s, "status", "atProvider", "apiId") == handle ||
+			text(s, "status", "createAttempt", "apiId") == handle
 	}
 }
 

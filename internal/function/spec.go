@@ -113,6 +113,7 @@ type rotation struct {
 // A productAPI is an API of a product. ForProvider is passed through to the RestApi.
 type productAPI struct {
 	Name           string             `json:"name"`
+	ExternalName   string             `json:"externalName,omitempty"`
 	AdoptionPolicy string             `json:"adoptionPolicy,omitempty"`
 	ForProvider    map[string]any     `json:"forProvider"`
 	Deprecation    *grant.Deprecation `json:"deprecation,omitempty"`

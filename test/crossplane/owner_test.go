@@ -254,6 +254,7 @@ func ownerIsConfined(owner *world, product, ask *unstructured.Unstructured) {
 	for operation, want := range map[string]string{
 		set("/spec/apis/0/forProvider/upstream/main/url", `"http://other.example.org"`):                   "only an API's deprecation",
 		set("/spec/apis/0/adoptionPolicy", `"Never"`):                                                     "only an API's deprecation",
+		set("/spec/apis/0/externalName", `"other"`):                                                       "only an API's deprecation",
 		set("/spec/apis/0/name", `"v9"`):                                                                  "only an API's deprecation",
 		set("/spec/plans/0/forProvider/throttleLimitCount", `101`):                                        "only a plan's approval",
 		set("/spec/plans/-", `{"name":"free"}`):                                                           "only a plan's approval",

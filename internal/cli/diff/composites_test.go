@@ -330,6 +330,28 @@ spec: {forProvider: {planName: Atlas}}
 	}
 }
 
+// contract: G5, R16
+func TestProductTakesOverAnAPI(t *testing.T) {
+	w := newWorld(t, emulator.InPlace)
+	plain := withAPIVersion(`---
+kind: RestApi
+metadata: {name: atlas}
+spec:
+  managementPolicies: ["*"]
+  forProvider: {displayName: Maps, version: v1.0, context: /maps, upstream: {main: {url: "http://maps.example.org"}}, operations: [{method: GET, path: /}]}
+`)
+	product := strings.Replace(productYAML, "  - name: v1\n", "  - name: v1\n    externalName: atlas\n    adoptionPolicy: Takeover\n", 1)
+	w.offer(plain)
+	if got := w.predict(product)["RestApi/maps.v1"]; got.Action != Conflict {
+		t.Errorf("an API that a RestApi manages gives %v", got)
+	}
+	observing := strings.Replace(plain, `"*"`, "Observe", 1)
+	w.offer(observing)
+	if got := w.predictPruning(observing, product); got["RestApi/maps.v1"].Action != Update || len(deletesIn(outcomes(got))) > 0 {
+		t.Errorf("a released API gives %v", got)
+	}
+}
+
 // Crossplane applies its own fields to every product, whichever tool has made it.
 //
 // contract: G5

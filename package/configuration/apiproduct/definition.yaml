@@ -173,6 +173,22 @@ spec:
                           pattern: ^[0-9]{4}-[0-9]{2}-[0-9]{2}T([01][0-9]|2[0-3]):[0-5][0-9]:[0-5][0-9](\.[0-9]+)?(Z|[+-]([01][0-9]|2[0-3]):[0-5][0-9])$
                           type: string
                       type: object
+                    externalName:
+                      description: Handle of the API on the gateway, by default the
+                        RestApi's name. Set it to offer an API that the gateway already
+                        has. The product then overwrites that API with forProvider,
+                        and deletes it when you remove the entry. If a resource has
+                        managed the API before, also set adoptionPolicy to Takeover.
+                        The field cannot be changed, and adding or removing it does
+                        not change the handle of an API that exists.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                      x-kubernetes-validations:
+                      - message: externalName cannot be changed; add the API under
+                          another name. If the product does not have the API at the
+                          gateway yet, remove externalName, and then set it again
+                        rule: self == oldSelf
                     forProvider:
                       description: Complete definition of the API on the gateway.
                         Every field can be changed. An update replaces the whole API,
@@ -863,10 +879,9 @@ spec:
                           d.name == self.upstream.sandbox.ref))'
                     name:
                       description: Name of the API within the product, which an APIAccess
-                        gives in spec.api. The RestApi's name and the API's handle
-                        on the gateway are the product's name, a dot and this name,
-                        for example books.v1. Changing the name removes the API and
-                        adds a new one.
+                        gives in spec.api. The RestApi's name is the product's name,
+                        a dot and this name, for example books.v1. Changing the name
+                        removes the API and adds a new one.
                       maxLength: 63
                       minLength: 1
                       pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?$
