@@ -23,6 +23,7 @@ import (
 	"time"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
@@ -59,7 +60,9 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	}
 	switch xpv2.ConditionReason(applied.Reason) {
 	case v1alpha1.ReasonApplied:
-		applied.Message = fmt.Sprintf("application %q has access to API %q of product %s under plan %q", c.Spec.Application, t.API, t.Product, t.Plan)
+		// The Subscription keeps its application if a change of spec.application is refused.
+		application := ptr.Deref(sub.subscription().Spec.ForProvider.ApplicationID, c.Spec.Application)
+		applied.Message = fmt.Sprintf("application %q has access to API %q of product %s under plan %q", application, t.API, t.Product, t.Plan)
 		if p.Withheld != "" {
 			applied.Reason = reasonSuspended
 			applied.Message = "suspended by the product: the gateway refuses calls with this access's token; the condition " + TypeAccepted + " says why" + c.productWarning(t)

@@ -17,6 +17,7 @@ limitations under the License.
 package function
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -56,5 +57,30 @@ func TestNestedAccessIsToldToCopyItsComposite(t *testing.T) {
 	rsp := teamCase{access: []string{`{metadata: {labels: {crossplane.io/composite: karaoke}}, spec: {api: v2}}`}, subscription: []string{asIs}}.run(t, "access")
 	if got := rsp.GetConditions()[0].GetMessage(); !strings.Contains(got, `composite resource "karaoke", and request the other API with a copy`) {
 		t.Errorf("Accepted says: %s", got)
+	}
+}
+
+func TestAppliedNamesTheApplicationThatHasAccess(t *testing.T) {
+	args := settledAccess()
+	args.Change = patch(t, `spec: {application: other}`)
+	if got := conditionIn(runArgs(t, args), TypeApplied).GetMessage(); !strings.HasPrefix(got, `application "web-shop" has access`) {
+		t.Errorf("after a refused change, Applied says: %s", got)
+	}
+}
+
+// An annotation on the composed RestApi would work, but is not in Git.
+func TestAProductAdvisesExternalName(t *testing.T) {
+	for _, remedy := range []string{
+		"set the annotation crossplane.io/external-name to that handle to manage it again",
+		"change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it",
+		"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces",
+	} {
+		conflict := fmt.Sprintf(`status: {conditions: [{type: Applied, status: "False", reason: Conflict, message: %[1]q}, {type: Stalled, status: "True", reason: Conflict, message: %[1]q}]}`, remedy)
+		rsp := runArgs(t, testArgs{XR: "product", Observed: map[string]testObserved{"api-v1": {testObject: patched(t, "apiV1", conflict)}}})
+		for _, conditionType := range []string{TypeAPIsReady, typeStalled} {
+			if got := conditionIn(rsp, conditionType).GetMessage(); strings.Contains(got, "annotation") || !strings.Contains(got, "externalName") {
+				t.Errorf("%s says: %s", conditionType, got)
+			}
+		}
 	}
 }

@@ -278,11 +278,19 @@ func (c productFacts) compose(v *decision, name string, desired map[string]any, 
 // all offer every plan.
 var planOfAPI = regexp.MustCompile(`spec\.forProvider\.subscriptionPlanRefs\[\d+\]: `)
 
+// releaseAPI says how an API outlives its RestApi. A plain deletion would delete the API with its subscriptions.
+const releaseAPI = "set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi"
+
 // inProductsTerms translates the remedies in messages of a RestApi or SubscriptionPlan to
 // edits of the APIProduct.
 var inProductsTerms = strings.NewReplacer(
-	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API or the product another name",
-	", or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", "",
+	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API another name or externalName. To offer the existing API, "+releaseAPI,
+	"change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it",
+	"for a second API, change the displayName or the version, and use another context. To offer the existing API, "+releaseAPI+
+		"; in the product, set externalName to that API's handle, and adoptionPolicy to Takeover",
+	"set the annotation crossplane.io/external-name to that handle", "set its externalName to that handle",
+	"another handle with the annotation crossplane.io/external-name", "another handle with its externalName",
+	"spec.adoptionPolicy: Takeover", "adoptionPolicy: Takeover",
 	"choose another spec.forProvider.planName", "give the plan another planName",
 	"the SubscriptionPlan that this object replaces", "the SubscriptionPlan that it replaces",
 	"set spec.adoptionPolicy to IfUnique in its manifest or Composition", "set its adoptionPolicy to IfUnique in the product",

@@ -95,17 +95,16 @@ func (l lookup) lookBeforeComposing(members []member, decide func(TakenNames) de
 
 // explainTaken names an object that has the name of a desired resource, and the way out.
 func explainTaken(o *unstructured.Unstructured) string {
-	const release = "set that %[1]s's spec.managementPolicies to [Observe] and then delete it"
-	remedy := "delete that %[1]s, or give the product another name"
+	remedy := "delete that object, or give the product another name"
 	switch o.GetKind() {
 	case v1alpha1.RestApiKind:
-		remedy = "give the API another name in spec.apis. To hand the existing API to the product instead, set the API's externalName to its handle, " + release
+		remedy = "give the API another name in spec.apis. To offer the existing API, set externalName to its handle. Then " + releaseAPI
 	case v1alpha1.SubscriptionPlanKind:
-		remedy = "give the plan another name in spec.plans, or offer that %[1]s with subscriptionPlanRef in place of forProvider"
+		remedy = "give the plan another name in spec.plans, or offer the existing plan with subscriptionPlanRef in place of forProvider"
 	case v1alpha1.ApiKeyKind, v1alpha1.LlmProxyKind:
-		remedy = "delete that %[1]s, which ends its access"
+		remedy = "delete that object, which ends the calls that depend on it"
 	}
-	return fmt.Sprintf("%[1]s %[2]q already exists, and no composition made it, so it is left alone; "+remedy, o.GetKind(), o.GetName())
+	return fmt.Sprintf("%s %q already exists, and no composition made it, so it is left alone; %s", o.GetKind(), o.GetName(), remedy)
 }
 
 // takenConfigMap returns the conflict of a product's ConfigMap, which has no condition of its own, or "".

@@ -146,13 +146,13 @@ func (a adapter) Get(ctx context.Context, read connection.ReadOptions, handle st
 }
 
 func (a adapter) Create(ctx context.Context, desired gateway.RestAPIWrite) (*connection.ObservedRestAPI, error) {
-	return asObserved(a.routes().Write(desired, nil, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
+	return asObserved(a.routes().Write(ctx, desired, nil, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
 		return a.Gateway.CreateRestAPI(ctx, w)
 	}))
 }
 
 func (a adapter) Update(ctx context.Context, _ *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) (*connection.ObservedRestAPI, error) {
-	updated, err := asObserved(a.routes().Write(desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
+	updated, err := asObserved(a.routes().Write(ctx, desired, &observed.RestAPI, func(w gateway.RestAPIWrite) (*gateway.RestAPI, error) {
 		return a.Gateway.UpdateRestAPI(ctx, w.Name, translate.KeepArtifactID(w, &observed.RestAPI))
 	}))
 	if err != nil {

@@ -23,6 +23,7 @@ import (
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
@@ -32,6 +33,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -57,6 +60,43 @@ func TestTakenDisplayNameNamesOnlyANeighbour(t *testing.T) {
 				t.Errorf("%s: Applied is %s: %s", api.Name, c.Reason, c.Message)
 			}
 		}
+	}
+}
+
+// The API moves to another product, while an access keeps it in the old one.
+func TestConflictWithAProductNamesItsAccesses(t *testing.T) {
+	holder := libraryAt("shop", "books.v1", "/taken")
+	holder.Labels = map[string]string{grant.LabelProduct: "books"}
+	h := scenario.New(t, restapi.Kind, scenario.Options{Unrecorded: true}, holder)
+	h.Settle(holder)
+	sameName, sameRoute, sameHandle := libraryAt("shop", "name.v1", "/taken"), libraryAt("shop", "route.v1", "/taken"), libraryAt("shop", "handle.v1", "/taken")
+	sameRoute.Spec.ForProvider.DisplayName = "Other"
+	meta.SetExternalName(sameHandle, holder.Name)
+	for _, api := range []*v1alpha1.RestApi{sameName, sameRoute, sameHandle} {
+		h.Add(api)
+		api, _ = h.Reconcile(api)
+		c := api.GetCondition(v1alpha1.TypeApplied)
+		if !strings.Contains(c.Message, "kubectl apiplatform access list -n shop --product books --api v1") || strings.Contains(c.Message, "external-name") {
+			t.Errorf("%s: Applied is %s: %s", api.Name, c.Reason, c.Message)
+		}
+	}
+}
+
+func TestConflictDoesNotBlameTheResourceItself(t *testing.T) {
+	lost := libraryAt("shop", "library", "/library")
+	meta.SetExternalName(lost, "old")
+	h := scenario.New(t, restapi.Kind, scenario.Options{Unrecorded: true}, lost)
+	lost = h.Settle(lost)
+	lost.Finalizers = nil
+	framework.Must(t, h.Kube.Update(t.Context(), lost))
+	framework.Must(t, h.Kube.Delete(t.Context(), lost))
+
+	api := libraryAt("shop", "library", "/library")
+	h.Add(api)
+	api, _ = h.Reconcile(api)
+	const want = `(the handle "old", from an earlier RestApi of this name); set the annotation crossplane.io/external-name to that handle`
+	if c := api.GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonConflict || !strings.Contains(c.Message, want) {
+		t.Errorf("Applied is %s: %s", c.Reason, c.Message)
 	}
 }
 

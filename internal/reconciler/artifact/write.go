@@ -51,13 +51,13 @@ func trialOf[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S]) gateway.Arti
 
 // Create implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Create(ctx context.Context, desired gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
-	created, err := a.routes().Write(desired, nil, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.create(ctx, w) })
+	created, err := a.routes().Write(ctx, desired, nil, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.create(ctx, w) })
 	return created, explainAuthPolicy(err, desired.Spec, nil)
 }
 
 // Update implements lifecycle.Adapter.
 func (a Adapter[M, P, S]) Update(ctx context.Context, _ M, desired gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
-	updated, err := a.routes().Write(desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, w, observed) })
+	updated, err := a.routes().Write(ctx, desired, observed, func(w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) { return a.update(ctx, w, observed) })
 	if err != nil {
 		return updated, explainAuthPolicy(err, desired.Spec, observed)
 	}

@@ -130,6 +130,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 	}
 	if o.rival = f.rival; f.rival {
 		f.holder = s.holder(ctx, mg, o.key, o.gateway.Endpoint)
+		f.productRemedy = s.ProductRemedy(ctx, f.kind, f.holder)
 	}
 	if f.succeeds, err = s.succeeds(ctx, mg, o, o.object); err != nil {
 		return o, err

@@ -33,6 +33,8 @@ type words struct {
 	// holder is the name of the resource that owns the object, if it is in the same namespace. An owner in
 	// another namespace is never named, because it may be another tenant.
 	holder string
+	// productRemedy is the result of rules.Env.ProductRemedy for the holder.
+	productRemedy string
 	// otherCluster is the result of rules.Env.OtherCluster for the owner of the object.
 	otherCluster string
 	// unconfirmed is true if status names no object, so that the baseline may be from another resource.
@@ -75,6 +77,9 @@ func (w words) externalNameChanged(from, to string) string {
 }
 
 func (w words) handleTaken(handle string) string {
+	if w.productRemedy != "" {
+		return fmt.Sprintf("the handle %q is taken at the gateway%s; %s", handle, w.byHolder(), w.productRemedy)
+	}
 	if w.otherCluster != "" && w.holder == "" {
 		return fmt.Sprintf("the handle %q is taken at the gateway by the cluster %.80q; to manage the %s from here, stop the provider of that cluster and set spec.adoptionPolicy to Takeover, "+
 			"or choose another handle with the annotation crossplane.io/external-name", handle, w.otherCluster, w.noun)

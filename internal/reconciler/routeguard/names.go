@@ -17,6 +17,7 @@ limitations under the License.
 package routeguard
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -50,19 +51,24 @@ func (g Guard[S]) NameTaken(ctx context.Context, displayName, version string) *r
 	}
 	// The holder only improves the message, so a failed list does not matter.
 	holder, _ := findHolder(ctx)
-	return g.nameTakenBy(holder)
+	return g.nameTakenBy(ctx, holder)
 }
 
-func (g Guard[S]) nameTakenBy(other gateway.Metadata) *rules.Problem {
-	holder := ""
-	switch owner := other.Annotations[v1alpha1.AnnotationOwner]; {
-	case g.Neighbour(owner) != "":
-		holder = fmt.Sprintf(" (the handle %q, from %s %q in the same namespace)", other.Name, gateway.ArtifactsOf[S](g.Gateway.Client).Kind(), g.Neighbour(owner))
+func (g Guard[S]) nameTakenBy(ctx context.Context, other gateway.Metadata) *rules.Problem {
+	kind, owner := gateway.ArtifactsOf[S](g.Gateway.Client).Kind(), other.Annotations[v1alpha1.AnnotationOwner]
+	holder, remedy := "", "change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it"
+	switch neighbour := g.Neighbour(owner); {
+	case neighbour != "" && neighbour == g.Read.Subscriber.Name:
+		// A rebuild from Git has lost the annotation crossplane.io/external-name.
+		holder = fmt.Sprintf(" (the handle %q, from an earlier %s of this name)", other.Name, kind)
+		remedy = "set the annotation crossplane.io/external-name to that handle to manage it again"
+	case neighbour != "":
+		holder = fmt.Sprintf(" (the handle %q, from %s %q in the same namespace)", other.Name, kind, neighbour)
+		remedy = cmp.Or(g.ProductRemedy(ctx, string(kind), neighbour), remedy)
 	case owner != "":
 		holder = " (from another namespace or cluster)"
 	case other.Name != "":
 		holder = fmt.Sprintf(" (the handle %q, which no resource owns)", other.Name)
 	}
-	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version%s; change the displayName or the version, "+
-		"or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it", g.Noun, holder)
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version%s; %s", g.Noun, holder, remedy)
 }

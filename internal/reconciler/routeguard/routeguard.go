@@ -20,6 +20,7 @@ limitations under the License.
 package routeguard
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -63,12 +64,12 @@ func (g Guard[S]) Check(ctx context.Context, w gateway.ArtifactWrite[S], observe
 	if err != nil || v.Conflict == nil || v.Swap {
 		return rules.Unavailable(err)
 	}
-	return g.refusal(v, observed)
+	return g.refusal(ctx, v, observed)
 }
 
 // Write calls send, unless another of the provider's writes has taken a route since Check. The first
 // artifact of a swap is sent under a private host, and gets its routes in a later reconcile.
-func (g Guard[S]) Write(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S], send func(gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error)) (*gateway.Artifact[S], error) {
+func (g Guard[S]) Write(ctx context.Context, w gateway.ArtifactWrite[S], observed *gateway.Artifact[S], send func(gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error)) (*gateway.Artifact[S], error) {
 	v, release := g.routes().Reserve(change(w, observed))
 	if v.Conflict == nil {
 		written, err := send(w)
@@ -82,7 +83,7 @@ func (g Guard[S]) Write(w gateway.ArtifactWrite[S], observed *gateway.Artifact[S
 			return nil, err
 		}
 	}
-	return nil, g.refusal(v, observed)
+	return nil, g.refusal(ctx, v, observed)
 }
 
 // Assess returns a problem if an artifact already shares a route. Both artifacts stay as they are,
@@ -103,16 +104,19 @@ func change[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S], observed *gat
 	return desired, routing.Added(desired, new(observed.Routed()))
 }
 
-func (g Guard[S]) refusal(v routing.Verdict, observed *gateway.Artifact[S]) *rules.Problem {
+func (g Guard[S]) refusal(ctx context.Context, v routing.Verdict, observed *gateway.Artifact[S]) *rules.Problem {
 	if v.SameName {
 		// That usually is the same artifact under its former handle.
-		return g.nameTakenBy(v.Conflict.With.Metadata)
+		return g.nameTakenBy(ctx, v.Conflict.With.Metadata)
 	}
 	effect := "the spec is not applied"
 	if observed != nil && translate.IsPrivateHost(observed.Spec.Summary().Vhost) {
 		effect += " and this object serves no calls"
 	}
 	other, remedy := g.describe(*v.Conflict)
+	if holder := g.Neighbour(v.Conflict.With.Metadata.Annotations[v1alpha1.AnnotationOwner]); holder != g.Read.Subscriber.Name {
+		remedy = cmp.Or(g.ProductRemedy(ctx, string(v.Conflict.With.Kind), holder), remedy)
+	}
 	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s, so %s; %s", other, v.Conflict.Route, effect, remedy)
 }
 

@@ -40,8 +40,7 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give
-      the API or the product another name'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -62,8 +61,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API or the
-      product another name'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
     reason: NotReady
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -79,8 +77,7 @@ want:
           accessCount: 0
           apis:
           - accesses: 0
-            message: the handle "books.v1" is taken at the gateway; give the API or
-              the product another name
+            message: 'the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
             name: v1
             ready: false
             restApi: books.v1
@@ -91,8 +88,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
-          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API
-            or the product another name'
+          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
           observedGeneration: 0
           plans:
           - accesses: 0
