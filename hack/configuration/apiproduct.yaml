@@ -188,6 +188,7 @@ spec:
                         Retires the API. It takes no new access, its accesses get the condition Deprecated,
                         and its responses get the headers Deprecation, Sunset and Link. In a rebuild from Git
                         every access is new, so remove this field until they are Ready, unless the sunset has passed.
+                        Gateway 1.1.0 sends none of these headers if the API has its own set-headers.
                       type: object
                       properties:
                         sunset:
@@ -358,7 +359,8 @@ spec:
                         Existing SubscriptionPlan in the same namespace to offer, so that several
                         products can share a plan. If unset, the product composes its own
                         SubscriptionPlan from forProvider. Sharing does not protect a plan: once
-                        its SubscriptionPlan is deleted, the plan goes with its last subscription.
+                        its SubscriptionPlan is deleted, the plan goes with its last subscription. So
+                        before you remove a product's own plan, check that no other product refers to it.
                       type: object
                       required: [name]
                       properties:

@@ -17,6 +17,7 @@ limitations under the License.
 package crossplane
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -43,6 +44,8 @@ import (
 // A tenant has a product, an access and a claim in the namespace of its name.
 type tenant struct {
 	name string
+	// handle is set if the API does not have the default handle.
+	handle string
 	// What the tenant has saved, besides Git.
 	secrets, resources, status bool
 
@@ -53,12 +56,12 @@ type tenant struct {
 	tokens []string
 }
 
-func (n *tenant) api() string { return n.name + ".v1" }
+func (n *tenant) api() string { return cmp.Or(n.handle, n.name+".v1") }
 
 // A second cluster takes the place of a lost one while consumers call. Each tenant recovers from
 // something else. test/contract has the same test for the managed resources of every kind.
 //
-// contract: A15, R11
+// contract: A15, R11, R15, R16
 func TestRebuild(t *testing.T) {
 	ownCluster.join(t)
 	gw, err := emulator.Start(t.Context(), emulator.Options{Generation: emulator.Legacy, Users: []emulator.User{{Name: "admin", Password: "admin", Roles: []emulator.Role{emulator.RoleAdmin}}}})
@@ -74,6 +77,7 @@ func TestRebuild(t *testing.T) {
 
 	var lostChat emulator.Call
 	refused := &refusedTenant{tenant: tenant{name: "refused"}}
+	existing := &adopter{}
 	w, lose := newCluster(t, gw)
 	w.then("Deploy", func(w *world) {
 		for _, n := range tenants {
@@ -88,12 +92,16 @@ func TestRebuild(t *testing.T) {
 		lostChat = w.chatFromGit()
 		refused.deploy(w)
 	})
-	stopCalling := w.keepCalling(tenants)
+	w.sideBySide("Existing", map[string]func(*world){
+		"Adopted": func(w *world) { existing.deploy(w); existing.adopt(w) }, "Taken": productLeavesTakenNames,
+	})
+	stopCalling := w.keepCalling(slices.Concat(tenants, []*tenant{&existing.tenant}))
 	lose()
 
 	w, _ = newCluster(t, gw)
 	w.then("Rebuild", func(w *world) {
 		refused.rebuild(w)
+		existing.rebuild(w)
 		for _, n := range tenants {
 			w.apply(w.namespace(n.name))
 			w.restore(n)
@@ -115,6 +123,7 @@ func TestRebuild(t *testing.T) {
 				w.t.Errorf("%s has the Subscriptions %v", n.name, got)
 			}
 		}
+		existing.keepsSubscribers(w)
 	})
 	stopCalling()
 	w.then("Model", func(w *world) {
@@ -326,6 +335,14 @@ func (w *world) restore(n *tenant) {
 	}
 }
 
+// admits returns an error if the emulator refuses one of a tenant's first tokens.
+func (w *world) admits(n *tenant) error {
+	if os.Getenv(realGateway) == "" && slices.ContainsFunc(n.tokens, func(token string) bool { return !w.gw.LetThrough(n.api(), token) }) {
+		return fmt.Errorf("a consumer of %s was refused", n.name)
+	}
+	return nil
+}
+
 // keepCalling calls with the tenants' first tokens until the returned function is called, and fails
 // the test if a call is refused. A real gateway's router is out of its reach.
 func (w *world) keepCalling(tenants []*tenant) (stop func()) {
@@ -336,8 +353,8 @@ func (w *world) keepCalling(tenants []*tenant) (stop func()) {
 		defer tick.Stop()
 		for ; ctx.Err() == nil && os.Getenv(realGateway) == ""; <-tick.C {
 			for _, n := range tenants {
-				if slices.ContainsFunc(n.tokens, func(token string) bool { return !w.gw.LetThrough(n.api(), token) }) {
-					w.t.Errorf("a consumer of %s was refused", n.name)
+				if err := w.admits(n); err != nil {
+					w.t.Error(err)
 					return
 				}
 			}

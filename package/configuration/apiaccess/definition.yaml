@@ -62,7 +62,8 @@ spec:
               api:
                 description: Name of an API in the product's spec.apis. May be unset
                   if the product has only one API, which the access then keeps when
-                  the product gets more. Cannot be changed once the subscription exists.
+                  the product gets more. A rebuild from Git loses that choice, so
+                  set this field. Cannot be changed once the subscription exists.
                 maxLength: 63
                 minLength: 1
                 type: string

@@ -148,7 +148,8 @@ spec:
                         get the condition Deprecated, and its responses get the headers
                         Deprecation, Sunset and Link. In a rebuild from Git every
                         access is new, so remove this field until they are Ready,
-                        unless the sunset has passed.
+                        unless the sunset has passed. Gateway 1.1.0 sends none of
+                        these headers if the API has its own set-headers.
                       properties:
                         link:
                           description: URL of a page about the deprecation. Needs
@@ -1343,7 +1344,9 @@ spec:
                         to offer, so that several products can share a plan. If unset,
                         the product composes its own SubscriptionPlan from forProvider.
                         Sharing does not protect a plan: once its SubscriptionPlan
-                        is deleted, the plan goes with its last subscription.'
+                        is deleted, the plan goes with its last subscription. So before
+                        you remove a product''s own plan, check that no other product
+                        refers to it.'
                       properties:
                         name:
                           description: Name of the SubscriptionPlan.
