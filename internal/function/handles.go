@@ -50,7 +50,7 @@ func checkHandle(externalName string, p part) part {
 	switch owned := ownedHandle(p.observed); {
 	case owned == "" || owned == cmp.Or(externalName, p.object):
 	case externalName != "":
-		p.reason, p.cause = reasonImmutable, reasonImmutable
+		p.reason, p.failsProduct = reasonImmutable, true
 		p.message = fmt.Sprintf("externalName cannot change the handle from %q to %q once the API exists; remove externalName, or add the API under another name", owned, externalName)
 	case p.message == "":
 		// This is only a warning, because the handle may be from an annotation that somebody gave the RestApi.

@@ -96,8 +96,8 @@ type part struct {
 	withdrawn string
 	// observed is the managed resource, or nil.
 	observed *resource
-	// cause is the reason for the product's condition, if the part has a problem that no managed resource reports.
-	cause string
+	// failsProduct is true if no managed resource reports the part's problem, so the product's condition gets its reason.
+	failsProduct bool
 }
 
 // decideProduct returns the desired resources, status and conditions of an APIProduct.
@@ -173,14 +173,14 @@ func (c productFacts) decideAPIs() decision {
 	for _, a := range c.Spec.APIs {
 		name, object := prefixAPI+a.Name, objectName(c.Name, a.Name)
 		entry := part{name: a.Name, object: object}
-		if len(refs) == 0 && c.Taken[name] == nil {
+		if len(refs) == 0 && c.Taken[name] == nil && c.Observed[name] == nil {
 			// An API without a list of plans would accept every plan of the gateway.
 			entry.reason, entry.message = string(v1alpha1.ReasonPlanMissing), "it waits for a plan; see the condition "+TypePlansReady
 			apis = append(apis, entry)
 			continue
 		}
 		entry = checkHandle(a.ExternalName, explainDeprecation(a.Deprecation, c.compose(&v, name, c.restAPI(a, refs), entry)))
-		apis, v.NotReady = append(apis, entry), v.NotReady || entry.cause != ""
+		apis, v.NotReady = append(apis, entry), v.NotReady || entry.failsProduct
 		if c.Taken[name] == nil {
 			c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
 		}
@@ -254,7 +254,7 @@ func (c productFacts) decideAPIs() decision {
 // compose adds a desired resource, and returns p with the resource's readiness and message.
 func (c productFacts) compose(v *decision, name string, desired map[string]any, p part) part {
 	if o := c.Taken[name]; o != nil {
-		p.reason, p.cause, p.message = reasonConflict, reasonConflict, explainTaken(o)
+		p.reason, p.failsProduct, p.message = reasonConflict, true, explainTaken(o)
 		return p
 	}
 	r := c.Observed[name]
@@ -278,16 +278,15 @@ func (c productFacts) compose(v *decision, name string, desired map[string]any, 
 // all offer every plan.
 var planOfAPI = regexp.MustCompile(`spec\.forProvider\.subscriptionPlanRefs\[\d+\]: `)
 
-// releaseAPI says how an API outlives its RestApi. A plain deletion would delete the API with its subscriptions.
-const releaseAPI = "set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi"
+// orphanAPI says how an API outlives its RestApi. A plain deletion would delete the API with its subscriptions.
+const orphanAPI = "If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it"
 
 // inProductsTerms translates the remedies in messages of a RestApi or SubscriptionPlan to
 // edits of the APIProduct.
 var inProductsTerms = strings.NewReplacer(
-	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API another name or externalName. To offer the existing API, "+releaseAPI,
+	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API another name in spec.apis, or offer the existing API with externalName. "+orphanAPI,
 	"change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it",
-	"for a second API, change the displayName or the version, and use another context. To offer the existing API, "+releaseAPI+
-		"; in the product, set externalName to that API's handle, and adoptionPolicy to Takeover",
+	"for a second API, change the displayName or the version, and use another context. To offer the existing API, set externalName to its handle, and adoptionPolicy to Takeover. "+orphanAPI,
 	"set the annotation crossplane.io/external-name to that handle", "set its externalName to that handle",
 	"another handle with the annotation crossplane.io/external-name", "another handle with its externalName",
 	"spec.adoptionPolicy: Takeover", "adoptionPolicy: Takeover",

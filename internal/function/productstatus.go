@@ -49,8 +49,8 @@ func summary(t, kind string, parts []part) condition {
 // managed resources to fail a deployment.
 func whyNotReady(parts []part) string {
 	for _, p := range parts {
-		if p.cause != "" {
-			return p.cause
+		if p.failsProduct {
+			return p.reason
 		}
 	}
 	return reasonNotReady

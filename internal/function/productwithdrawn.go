@@ -120,6 +120,9 @@ func (c productFacts) withdrawn() withdrawals {
 			w.plans[object] = fmt.Sprintf("%s: ask their owners to choose another plan, or put it back into spec.plans", count(n, "access uses it", "accesses use it"))
 		case !c.LookedUp:
 			w.plans[object] = "it is not known yet whether an access uses it"
+		case !slices.ContainsFunc(c.Spec.Plans, func(p productPlan) bool { return c.Taken[prefixPlan+p.Name] == nil }):
+			// An API without a list of plans would accept every plan of the gateway.
+			w.plans[object] = "no other plan can be offered yet"
 		}
 	}
 	return w
@@ -195,9 +198,6 @@ func (c productFacts) planRefs(w withdrawals) []any {
 		if object := planObject(c.Name, p); c.Taken[prefixPlan+p.Name] != nil && !listed[object] {
 			delete(names, object)
 		}
-	}
-	if len(names) == 0 {
-		names = listed
 	}
 	refs := make([]any, 0, len(names))
 	for _, n := range slices.Sorted(maps.Keys(names)) {

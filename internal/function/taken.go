@@ -98,7 +98,8 @@ func explainTaken(o *unstructured.Unstructured) string {
 	remedy := "delete that object, or give the product another name"
 	switch o.GetKind() {
 	case v1alpha1.RestApiKind:
-		remedy = "give the API another name in spec.apis. To offer the existing API, set externalName to its handle. Then " + releaseAPI
+		remedy = "give the API another name in spec.apis. To offer the existing API, set externalName to its handle and adoptionPolicy to Takeover, " +
+			"set the RestApi's spec.managementPolicies to [Observe], and only then delete the RestApi"
 	case v1alpha1.SubscriptionPlanKind:
 		remedy = "give the plan another name in spec.plans, or offer the existing plan with subscriptionPlanRef in place of forProvider"
 	case v1alpha1.ApiKeyKind, v1alpha1.LlmProxyKind:
@@ -115,8 +116,8 @@ func (c productFacts) takenConfigMap() string {
 	return ""
 }
 
-// withTakenParts adds the names in an access's spec that the product has found taken. In the product's own namespace, a
-// Subscription refers to its API and plan by name, and would get a token for somebody else's API. An ID in the
+// withTakenParts checks whether a plain RestApi or SubscriptionPlan has a name that the access asks for. In the product's
+// own namespace, a Subscription refers to its API and plan by name, and would get a token for somebody else's API. An ID in the
 // product's status proves that the product has the name, so an access to a ready product looks up nothing.
 func (l lookup) withTakenParts(c accessFacts) accessFacts {
 	if c.Product == nil || c.Spec.ProductRef.Namespace != "" {

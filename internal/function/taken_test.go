@@ -118,6 +118,23 @@ func TestAPIsDoNotStartToOfferATakenPlan(t *testing.T) {
 	}
 }
 
+// The APIs need a plan, or they would accept every plan of the gateway.
+//
+// contract: R15
+func TestPlanRenamedToATakenNameStays(t *testing.T) {
+	args := testArgs{XR: "product", Required: map[string][]testObject{requireAccesses: nil}}
+	before := reconcile(t, request(t, args), nil)
+	args.Change, args.Observed = patch(t, `spec: {plans: [{name: silver, forProvider: {}}]}`), map[string]testObserved{}
+	for _, name := range []string{"api-v1", "plan-bronze", "plan-gold"} {
+		args.Observed[name] = testObserved{testObject: settled(t, composedIn(before, name))}
+	}
+	_, rsp := withExisting(t, args, notComposed, "plan-silver")
+	refs := objects(composedIn(rsp, "api-v1"), "spec", "forProvider", "subscriptionPlanRefs")
+	if len(refs) != 2 || len(composedIn(rsp, "plan-bronze")) == 0 {
+		t.Errorf("the API offers %v, and the former plan is %v", refs, composedIn(rsp, "plan-bronze"))
+	}
+}
+
 // contract: R15
 func TestNoAccessToATakenName(t *testing.T) {
 	foreign := []testObject{patched(t, "settled", notComposed)}

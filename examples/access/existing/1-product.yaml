@@ -6,6 +6,8 @@ metadata:
   namespace: default
   name: library
 spec:
+  # Deleting the product deletes the API with all subscriptions. Only APIAccesses would block that.
+  protected: true
   replacementPolicy: AllowDowntime
   rotation:
     overlap: 24h

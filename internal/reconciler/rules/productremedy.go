@@ -42,6 +42,7 @@ func (e Env) ProductRemedy(ctx context.Context, kind, name string) string {
 		return ""
 	}
 	list := shell.Command("kubectl apiplatform access list -n %s --product %s --api %s", holder.GetNamespace(), product, api)
-	return fmt.Sprintf("APIProduct %q keeps that API, also after its removal, for as long as accesses use it; to replace that API, list its accesses with %s, "+
-		"and ask their teams to delete them. To serve both, give this one its own handle, context and displayName", product, list)
+	// Most conflicts are no move, so the harmless way out comes first.
+	return fmt.Sprintf("to serve both, give this one its own handle, displayName, and context or host. If you are moving the API: APIProduct %q keeps it, also after "+
+		"its removal, until no APIAccess or Subscription uses it. List its accesses with %s", product, list)
 }

@@ -40,7 +40,7 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -61,7 +61,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
     reason: NotReady
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -77,7 +77,7 @@ want:
           accessCount: 0
           apis:
           - accesses: 0
-            message: 'the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
+            message: 'the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
             name: v1
             ready: false
             restApi: books.v1
@@ -88,7 +88,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
-          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name or externalName. To offer the existing API, set spec.managementPolicies to [Observe] in any RestApi that has the API, and only then delete that RestApi'
+          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
           observedGeneration: 0
           plans:
           - accesses: 0
