@@ -98,7 +98,7 @@ func explainTaken(o *unstructured.Unstructured) string {
 	remedy := "delete that object, or give the product another name"
 	switch o.GetKind() {
 	case v1alpha1.RestApiKind:
-		remedy = "give the API another name in spec.apis. To offer the existing API, set externalName to its handle and adoptionPolicy to Takeover, " +
+		remedy = "for another API, choose another name in spec.apis. To offer the existing API, set externalName to its handle and adoptionPolicy to Takeover, " +
 			"set the RestApi's spec.managementPolicies to [Observe], and only then delete the RestApi"
 	case v1alpha1.SubscriptionPlanKind:
 		remedy = "give the plan another name in spec.plans, or offer the existing plan with subscriptionPlanRef in place of forProvider"
