@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
@@ -345,4 +346,17 @@ func (l lookup) takeCarriedProduct() *structpb.Struct {
 	carried := l.req.GetContext().GetFields()[contextProduct].GetStructValue()
 	delete(l.rsp.GetContext().GetFields(), contextProduct)
 	return carried
+}
+
+// TakenIn returns the taken names among the required resources of a request.
+func TakenIn(req *fnv1.RunFunctionRequest) TakenNames {
+	taken := TakenNames{}
+	for requirement, found := range req.GetRequiredResources() {
+		if name, ok := strings.CutPrefix(requirement, requireNamePrefix); ok && len(found.GetItems()) > 0 {
+			if o := (&unstructured.Unstructured{Object: withoutBookkeeping(found.GetItems()[0].GetResource())}); isForeign(o) {
+				taken[name] = o
+			}
+		}
+	}
+	return taken
 }

@@ -21,9 +21,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
-	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -51,19 +49,6 @@ const (
 // TakenNames holds the objects that have the name of a desired resource, although no composition made them. Its keys
 // are the composition names of the desired resources.
 type TakenNames map[string]*unstructured.Unstructured
-
-// TakenIn returns the taken names among the required resources of a request.
-func TakenIn(req *fnv1.RunFunctionRequest) TakenNames {
-	taken := TakenNames{}
-	for requirement, found := range req.GetRequiredResources() {
-		if name, ok := strings.CutPrefix(requirement, requireNamePrefix); ok && len(found.GetItems()) > 0 {
-			if o := (&unstructured.Unstructured{Object: withoutBookkeeping(found.GetItems()[0].GetResource())}); isForeign(o) {
-				taken[name] = o
-			}
-		}
-	}
-	return taken
-}
 
 // isForeign reports whether an object exists, and no composition made it.
 func isForeign(o *unstructured.Unstructured) bool {

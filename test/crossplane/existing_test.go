@@ -66,7 +66,8 @@ func (n *adopter) subscriptionIDs(w *world) (ids []string) {
 }
 
 func (n *adopter) adopt(w *world) {
-	defer w.keepCalling([]*tenant{&n.tenant})()
+	stopCalling := w.keepCalling([]*tenant{&n.tenant})
+	defer stopCalling()
 	w.play("docs/self-service.md#offer-an-existing-api")
 	n.keepsSubscribers(w)
 	other := n.product.DeepCopy()
@@ -106,7 +107,8 @@ func productLeavesTakenNames(w *world) {
 	w.has(ready, api, plan, subscription)
 	n := &tenant{name: "taken", tokens: []string{string(w.secretOf(subscription, "token").Data["token"])}}
 	w.eventually("the router has the token", func() error { return w.admits(n) })
-	defer w.keepCalling([]*tenant{n})()
+	stopCalling := w.keepCalling([]*tenant{n})
+	defer stopCalling()
 	generations := []int64{w.get(api).GetGeneration(), w.get(plan).GetGeneration()}
 
 	w.describe(n)
