@@ -95,6 +95,9 @@ func (m *measurement) compareProvidersMemory() {
 	m.edit(role, `{"rules":[{"apiGroups":["","access.apiplatform.crossplane.io"],"resources":["namespaces","apiproducts"],"verbs":["get","list","watch"]}]}`)
 	without := m.restartProvider()
 	m.t.Logf("the provider's peak memory is %.0f MiB, and %.0f MiB if it may not watch accesses", with, without)
+	if with > without+10 {
+		m.t.Error("the watch of accesses takes over 10 MiB")
+	}
 }
 
 // restartProvider returns the new process's peak memory in MiB, once it has nothing left to do.

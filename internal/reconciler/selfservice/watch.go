@@ -27,9 +27,9 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/client-go/dynamic"
-	"k8s.io/client-go/dynamic/dynamicinformer"
 	"k8s.io/client-go/tools/cache"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
@@ -40,6 +40,8 @@ const (
 	retryInterval = 10 * time.Second
 	// listPatience bounds the wait for the first lists, which also delays revocations.
 	listPatience = 5 * time.Second
+	// pageSize is small, because a decoded access takes about 90 KiB until it is trimmed.
+	pageSize = 25
 )
 
 // ProductResource returns the group, version and resource of APIProducts.
@@ -109,7 +111,9 @@ func (w watcher) run(ctx context.Context, possible func(context.Context, schema.
 func (w watcher) follow(ctx context.Context) error {
 	informerCtx, stop := context.WithCancel(logr.NewContext(ctx, w.log))
 	defer stop()
-	informer := dynamicinformer.NewFilteredDynamicInformer(w.kube, w.resource, metav1.NamespaceAll, 0, nil, nil).Informer()
+	source := &cache.ListWatch{ListWithContextFunc: w.listPage, WatchFuncWithContext: w.kube.Resource(w.resource).Watch}
+	informer := cache.NewSharedIndexInformerWithOptions(cache.ToListWatcherWithWatchListSemantics(source, w.kube), &unstructured.Unstructured{},
+		cache.SharedIndexInformerOptions{ObjectDescription: w.resource.String()})
 	if err := informer.SetWatchErrorHandlerWithContext(func(ctx context.Context, r *cache.Reflector, err error) {
 		if kerrors.IsNotFound(err) || kerrors.IsForbidden(err) {
 			stop()
@@ -140,6 +144,23 @@ func (w watcher) follow(ctx context.Context) error {
 		}
 	}
 	return nil
+}
+
+// listPage trims each page, because the informer would keep all objects whole until it has the last page.
+func (w watcher) listPage(ctx context.Context, o metav1.ListOptions) (runtime.Object, error) {
+	// The API server ignores the limit for the resource version 0, which an informer asks for first.
+	page, err := w.kube.Resource(w.resource).List(ctx, metav1.ListOptions{Limit: pageSize, Continue: o.Continue})
+	if kerrors.IsResourceExpired(err) {
+		// After this error, the informer would ask for all objects at once, and take the first page for the whole list.
+		return nil, errors.New("the list has expired before its last page")
+	}
+	if err != nil {
+		return nil, err
+	}
+	return page, page.EachListItem(func(o runtime.Object) error {
+		_, err := w.trim(o)
+		return err
+	})
 }
 
 func (w watcher) trim(o any) (any, error) {
