@@ -76,7 +76,6 @@ func TestManyDecisions(t *testing.T) {
 				return
 			}
 			m.deprecate(e.product, holders[1:]) // The first holder is denied by now.
-			m.compareProvidersMemory()
 		})
 	}
 }

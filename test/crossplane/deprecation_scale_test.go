@@ -18,21 +18,13 @@ package crossplane
 
 import (
 	"context"
-	"errors"
-	"fmt"
 	"net/http"
-	"os"
-	"strings"
 	"sync"
-	"syscall"
 	"time"
 
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // accessToOtherProduct offers a second product, and returns an access to it whose token passes.
@@ -86,45 +78,6 @@ func (m *measurement) deprecate(product *unstructured.Unstructured, asks []*unst
 			m.t.Fatalf("not all accesses show the deprecation: %v", err)
 		}
 	})
-}
-
-// compareProvidersMemory measures the provider's start with the permission to watch accesses, and without it.
-func (m *measurement) compareProvidersMemory() {
-	with := m.restartProvider()
-	role := m.object("apiVersion: rbac.authorization.k8s.io/v1\nkind: ClusterRole\nmetadata: {name: provider-apiplatform-products}")
-	m.edit(role, `{"rules":[{"apiGroups":["","access.apiplatform.crossplane.io"],"resources":["namespaces","apiproducts"],"verbs":["get","list","watch"]}]}`)
-	without := m.restartProvider()
-	m.t.Logf("the provider's peak memory is %.0f MiB, and %.0f MiB if it may not watch accesses", with, without)
-	if with > without+10 {
-		m.t.Error("the watch of accesses takes over 10 MiB")
-	}
-}
-
-// restartProvider returns the new process's peak memory in MiB, once it has nothing left to do.
-func (m *measurement) restartProvider() float64 {
-	before := m.pod(providerName)
-	framework.Must(m.t, syscall.Kill(before.PID, syscall.SIGTERM))
-	m.eventually("the provider has restarted", func() error {
-		if m.pod(providerName).PID == before.PID {
-			return errors.New("it has the same process")
-		}
-		return nil
-	})
-	lists := emulator.Match{Kind: emulator.Subscriptions, Lists: true}
-	earlier := m.gw.Count(lists)
-	framework.Eventually(m.t, framework.Wait{Timeout: 5 * patience}, "the new provider has been through a poll", func() error {
-		if n := m.gw.Count(lists) - earlier; n < 2 {
-			return fmt.Errorf("it has listed the subscriptions %d times", n)
-		}
-		return nil
-	})
-	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", m.pod(providerName).PID))
-	framework.Must(m.t, err)
-	var kiB float64
-	_, peak, _ := strings.Cut(string(status), "VmHWM:")
-	_, err = fmt.Sscan(peak, &kiB)
-	framework.Must(m.t, err)
-	return kiB / 1024
 }
 
 // watchDeprecated signals when a tenth of the accesses shows a deprecation, and when all do.

@@ -41,7 +41,7 @@ const (
 	// listPatience bounds the wait for the first lists, which also delays revocations.
 	listPatience = 5 * time.Second
 	// pageSize is small, because a decoded access takes about 90 KiB until it is trimmed.
-	pageSize = 25
+	pageSize = 10
 )
 
 // ProductResource returns the group, version and resource of APIProducts.
