@@ -75,6 +75,9 @@ func (w *world) withdrawByTeam() bool {
 	}
 	c.good = nil
 	if metav1.GetControllerOf(w.get(c)) == nil {
+		// The withdrawal of an earlier resource must not reach this one.
+		w.stall = nil
+		w.showAccess()
 		w.patch(c, func(o object) {
 			scenario.ComposeFor(o, "v1", "bronze")
 			scenario.ControlByAccess(o)
