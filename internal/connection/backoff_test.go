@@ -126,7 +126,7 @@ func TestDeadGatewayCostsOneProbe(t *testing.T) {
 	g := w.must(t)
 	dead.Store(true)
 	concurrently(10, func() error { return g.Probe(ctx) })
-	if h, _ := w.Health(teamRef()); h.Reachable != (Check{StatusFalse, "Unanswered", "connection closed before an answer"}) {
+	if h, _ := w.Health(teamRef()); h.Reachable != (Check{StatusFalse, "Unanswered", "connection closed before an answer; if this lasts, check that the gateway runs, and that the provider can reach the provider config's spec.endpoint"}) {
 		t.Errorf("health of a dead gateway: %+v", h.Reachable)
 	}
 	for _, after := range []time.Duration{0, time.Second, time.Second, 4 * time.Second} {

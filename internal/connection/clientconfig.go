@@ -54,6 +54,8 @@ type clientConfig struct {
 	insecure bool
 	// maxConcurrent limits the requests in flight.
 	maxConcurrent int
+	// login names the user and the Secret for a message. It is empty if the login is by OAuth2, or there is none.
+	login string
 	// secretHint is appended to authentication errors. It is empty unless the secret looks damaged.
 	secretHint string
 }
@@ -181,6 +183,12 @@ func (r *reader) credentials(ctx context.Context, m *clientConfig) error {
 	v, err := r.value(ctx, *s.secret, description, savedtext.Credential)
 	if err != nil {
 		return err
+	}
+	switch s.source { //nolint:exhaustive // The authorization server judges a client secret, not the gateway.
+	case v1alpha1.CredentialsBasic:
+		m.login = fmt.Sprintf("the user %q with the password under %s", s.username, *s.secret)
+	case v1alpha1.CredentialsBearerToken:
+		m.login = "the token under " + s.secret.String()
 	}
 	suspicion := savedtext.Suspect(v)
 	if savedtext.IsPlaceholder(v) {

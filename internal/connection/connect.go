@@ -169,6 +169,7 @@ func (p *Pool) newGate(e *entry, s settings, m clientConfig, config *tls.Config)
 		p.endpoints[m.endpoint] = state
 	}
 	e.health.setEndpoint(m.endpoint.String())
+	e.health.setLogin(m.login)
 	timeout := s.timeoutOrDefault()
 	l := &gate{
 		pool: p, ref: s.ref, endpoint: state, health: e.health,

@@ -47,6 +47,18 @@ type ConfigError struct {
 // Error returns the failure as one sentence.
 func (e *ConfigError) Error() string { return e.Ref.String() + ": " + e.Message }
 
+// Remedy returns the usual way out of the problem, for a message that has no better advice.
+func (e *ConfigError) Remedy() string {
+	switch e.Problem {
+	case ProblemConfigMissing:
+		return "correct spec.providerConfigRef"
+	case ProblemNotAllowed:
+		return "have the namespace allowed, or name another provider config in spec.providerConfigRef"
+	case ProblemReferenceMissing, ProblemReferenceDenied, ProblemInvalid:
+	}
+	return "correct that, or the provider config"
+}
+
 // ProblemOf returns the Problem of a ConfigError, or "" for any other error.
 func ProblemOf(err error) Problem {
 	var e *ConfigError

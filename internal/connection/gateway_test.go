@@ -287,7 +287,7 @@ func TestForbiddenNamesKinds(t *testing.T) {
 	_, _ = g.ListSubscriptionPlans(ctx)
 	_, _ = g.ListRestAPIs(ctx)
 	h, _ := w.Health(teamRef())
-	want := Check{StatusFalse, "Forbidden", "the credentials lack the role for Subscription, SubscriptionPlan"}
+	want := Check{StatusFalse, "Forbidden", "the credentials lack the role for Subscription, SubscriptionPlan; give the user the role admin at the gateway"}
 	if diff := cmp.Diff(want, h.Authorized); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}

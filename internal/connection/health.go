@@ -24,6 +24,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -74,6 +75,8 @@ type Health struct {
 type health struct {
 	mu       sync.Mutex
 	endpoint string
+	// login is clientConfig.login.
+	login    string
 	findings Health
 	failures int
 	// failing is true from when a probe confirms the gateway's own 5xx until a probe gets another
@@ -93,6 +96,12 @@ func (h *health) setEndpoint(endpoint string) {
 	unknown := Check{Status: StatusUnknown, Reason: "NotYetKnown"}
 	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]*gateway.Error{}
 	h.findings = Health{Endpoint: endpoint, Reachable: unknown, Authenticated: unknown, Authorized: unknown, Writable: unknown}
+}
+
+func (h *health) setLogin(login string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	h.login = login
 }
 
 func (h *health) snapshot() Health {
@@ -150,7 +159,7 @@ func (h *health) serverError(c gateway.Call, e *gateway.Error) {
 	h.failing = true
 	h.findings.Reachable = Check{
 		Status: StatusFalse, Reason: string(gateway.ReasonUnavailable),
-		Message: e.Why() + "; the gateway's database is probably down: check the database and the gateway's log",
+		Message: e.Why() + "; the gateway's database is probably down; check the database and the gateway's log",
 	}
 }
 
@@ -194,7 +203,16 @@ func (h *health) explainForbidden() string {
 		}
 		kinds = append(kinds, string(k))
 	}
-	return "the credentials lack the role for " + strings.Join(kinds, ", ")
+	return "the credentials lack the role for " + strings.Join(kinds, ", ") + "; give the user the role admin at the gateway"
+}
+
+// explainUnauthorized names the user and the Secret. The managed resources' messages do not, because tenants read those.
+func (h *health) explainUnauthorized(e *gateway.Error) string {
+	message := messageOr(e, "the gateway does not accept the credentials")
+	if h.login != "" {
+		message = strings.TrimSuffix("the gateway does not accept "+h.login+": "+e.Message, ": ")
+	}
+	return remedy.Or(message, "correct spec.credentials, or the Secret that it names")
 }
 
 func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
@@ -217,21 +235,22 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 			h.unreachable(e, gateway.ReasonBadAnswer)
 		}
 	case gateway.ReasonUnauthorized:
-		h.findings.Authenticated = Check{Status: StatusFalse, Reason: "Unauthorized", Message: messageOr(e, "the gateway does not accept the credentials")}
+		h.findings.Authenticated = Check{Status: StatusFalse, Reason: "Unauthorized", Message: h.explainUnauthorized(e)}
 	case gateway.ReasonForbidden:
 		h.authorized(c.Kind, e)
 	case gateway.ReasonReadOnly:
 		// The gateway refuses writes before it authenticates, so this says nothing about the
 		// credentials.
-		h.findings.Writable = Check{Status: StatusFalse, Reason: "ReadOnly", Message: messageOr(e, "the gateway is read-only")}
+		message := messageOr(e, "the gateway is read-only")
 		if !e.Envelope {
-			h.findings.Writable.Message = e.Why()
+			message = e.Why()
 		}
+		h.findings.Writable = Check{Status: StatusFalse, Reason: "ReadOnly", Message: remedy.Or(message, e.Remedy())}
 	case gateway.ReasonUnanswered, gateway.ReasonBadAnswer, gateway.ReasonUnavailable, gateway.ReasonUnsupportedVersion:
 		h.unreachable(e, e.Reason)
 	case gateway.ReasonRateLimited:
 		if h.findings.Reachable.Status == StatusUnknown {
-			h.findings.Reachable.Message = e.Why()
+			h.findings.Reachable.Message = remedy.Or(e.Why(), e.Remedy())
 		}
 	case gateway.ReasonUnsafeID, gateway.ReasonSkipped:
 		// No request was sent.
@@ -255,7 +274,7 @@ func (h *health) unreachable(e *gateway.Error, reason gateway.Reason) {
 		return
 	}
 	h.failing, h.findings.NeedsProbe = false, false
-	h.findings.Reachable = Check{Status: StatusFalse, Reason: string(reason), Message: e.Why()}
+	h.findings.Reachable = Check{Status: StatusFalse, Reason: string(reason), Message: remedy.Or(e.Why(), e.Remedy())}
 }
 
 func messageOr(e *gateway.Error, otherwise string) string {

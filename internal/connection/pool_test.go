@@ -601,6 +601,8 @@ func TestRotation(t *testing.T) {
 	}
 	if h, _ := w.Health(teamRef()); h.Authenticated.Status != StatusFalse || h.Reachable.Status != StatusTrue {
 		t.Errorf("health with an old password: %+v", h)
+	} else if m := h.Authenticated.Message; !strings.Contains(m, `the user "admin" with the password under key "password" of Secret "team/creds"`) || strings.Contains(m, first) {
+		t.Errorf("the message for an old password is %q", m)
 	}
 	password.Store(&first)
 	if err := w.must(t).Probe(ctx); err != nil {

@@ -372,7 +372,7 @@ func TestErrorText(t *testing.T) {
 	_, err := c.CreateSubscription(context.Background(), SubscriptionCreate{ExternalRefID: "x", APIID: "a", SubscriptionToken: Secret(value)})
 	r := "[redacted]"
 	all := strings.Join([]string{r, `"` + r + `"`, r, r, r, r, r, r, r, r, `"` + r + `"`}, " | ")
-	want := `cannot create Subscription "x" at ` + c.Endpoint().String() + `: the gateway answered 400 Bad Request: bad: ` + all +
+	want := `cannot create the subscription at ` + c.Endpoint().String() + `: the gateway answered 400 Bad Request: bad: ` + all +
 		` at from 10.0.0.1:80; subscriptionToken: ` + all
 	if err == nil {
 		t.Fatal("want an error")
@@ -604,7 +604,7 @@ func TestNoAnswer(t *testing.T) {
 			if diff := cmp.Diff(tc.want, classificationOf(got)); diff != "" {
 				t.Errorf("\n%s\n%v: -want, +got:\n%s", tc.reason, got, diff)
 			}
-			if diff := cmp.Diff(`cannot create Subscription "x" at `+e.String()+": "+tc.why, fmt.Sprint(got)); diff != "" {
+			if diff := cmp.Diff(`cannot create the subscription at `+e.String()+": "+tc.why, fmt.Sprint(got)); diff != "" {
 				t.Errorf("\n%s\n%v: -want, +got:\n%s", tc.reason, errors.Unwrap(got), diff)
 			}
 		})

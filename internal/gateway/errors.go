@@ -170,6 +170,9 @@ func (e *Error) operation() string {
 		return "list the LlmProxies"
 	case e.Verb == VerbList:
 		return "list the " + string(e.Kind) + "s"
+	case e.Verb == VerbCreate && e.Kind == KindSubscription:
+		// The requested ID is usually the resource's UID, which no user would recognise.
+		return "create the subscription"
 	case e.ID == "":
 		return string(e.Verb) + " " + string(e.Kind)
 	default:
@@ -228,6 +231,11 @@ func LacksRole(err error) bool {
 // refers to does not exist at the gateway.
 func IsAPIMissing(err error) bool {
 	return ReasonOf(err) == ReasonMissingDependency && SubjectOf(err) == SubjectAPI
+}
+
+// IsPlanNotOffered reports whether the gateway refuses a subscription's plan because the API lists other plans.
+func IsPlanNotOffered(err error) bool {
+	return SubjectOf(err) == SubjectPlan && strings.Contains(AsError(err).Message, "not enabled for this API")
 }
 
 // RetryAfterOf returns the RetryAfter of a failed call, or zero.

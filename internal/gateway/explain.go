@@ -60,6 +60,35 @@ func (e *Error) Refusal(object string) string {
 	}
 }
 
+// Remedy returns the usual way out of a managed resource's failed request. It is for a text that has no better advice.
+func (e *Error) Remedy() string {
+	switch e.Reason {
+	case ReasonUnauthorized:
+		return "correct the credentials that the provider config's condition Ready names"
+	case ReasonForbidden:
+		return "give the provider config's user the role admin at the gateway"
+	case ReasonReadOnly:
+		return "restart the gateway without its immutable mode, or set spec.managementPolicies to [Observe]"
+	case ReasonRateLimited:
+		return "if this lasts, raise the limit at the gateway or its proxy, or lower the provider config's spec.maxConcurrentRequests"
+	case ReasonUnanswered, ReasonSkipped:
+		return "if this lasts, check that the gateway runs, and that the provider can reach the provider config's spec.endpoint"
+	case ReasonBadAnswer:
+		return "check that the provider config's spec.endpoint leads to the gateway's management API"
+	case ReasonUnsupportedVersion, ReasonKindUnsupported:
+		return "upgrade the gateway"
+	case ReasonInvalid, ReasonUnsafeID, ReasonMissingDependency:
+		if len(e.missingPolicies) > 0 {
+			return "name a policy version that the gateway's image has, or run an image that has this version"
+		}
+		return "correct the spec"
+	case ReasonInUse:
+		return "first delete the objects that use it at the gateway"
+	case ReasonUnavailable, ReasonConflict, ReasonNotFound:
+	}
+	return "if this lasts, read the gateway's log"
+}
+
 // fromProxy describes a response that is not in the gateway's error format. The body is not quoted:
 // it is usually an HTML page, and may change from one request to the next.
 func (e *Error) fromProxy() string {

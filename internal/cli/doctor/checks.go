@@ -26,6 +26,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -70,9 +71,15 @@ func roleOf(f *facts) string {
 	return "developer"
 }
 
-func (r *Report) unreachable(err error, hasConfig bool) {
+// unreachable reports the failure of doctor's own request. config is nil if the gateway was named by --endpoint alone.
+func (r *Report) unreachable(err error, config *connect.Config) {
+	r.failed = true
+	hasConfig := config != nil
 	remedy := "Check the address. If only the cluster can reach the gateway, run kubectl port-forward, and give its address with --endpoint beside --provider-config."
 	switch reason := gateway.ReasonOf(err); {
+	case reason == gateway.ReasonUnauthorized && hasConfig && r.hasRefusedLogin(config.Ref):
+		findings{r, "access"}.skip("the gateway", "it refuses the login of "+config.String(), nil)
+		return
 	case reason == gateway.ReasonUnauthorized && hasConfig:
 		remedy = "Correct spec.credentials of the provider config, or the Secret that it names."
 	case reason == gateway.ReasonUnauthorized:
@@ -82,7 +89,6 @@ func (r *Report) unreachable(err error, hasConfig bool) {
 	case reason == gateway.ReasonUnavailable, reason == gateway.ReasonRateLimited:
 		remedy = "Check the gateway's log and its database, and try again."
 	}
-	r.failed = true
 	findings{r, "access"}.add(Error, err.Error(), remedy, nil)
 }
 
@@ -107,8 +113,8 @@ func checkAccess(out findings, f *facts) {
 	for _, c := range f.config.Status.Conditions {
 		// checkCapacity knows more objects than the provider does.
 		if c.Status == corev1.ConditionFalse && c.Type != "Ready" && c.Type != v1alpha1.TypeHasCapacity {
-			out.add(Error, fmt.Sprintf("the provider reports %s=False on %s: %s", c.Type, f.config.Ref, cmp.Or(c.Message, string(c.Reason))),
-				fmt.Sprintf("Look up the reason %s in the provider's page on conditions.", c.Reason), nil)
+			problem, advice := splitCondition(string(c.Reason), cmp.Or(c.Message, string(c.Reason)))
+			out.add(Error, fmt.Sprintf("the provider reports %s=False on %s: %s", c.Type, f.config.Ref, problem), advice, nil)
 		}
 	}
 	if g := f.config.Settings.Gateway; g != nil && g.Generation != "" && g.Generation != v1alpha1.GatewayGenerationAuto &&

@@ -163,7 +163,7 @@ func (c *Command) checkGateway(ctx context.Context, env *command.Env, gw *connec
 	r.Gateway.Endpoint = gw.Endpoint().String()
 	f, err := c.gather(ctx, env, gw, &r.Gateway)
 	if err != nil {
-		r.unreachable(err, gw.Config != nil)
+		r.unreachable(err, gw.Config)
 		return
 	}
 	r.Gateway.Reachable, r.Gateway.Role = true, roleOf(f)

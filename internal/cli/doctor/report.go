@@ -40,6 +40,8 @@ type Report struct {
 
 	// failed is true if the gateway did not respond to a request that the user may send.
 	failed bool
+	// refusedLogins are the provider configs whose finding says that the gateway refuses their login.
+	refusedLogins []Object
 }
 
 // Gateway describes the gateway. Unknown fields are empty.

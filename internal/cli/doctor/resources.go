@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"fmt"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -37,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
@@ -61,6 +61,8 @@ type failure struct {
 	reason, message string
 	// object has the pending withdrawal, if there is one, as its detail.
 	object Object
+	// config is the provider config that the resource names. access is the APIAccess that has composed the resource.
+	config, access Object
 }
 
 // notSeen is the cause for a resource that has no conditions for its latest spec.
@@ -114,7 +116,7 @@ func judge(o *unstructured.Unstructured, ask askVeto, now time.Time) (f failure,
 	status := parsed.Status
 	ready := status.GetCondition(xpv2.TypeReady)
 
-	f.object = objectOf(o)
+	f.object, f.config, f.access = objectOf(o), configOf(o), accessOf(o)
 	if f.rank = notReady; ready.Status == corev1.ConditionTrue {
 		f.rank = editNotApplied
 	}
@@ -214,21 +216,22 @@ func judgeComposite(s *xpv2.ConditionedStatus) *xpv2.Condition {
 	return nil
 }
 
-// quoted matches the names in a message. Messages that differ only in them have one cause and one remedy.
-var quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
-
 // checkResources groups the failures by cause: the worst first, and of equal rank the most frequent.
 func checkResources(out findings, s clusterState) {
+	failures, users := belowConfigs(s.failures)
 	groups := map[string][]failure{}
-	for _, f := range s.failures {
-		key := fmt.Sprint(f.rank, f.reason, quoted.ReplaceAllString(f.message, `"…"`))
+	for _, f := range failures {
+		if f.rank == gatewayUnusable && f.reason == string(gateway.ReasonUnauthorized) {
+			out.report.refusedLogins = append(out.report.refusedLogins, f.object)
+		}
+		key := fmt.Sprint(f.rank, f.reason, remedy.Quoted.ReplaceAllString(f.message, `"…"`))
 		groups[key] = append(groups[key], f)
 	}
 	keys := slices.SortedFunc(maps.Keys(groups), func(a, b string) int {
 		return cmp.Or(cmp.Compare(groups[a][0].rank, groups[b][0].rank), cmp.Compare(len(groups[b]), len(groups[a])), cmp.Compare(a, b))
 	})
 	for _, key := range keys {
-		report(out, groups[key])
+		report(out, groups[key], users)
 	}
 	s.unreadGrants.report(out)
 	if s.onlyNamespace != "" {
@@ -240,17 +243,17 @@ func checkResources(out findings, s clusterState) {
 }
 
 // report adds one finding for failures whose messages differ at most in quoted names. The names that
-// differ leave the message, and head the lines of the objects.
-func report(out findings, group []failure) {
+// differ leave the message, and head the lines of the objects. users has the resources to list below a provider config.
+func report(out findings, group []failure, users map[Object][]Object) {
 	first, names := group[0], make([][]string, len(group))
 	for i, f := range group {
-		names[i] = quoted.FindAllString(f.message, -1)
+		names[i] = remedy.Quoted.FindAllString(f.message, -1)
 	}
 	objects, at := make([]Object, len(group)), -1
 	for i, f := range group {
 		objects[i] = f.object
 	}
-	message := quoted.ReplaceAllStringFunc(first.message, func(name string) string {
+	message := remedy.Quoted.ReplaceAllStringFunc(first.message, func(name string) string {
 		at++
 		if !slices.ContainsFunc(names, func(other []string) bool { return other[at] != name }) {
 			return name
@@ -261,7 +264,7 @@ func report(out findings, group []failure) {
 		return `"…"`
 	})
 
-	problem, remedy := splitMessage(message)
+	problem, advice := splitCondition(first.reason, message)
 	problem = strings.TrimSuffix(first.reason+": "+problem, ": ")
 	severity := Error
 	switch first.rank {
@@ -271,8 +274,15 @@ func report(out findings, group []failure) {
 		severity = Warning
 	case gatewayUnusable, notReady:
 	}
-	if remedy == "" {
-		remedy = fmt.Sprintf("Look up the reason %s in the provider's page on conditions.", first.reason)
+	objects = sorted(objects)
+	for _, f := range group {
+		objects = append(objects, sorted(users[f.object])...)
 	}
-	out.group(severity, problem, remedy, objects)
+	out.add(severity, problem, advice, objects)
+}
+
+// splitCondition returns the problem and the way out in a condition. The messages of earlier releases may have none.
+func splitCondition(reason, message string) (problem, advice string) {
+	problem, advice = remedy.Split(message)
+	return problem, cmp.Or(advice, fmt.Sprintf("Look up the reason %s in the provider's page on conditions.", reason))
 }

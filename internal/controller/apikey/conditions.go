@@ -150,7 +150,7 @@ func (e *external) setStaleAtRouter(n *staleNames) {
 				"give those values to no other key, restart the controller, and then set the annotation %s to the current time, as in 2027-06-30T12:00:00Z; %s", n.unrepaired, v1alpha1.AnnotationGatewayRestartedAt, specnote.AfterRestart)))
 	case len(n.repairing) > 0:
 		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
-			"the keys %q were imported, overwritten, or deleted without a response, so the router may accept their earlier values until it has the provider's update of %s", n.repairing, n.parent)))
+			"the keys %q were imported, overwritten, or deleted without a response, so the router may accept their earlier values until it has the provider's update of %s; if this lasts, see the events", n.repairing, n.parent)))
 	case len(n.deletedEarly) > 0:
 		conditions.Set(e.cr, conditions.New(v1alpha1.TypeStaleAtRouter, corev1.ConditionTrue, v1alpha1.ReasonRepairing, fmt.Sprintf(
 			"the keys %q were deleted just after their creation, so the router may accept them until the provider has created placeholders with their names; if this lasts, see the events", n.deletedEarly)))

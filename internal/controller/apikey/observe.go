@@ -344,7 +344,8 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	e.StoreArrival(ctx, e.cr, e.cr.Spec.ForProvider.APIKeySecretRef == nil)
 	if s.keys.unpublished && len(s.keys.old) > 0 {
 		e.Options.Metrics.Rotated()
-		e.Recorder.Event(e.cr, event.Normal("TokenRotated", "The gateway accepts the new value of the key, and the old value until the overlap ends"))
+		overlap := ptr.Deref(e.cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap
+		e.Recorder.Event(e.cr, events.Rotated("value", overlap != nil && overlap.Duration > 0))
 		return e.planFor(ctx, s.location, v)
 	}
 	return e.settle(ctx, s)

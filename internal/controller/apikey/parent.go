@@ -90,7 +90,7 @@ func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyPar
 	message, isUnsupported := unsupported(mg)
 	switch at := statusOfParent(mg); {
 	case mg == nil && spec.IDRef != nil:
-		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; create it, or correct the name or parent.kind", spec.Kind, spec.IDRef.Name, e.cr.GetNamespace())
+		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idRef names %s %q, which the provider does not find in namespace %q; for an API of another namespace, replace idRef by id with its handle. Otherwise correct the name or parent.kind, or create it", spec.Kind, spec.IDRef.Name, e.cr.GetNamespace())
 	case mg == nil:
 		p.problem = rules.Problemf(reason, "spec.forProvider.parent.idSelector matches no %s in namespace %q; create a matching %[1]s, or correct the selector or parent.kind", spec.Kind, e.cr.GetNamespace())
 	case isUnsupported:

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -213,7 +214,8 @@ func (e *external) withValueOf(s *corev1.Secret, key string, l location, v value
 	}
 	switch err = cmp.Or(err, translate.CheckAPIKeyValue(text)); {
 	case err != nil:
-		v.problem = rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %v", key, s.Name, err)
+		v.problem = rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %s",
+			key, s.Name, remedy.Or(err.Error(), "put the key there"))
 	case leaked:
 		v.leaked, v.problem = secret, e.ownValueLeaked(s.Name, l.keys)
 	default:

@@ -208,7 +208,7 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 		scheduling.RetryAtEachPoll(ctx)
 		return rules.Problemf(v1alpha1.ReasonConflict, "another key at the gateway has the same value; put another value into the Secret%s", e.valueHolder(ctx))
 	case failure.Reason == gateway.ReasonInvalid:
-		return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: failure.Refusal(noun)}
+		return rules.Refused(failure, noun)
 	case failure.Envelope && failure.HTTPStatus == http.StatusInternalServerError && failure.Verb.Writes():
 		keys, listErr := e.Gateway.ListAPIKeys(ctx, s.id.Parent)
 		if listErr != nil {

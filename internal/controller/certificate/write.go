@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -125,7 +124,7 @@ func (e *external) write(ctx context.Context, mg certificate, f facts, w writes)
 		return uploaded, errors.Join(err, storeErr)
 	}
 	if failure := gateway.AsError(err); failure != nil && failure.Reason == gateway.ReasonInvalid {
-		return uploaded, &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: failure.Refusal(noun)}
+		return uploaded, rules.Refused(failure, noun)
 	}
 	return uploaded, rules.Unavailable(err)
 }

@@ -61,7 +61,7 @@ func decideCapacity(was xpv2.Condition, size capacity.Size, settled bool) (xpv2.
 	var texts []string
 	for _, w := range warnings {
 		if w.Full == full {
-			texts = append(texts, w.Problem+". "+w.Remedy)
+			texts = append(texts, w.Problem+"; "+strings.ToLower(w.Remedy[:1])+w.Remedy[1:])
 		}
 	}
 	c.Message = strings.Join(texts, " Also, ")

@@ -35,6 +35,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -213,7 +214,7 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 	}
 	ready := usable(h)
 	if cause != nil {
-		ready = connection.Check{Status: connection.StatusFalse, Reason: "Misconfigured", Message: cause.Error()}
+		ready = connection.Check{Status: connection.StatusFalse, Reason: "Misconfigured", Message: remedy.Complete(cause).Error()}
 	}
 	return []xpv2.Condition{
 		of(xpv2.TypeReady, ready),

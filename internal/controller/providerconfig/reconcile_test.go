@@ -75,8 +75,8 @@ func TestConditions(t *testing.T) {
 			xpv2.Condition{Status: "False", Reason: "Unsure", Message: "it is not sure"},
 		},
 		"Misconfigured": {
-			connection.Health{Reachable: good, Authenticated: good, Authorized: good}, errors.New("no such Secret"),
-			xpv2.Condition{Status: "False", Reason: "Misconfigured", Message: "no such Secret"},
+			connection.Health{Reachable: good, Authenticated: good, Authorized: good}, &connection.ConfigError{Ref: connection.Ref{Kind: "ProviderConfig", Name: "a"}, Problem: connection.ProblemInvalid, Message: "no such Secret"},
+			xpv2.Condition{Status: "False", Reason: "Misconfigured", Message: `ProviderConfig "a": no such Secret; correct that, or the provider config`},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

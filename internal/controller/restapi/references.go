@@ -59,11 +59,11 @@ func resolvePlans(ctx context.Context, kube client.Reader, mg *v1alpha1.RestApi,
 		err := kube.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: ref.Name}, plan)
 		switch at := plan.Status.AtProvider; {
 		case kerrors.IsNotFound(err):
-			fail(v1alpha1.ReasonPlanMissing, "there is no SubscriptionPlan %q in this namespace")
+			fail(v1alpha1.ReasonPlanMissing, "there is no SubscriptionPlan %q in this namespace; create it, or name another")
 		case err != nil:
 			return nil, nil, errors.Wrapf(err, "cannot get SubscriptionPlan %q", ref.Name)
 		case at.ID == "" || at.PlanName == "":
-			fail(v1alpha1.ReasonPlanPending, "SubscriptionPlan %q is not at the gateway yet")
+			fail(v1alpha1.ReasonPlanPending, "SubscriptionPlan %q is not at the gateway yet; check its conditions")
 		case at.Endpoint != endpoint:
 			fail(v1alpha1.ReasonRefused, "SubscriptionPlan %q is on another gateway; refer to a plan on this API's gateway")
 		default:

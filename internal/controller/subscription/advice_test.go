@@ -90,28 +90,23 @@ func TestEndedAccessToAnUnprotectedAPI(t *testing.T) {
 }
 
 func TestEditedReferenceIsNamed(t *testing.T) {
-	refersTo := func(name string) change {
-		return func(cr *v1alpha1.Subscription) {
-			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: name}
-		}
-	}
-	w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s", refersTo("first")))
+	w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), subscription("s", apiNamed("first")))
 	w.addAPI("films")
 	w.addRestAPI("first", "books")
 	w.addRestAPI("second", "films")
 	w.settle("s")
 
-	w.edit("s", refersTo("second"))
+	w.edit("s", apiNamed("second"))
 	cr, err := w.reconcile("s")
 	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
 	wantNote(t, cr, `spec.forProvider.apiIdRef now leads to the API "films", but the subscription exists on the API "books"`)
 
-	w.edit("s", refersTo("first"))
+	w.edit("s", apiNamed("first"))
 	wantApplied(t, w.settle("s"))
 
 	w.remove("s")
 	w.awaitGone("s")
-	w.add(subscription("another", refersTo("second")))
+	w.add(subscription("another", apiNamed("second")))
 	wantApplied(t, w.settle("another"))
 }
 

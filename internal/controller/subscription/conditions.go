@@ -30,7 +30,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
@@ -208,19 +207,19 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 }
 
 // problemOf returns the reason and message of an error for Applied, or nil if the error has none.
-func problemOf(err error) (p *rules.Problem) {
+func (e *external) problemOf(err error) (p *rules.Problem) {
 	switch {
 	case errors.As(err, &p):
 		return p
 	case gateway.ReasonOf(err) != "":
-		return remote.ProblemOf(err)
+		return e.ProblemOf(err)
 	}
 	return rules.Denied(err)
 }
 
 // setError sets Applied and Ready from an error, and returns the error with its back-off.
 func (e *external) setError(ctx context.Context, err error, creating bool) error {
-	p := problemOf(err)
+	p := e.problemOf(err)
 	if p == nil {
 		if err != nil && !scheduling.IsRetryAfter(err) {
 			// Applied may describe an earlier problem, which is not this error's cause.

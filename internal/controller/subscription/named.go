@@ -68,7 +68,7 @@ func (e *external) checkAccess(ctx context.Context, observed error) {
 		return
 	}
 	b, err := kubestore.LoadBaseline(e.CR)
-	if p := problemOf(observed); err != nil || meta.WasDeleted(e.CR) || p != nil && p.Reason == v1alpha1.ReasonGatewayUnavailable {
+	if p := e.problemOf(observed); err != nil || meta.WasDeleted(e.CR) || p != nil && p.Reason == v1alpha1.ReasonGatewayUnavailable {
 		return
 	}
 	ids := e.namedIDs(ctx, b)

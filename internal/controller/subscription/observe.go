@@ -148,7 +148,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	}
 	in.Immutable = refusedEdit
 	o, err = e.prepareCreate(ctx, in, keepToken)
-	if p := problemOf(err); p != nil && (p.Reason == v1alpha1.ReasonCredentialLeaked || p.Reason == v1alpha1.ReasonTokenSecretMissing) && e.Target.Accepted {
+	if p := e.problemOf(err); p != nil && (p.Reason == v1alpha1.ReasonCredentialLeaked || p.Reason == v1alpha1.ReasonTokenSecretMissing) && e.Target.Accepted {
 		// No create will record this gateway until the user has a new token, and accept-gateway may be gone by then.
 		err = cmp.Or(e.records.StoreGateway(ctx, *in.Baseline), err)
 	}

@@ -149,7 +149,7 @@ func (e *external) listUnlessRevoking(ctx context.Context, in spec.Inputs, live 
 		return listed, nil, nil
 	}
 	// The next reconcile reports why the list fails.
-	p := rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway's endpoint or ID has changed, and listing the subscriptions of API %q to verify this subscription failed; the provider retries", api)
+	p := rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway's endpoint or ID has changed, and listing the subscriptions of API %q to verify this subscription failed; the provider retries; if this lasts, read the gateway's log", api)
 	return nil, &observation{exists: true, change: update.RevokeOnly(in, live, p)}, nil
 }
 

@@ -124,7 +124,7 @@ func (e *external) create(ctx context.Context, c creation) error {
 		return err
 	}
 	err = e.post(ctx, c, t, fingerprint)
-	e.references.AwaitPlan(ctx, c.Desired, problemOf(err))
+	e.references.AwaitPlan(ctx, c.Desired, e.problemOf(err))
 	return err
 }
 
@@ -153,11 +153,11 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 	var b *record.Baseline
 	if o.replace != nil {
 		b, err = o.replace.Baseline, e.replacer.Take(ctx, *o.replace)
-		e.references.AwaitPlan(ctx, o.replace.Desired, problemOf(err))
+		e.references.AwaitPlan(ctx, o.replace.Desired, e.problemOf(err))
 	} else {
 		b, err = o.change.Baseline, e.updater.Apply(ctx, *o.change)
 		if o.change.Refusal == nil { // Otherwise the provider has refused the plan, and has not sent it.
-			e.references.AwaitPlan(ctx, o.change.Desired, problemOf(err))
+			e.references.AwaitPlan(ctx, o.change.Desired, e.problemOf(err))
 		}
 		if err == nil && e.leaks.State().Replaces {
 			// Reconcile again soon, to activate the subscription that was suspended for the leak.
@@ -167,7 +167,7 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 	if gateway.IsNotFound(err) {
 		return scheduling.RetryAfter(errors.Errorf("the gateway did not find subscription %q to update; reading it again", b.ID), 0)
 	}
-	if p := problemOf(err); p != nil && p.Reason == v1alpha1.ReasonConflict && b != nil && e.CR.Status.Deployed {
+	if p := e.problemOf(err); p != nil && p.Reason == v1alpha1.ReasonConflict && b != nil && e.CR.Status.Deployed {
 		e.awaitToken(ctx, b.Fields[spec.FieldAPIID])
 	}
 	return err

@@ -20,6 +20,7 @@ limitations under the License.
 package progress
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
@@ -30,6 +31,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 )
 
 // Decide returns the condition Reconciling or Stalled for a resource whose state stays as it is. It returns nil
@@ -60,20 +62,23 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	case applied.Status == corev1.ConditionFalse, applied.Status == corev1.ConditionUnknown:
 		return reconciling(applied.Reason, applied.Message)
 	case failed && meta.WasDeleted(mg):
-		return reconciling(xpv2.ReasonDeleting, synced.Message)
+		return reconciling(xpv2.ReasonDeleting, remedy.Or(synced.Message, remedy.Retried))
 	case failed:
-		return reconciling(synced.Reason, synced.Message)
+		return reconciling(synced.Reason, remedy.Or(synced.Message, remedy.Retried))
 	case meta.WasDeleted(mg):
-		return reconciling(xpv2.ReasonDeleting, "the resource is being deleted")
+		return reconciling(xpv2.ReasonDeleting, "the resource is being deleted; "+ifThisLasts)
 	case drifted.Status == corev1.ConditionTrue && mustEndAccess:
 		return stalled(drifted.Reason, drifted.Message+"; add Update to spec.managementPolicies, or change the spec to match the gateway")
 	case withdrawal != "":
 		return reconciling(v1alpha1.ReasonNotApplied, withdrawal)
 	case ready.Status == corev1.ConditionFalse:
-		return reconciling(ready.Reason, ready.Message)
+		return reconciling(ready.Reason, remedy.Or(cmp.Or(ready.Message, "the resource is not ready yet"), ifThisLasts))
 	}
-	return reconciling(v1alpha1.ReasonNotApplied, "the provider has not applied the latest spec yet")
+	return reconciling(v1alpha1.ReasonNotApplied, "the provider has not applied the latest spec yet; "+ifThisLasts)
 }
+
+// ifThisLasts is the way out of a state that the next reconcile should end.
+const ifThisLasts = "if this lasts, check that the provider runs, and read the resource's events"
 
 // decideEndingKey is for an ApiKey whose condition Applied says that access has ended, which is not yet true at the router.
 func decideEndingKey(mg resource.Managed, applied xpv2.Condition) *xpv2.Condition {

@@ -29,6 +29,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 )
 
 // New returns a condition of a type that only one kind has.
@@ -54,7 +55,7 @@ func NotApplied(reason xpv2.ConditionReason, message string) xpv2.Condition {
 
 // Unknown reports that a request to the gateway failed, or that its response was unreadable.
 func Unknown(err error) xpv2.Condition {
-	return New(v1alpha1.TypeApplied, corev1.ConditionUnknown, v1alpha1.ReasonGatewayUnavailable, err.Error())
+	return New(v1alpha1.TypeApplied, corev1.ConditionUnknown, v1alpha1.ReasonGatewayUnavailable, remedy.Complete(err).Error())
 }
 
 // Drifted lists the fields in which an observe-only resource differs from its spec. It omits the

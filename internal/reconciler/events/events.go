@@ -47,6 +47,14 @@ func Adopted(noun string) event.Event {
 	return event.Normal("Adopted", fmt.Sprintf("Adopted the existing %s at the gateway", noun))
 }
 
+// Rotated returns the event for publishing a new token or value, while the gateway still accepts the old one.
+func Rotated(noun string, overlaps bool) event.Event {
+	if overlaps {
+		return event.Normal("TokenRotated", fmt.Sprintf("The gateway accepts the new %[1]s, and the old %[1]s until the overlap ends", noun))
+	}
+	return event.Normal("TokenRotated", fmt.Sprintf("The gateway accepts the new %[1]s, and the old %[1]s ends within seconds", noun))
+}
+
 // Drifted returns the event for fields that were changed at the gateway and are about to be
 // corrected.
 func Drifted(changed []string) event.Event {

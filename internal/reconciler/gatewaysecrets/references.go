@@ -200,7 +200,7 @@ func parseReference(value any, path string) (source, error) {
 	err = cmp.Or(err, d.Decode(&parsed))
 	ref := parsed.ValueFrom.SecretKeyRef
 	if err != nil || len(validation.IsDNS1123Subdomain(ref.Name))+len(validation.IsConfigMapKey(ref.Key)) > 0 {
-		return source{}, rules.Problemf(v1alpha1.ReasonRefused, "%s: write {valueFrom: {secretKeyRef: {name: …, key: …}}}, with the name and key of a Secret in this namespace and no other fields", path)
+		return source{}, rules.Problemf(v1alpha1.ReasonRefused, "%s is not a valid reference; write {valueFrom: {secretKeyRef: {name: …, key: …}}}, with the name and key of a Secret in this namespace and no other fields", path)
 	}
 	return source{field: path, ref: ref}, nil
 }

@@ -343,7 +343,7 @@ func (s *Set) explain(ctx context.Context, field string, err error) error {
 		config := s.env.Gateway.Ref()
 		p.Message = fmt.Sprintf("%s needs an encrypted secret at the gateway, and the credentials of %s %q lack the role admin for that; give them the role, or use another provider config", field, config.Kind, config.Name)
 	case gateway.ReasonOf(err) == gateway.ReasonInvalid:
-		p.Message = field + ": " + failure.Refusal("secret")
+		p.Message = field + ": " + rules.Refused(failure, "secret").Message
 	default:
 		return rules.Unavailable(err)
 	}

@@ -51,8 +51,8 @@ func (e *external[M, O, D]) explainLostPolicy(ctx context.Context, mg M, s step[
 		return refusal
 	}
 	p := e.rejection(refusal)
-	p.Message = fmt.Sprintf("the gateway serves the %s without %s, which its image lacks, so callers may pass unchecked; "+
-		"name a policy version that the image has, or run an image that has this version; %s", e.def.Noun, strings.Join(skipped, " and "), p.Message)
+	p.Message = fmt.Sprintf("the gateway serves the %s without %s, which its image lacks, so callers may pass unchecked; %s",
+		e.def.Noun, strings.Join(skipped, " and "), p.Message)
 	// The reason Unavailable would suggest that no call passes.
 	p.ReadyReason = v1alpha1.ReasonPolicySkipped
 	// The image can change without the provider noticing.

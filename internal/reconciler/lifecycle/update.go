@@ -25,7 +25,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -110,5 +109,5 @@ func (e *external[M, O, D]) rejection(err error) *rules.Problem {
 		field := strings.Replace(f.Field, "spec.", "spec.forProvider.", 1)
 		renamed.FieldErrors[i].Field = strings.Replace(field, "metadata.", "spec.forProvider.", 1)
 	}
-	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: renamed.Refusal(e.def.Noun)}
+	return rules.Refused(&renamed, e.def.Noun)
 }

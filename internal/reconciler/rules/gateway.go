@@ -20,6 +20,7 @@ import (
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -27,9 +28,14 @@ import (
 // GatewayChanged is the problem of a resource whose object is absent from a gateway that
 // gatewayidentity.Target.Changed reports.
 func GatewayChanged(noun string) *Problem {
-	return Problemf(v1alpha1.ReasonGatewayChanged, "the provider config now leads to another gateway, which does not have this %[1]s. "+
-		"Restore the endpoint, or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint to have the %[1]s created there; "+
+	return Problemf(v1alpha1.ReasonGatewayChanged, "the provider config now leads to another gateway, which does not have this %[1]s; "+
+		"restore the endpoint, or set the provider config's annotation apiplatform.crossplane.io/accept-gateway to the new endpoint to have the %[1]s created there; "+
 		"the old gateway then keeps its %[1]s, even if this object is deleted", noun)
+}
+
+// Refused is the problem of a write whose content the gateway has rejected. The noun is one such as "API" or "plan".
+func Refused(failure *gateway.Error, noun string) *Problem {
+	return &Problem{Reason: v1alpha1.ReasonRefused, Message: remedy.Or(failure.Refusal(noun), failure.Remedy())}
 }
 
 // ReadFailed is Unavailable, except for a gateway that lacks the kind. Nothing announces an upgrade,

@@ -27,6 +27,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
@@ -68,7 +69,7 @@ func (c *Connector[T]) closeExcluded(ctx context.Context, mg T, end withdrawal.E
 		return err
 	}
 	conditions.Set(mg,
-		conditions.NotApplied(end.Reason, fmt.Sprintf("access has ended, because %s; nothing else is applied: %s", end.Cause, exclusion)),
+		conditions.NotApplied(end.Reason, fmt.Sprintf("access has ended, because %s; nothing else is applied: %s", end.Cause, remedy.Complete(exclusion))),
 		xpv2.Unavailable().WithMessage("access has ended, and cannot return while the provider config excludes the namespace"))
 	return Blocked(exclusion)
 }

@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
@@ -132,7 +133,8 @@ func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.External
 	n.notePlan(ctx, mg)
 	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
 	if err != nil {
-		err = n.withdrawDespite(ctx, mg, err)
+		// Only the condition Synced reports a failed delete, so the error itself needs the way out.
+		err = remedy.Complete(n.withdrawDespite(ctx, mg, err))
 	}
 	recordError(ctx, err)
 	return d, err

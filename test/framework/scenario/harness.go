@@ -147,6 +147,7 @@ func (h *Harness[T]) Run(key client.ObjectKey) Result[T] {
 		statusWritten := r.RuntimeErr == nil && !kerrors.IsConflict(r.ExternalErr) && after.GetCondition(xpv2.TypeSynced).Reason != ""
 		if statusWritten {
 			h.checkKStatus(after, r.ExternalErr)
+			h.checkRemedies(after)
 		}
 	case existed:
 		changes = []string{"gone"}

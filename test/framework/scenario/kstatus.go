@@ -59,7 +59,10 @@ func (e *Env) WantNoFalseSuccess(mg resource.Managed) {
 		e.checkKStatus(mg, errors.New(synced.Message))
 	case synced.Reason != "":
 		e.checkKStatus(mg, nil)
+	default:
+		return
 	}
+	e.checkRemedies(mg)
 }
 
 // checkKStatus runs after each reconcile of every scenario that has stored its status. A reconcile that has

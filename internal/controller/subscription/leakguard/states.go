@@ -213,7 +213,7 @@ func (g *Guard) Explain() (problem, unproven string) {
 		return "a leaked token may still work, because spec.managementPolicies lacks Update; add Create, Update and Delete and, for a new token, spec.writeConnectionSecretToRef", g.unproven
 	case s.Replaces && s.SpecIsGood:
 		source, _ := spec.TokenSource(g.CR)
-		return fmt.Sprintf("the subscription may have a leaked token, so it stays suspended until it has the token in Secret %q; on a legacy gateway, that needs Create and Delete in spec.managementPolicies", source), g.unproven
+		return fmt.Sprintf("the subscription may have a leaked token, so it stays suspended until it has the token in Secret %q; if this lasts on a legacy gateway, check that spec.managementPolicies has Create and Delete", source), g.unproven
 	case s.Replaces:
 		return secrets.LeakProblem(g.CR).Message, g.unproven
 	case s.Undecided && s.Ask == "" && !s.EndsPhase:

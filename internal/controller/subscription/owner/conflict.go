@@ -153,6 +153,6 @@ func (j *Judge) RefuseCandidates(ctx context.Context, d spec.Desired, candidates
 	}
 	scheduling.RetryAtEachPoll(ctx)
 	return rules.Problemf(reason,
-		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s. To choose one, set the annotation crossplane.io/external-name to its ID. %s",
+		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s; to choose one, set the annotation crossplane.io/external-name to its ID. %s",
 		d.APIID, DescribeApplication(d.ApplicationID), strings.Join(named, ", "), why.cause, why.remedy)
 }

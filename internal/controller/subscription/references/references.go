@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -57,7 +58,7 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 		return spec.Desired{}, err
 	}
 	if cause := r.Veto.PlanCause; cause != "" {
-		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonPlanRefused, "the subscription does not get the plan in the spec, because %s", cause)
+		d.Plan.Problem = rules.Problemf(v1alpha1.ReasonPlanRefused, "the subscription does not get the plan in the spec, because %s", remedy.Or(cause, "see the conditions of its APIAccess"))
 		return d, nil
 	}
 	d.Plan, err = r.ResolvePlan(ctx, r.CR, in.Baseline, opts, revoking)
@@ -71,6 +72,13 @@ func (r Resolver) desiredStatus(b *record.Baseline) string {
 	}
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)
 }
+
+// A reference does not leave its namespace. This advice comes first, because a second RestApi or SubscriptionPlan
+// for another namespace's object would only report a Conflict.
+const (
+	apiElsewhere  = "for an API of another namespace, replace this field by apiId with the API's handle (by default its RestApi's name), and name any plan in subscriptionPlanName"
+	planElsewhere = "for a plan of another namespace, replace this field by subscriptionPlanName with the plan's planName"
+)
 
 // ResolveAPI returns the handle of the API that a spec names.
 func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
@@ -98,13 +106,13 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 	}
 	switch {
 	case api == nil && p.APIIDRef != nil:
-		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; create the RestApi, or correct the name", p.APIIDRef.Name, cr.GetNamespace())
+		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; %s. Otherwise correct the name, or create the RestApi", p.APIIDRef.Name, cr.GetNamespace(), apiElsewhere)
 	case api == nil && p.APIIDSelector != nil:
-		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; create a matching RestApi, or correct the selector", cr.GetNamespace())
+		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; %s. Otherwise correct the selector, or create a matching RestApi", cr.GetNamespace(), apiElsewhere)
 	case api == nil:
-		return missing("one of spec.forProvider.apiId, apiIdRef and apiIdSelector is required")
+		return missing("the spec names no API; set one of spec.forProvider.apiId, apiIdRef and apiIdSelector")
 	case api.Status.AtProvider.ID == "":
-		return missing("waiting for RestApi %q in namespace %q to be deployed", api.GetName(), api.GetNamespace())
+		return missing("waiting for RestApi %q in namespace %q to be deployed; if this lasts, check its conditions", api.GetName(), api.GetNamespace())
 	case !r.DeployedHere(api.Status.AtProvider.Endpoint):
 		return "", rules.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, r.Target.Endpoint), nil
 	case !r.Target.Matches(r.Target.Endpoint, api.Status.AtProvider.GatewayID):
@@ -153,13 +161,13 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 	}
 	switch {
 	case plan == nil && ref != nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; create the SubscriptionPlan, or correct or remove the reference", ref.Name, cr.GetNamespace())
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; %s. Otherwise correct or remove the reference, or create the SubscriptionPlan", ref.Name, cr.GetNamespace(), planElsewhere)
 	case plan == nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; create a matching SubscriptionPlan, or correct or remove the selector", cr.GetNamespace())
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; %s. Otherwise correct or remove the selector, or create a matching SubscriptionPlan", cr.GetNamespace(), planElsewhere)
 	case plan.Status.AtProvider.ID == "":
 		d.Pending = true
 		scheduling.RetryAtEachPoll(ctx)
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed", plan.GetName(), plan.GetNamespace())
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanPending, "waiting for SubscriptionPlan %q in namespace %q to be deployed; if this lasts, check its conditions", plan.GetName(), plan.GetNamespace())
 	case !r.DeployedHere(plan.Status.AtProvider.Endpoint):
 		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "SubscriptionPlan %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", plan.GetName(), plan.GetNamespace(), plan.Status.AtProvider.Endpoint, r.Target.Endpoint)
 	default:
@@ -173,7 +181,7 @@ func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, na
 	id, err := r.Gateway.ObservePlanID(ctx, opts, name)
 	switch {
 	case err != nil:
-		return spec.Plan{Problem: remote.ProblemOf(err)}
+		return spec.Plan{Problem: r.ProblemOf(err)}
 	case id == "":
 		return spec.Plan{Problem: rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; correct or remove the field, or create the plan, and add it to the API's subscriptionPlans if the API lists plans", name)}
 	}
@@ -186,7 +194,7 @@ func (r Resolver) planNamedForRevocation(ctx context.Context, opts connection.Re
 	defer cancel()
 	plan := r.PlanNamed(ctx, opts, name)
 	if plan.Problem != nil && ctx.Err() != nil {
-		plan.Problem = rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; the provider looks up spec.forProvider.subscriptionPlanName again", remote.ListPatience)
+		plan.Problem = rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; the provider looks up spec.forProvider.subscriptionPlanName again; if this lasts, read the gateway's log", remote.ListPatience)
 	}
 	return plan
 }

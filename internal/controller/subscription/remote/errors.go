@@ -17,29 +17,45 @@ limitations under the License.
 package remote
 
 import (
+	"fmt"
 	"net/http"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // ProblemOf translates a failed request into the reason and message of the condition Applied.
-func ProblemOf(err error) *rules.Problem {
-	switch reason, subject := gateway.ReasonOf(err), gateway.SubjectOf(err); {
-	case reason == gateway.ReasonConflict:
+func (e *Env) ProblemOf(err error) *rules.Problem {
+	switch failure := gateway.AsError(err); {
+	case failure == nil:
+	case failure.Reason == gateway.ReasonConflict:
 		// The gateway's own message wrongly blames another subscription of the application.
 		return rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token")
 	case gateway.IsAPIMissing(err):
 		return rules.Problemf(v1alpha1.ReasonAPIMissing, "%v; deploy the API, or correct the API in spec.forProvider", err)
-	case reason == gateway.ReasonMissingDependency && subject == gateway.SubjectPlan:
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%v; the plan must exist at the gateway, be ACTIVE, and be among the API's plans if the API lists any", err)
-	case Rejected(err), reason == gateway.ReasonInUse:
-		return rules.Problemf(v1alpha1.ReasonRefused, "%v", err)
+	case gateway.IsPlanNotOffered(err):
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; add the plan's name to spec.forProvider.subscriptionPlans of %s, or choose a plan of that list", failure.Refusal("plan"), e.describeAPI())
+	case failure.Reason == gateway.ReasonMissingDependency && failure.Subject == gateway.SubjectPlan:
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; choose a plan that exists at the gateway and is ACTIVE", failure.Refusal("plan"))
+	case Rejected(err), failure.Reason == gateway.ReasonInUse:
+		return rules.Problemf(v1alpha1.ReasonRefused, "%v", remedy.Complete(err))
 	}
-	return rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "%v", err)
+	return rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "%v", remedy.Complete(err))
+}
+
+// describeAPI names the RestApi as the spec does. A RestApi of another namespace is known only by its handle.
+func (e *Env) describeAPI() string {
+	switch p := e.CR.Spec.ForProvider; {
+	case p.APIID != nil:
+		return fmt.Sprintf("the RestApi that manages the API %q", *p.APIID)
+	case p.APIIDRef != nil:
+		return fmt.Sprintf("RestApi %q", p.APIIDRef.Name)
+	}
+	return "the RestApi that spec.forProvider.apiIdSelector selects"
 }
 
 // Rejected reports whether the gateway definitely refused the content of a request.

@@ -244,7 +244,7 @@ func refusalOf(s stepKind) *rules.Problem {
 	case stepUnknownToken:
 		return update.PlanNeedsToken()
 	case stepRestoredRecently:
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the event PlanRestored has the gateway's reason, and the provider tries again after ten minutes or an edit of the spec")
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "the gateway refused to create the subscription with the new plan, so the old plan was restored; the provider tries again after ten minutes or an edit of the spec; see the event PlanRestored for the gateway's reason")
 	}
 	return nil
 }

@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -148,7 +149,7 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 		secrets.MarkRotated(r.CR, state)
 	}
 	r.Options.Metrics.Rotated()
-	r.Recorder.Event(r.CR, event.Normal("TokenRotated", "The gateway accepts the new token, and the old token until the overlap ends"))
+	r.Recorder.Event(r.CR, events.Rotated("token", spec.Overlaps(r.CR) && !r.leaks.State().PublishedLeaked))
 	return r.save(ctx, b, next)
 }
 

@@ -158,7 +158,7 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 	source, _ := spec.TokenSource(k.CR)
 	if k.LastApplied(in, live) != nil && !spec.Replaceable(k.CR) {
 		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "Secret %q has a new token, and this legacy gateway cannot change the token of a subscription; "+
-			"set spec.replacementPolicy to ZeroDowntime to have the subscription replaced, or restore the earlier token, which stays valid, from connection Secret %q", source, s.Name), nil
+			"%s, or restore the earlier token, which stays valid, from connection Secret %q", source, spec.AllowReplacement, s.Name), nil
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; "+
 		"set spec.replacementPolicy to ZeroDowntime, and put a new token into Secret %q", s.Name, source, live.ID, source), nil

@@ -68,7 +68,7 @@ func (k *Keeper) PublishBeforeCreate(ctx context.Context, in spec.Inputs, keepTo
 		// passed the Secret on by then, and a new token would overwrite the token that consumers have.
 		return token.Token{}, kubestore.ForeignSecret(k.CR, connectionsecret.Name(k.CR))
 	case t.State == token.Unmanaged:
-		return token.Token{}, rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token: name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
+		return token.Token{}, rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "a subscription needs a token; name a Secret in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have a token generated")
 	case k.CR.GetWriteConnectionSecretToReference() == nil:
 		return t, nil
 	}

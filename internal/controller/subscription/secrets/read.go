@@ -166,7 +166,7 @@ func ReadAnyToken(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscrip
 	case err != nil && ctx.Err() != nil:
 		return token.Token{}, errors.Wrapf(err, "cannot read Secret %q", name)
 	case err != nil:
-		return token.Token{State: token.Missing, Unreadable: true, Problem: rules.Problemf(reason, "Secret %q in namespace %q cannot be read: %v", name, cr.GetNamespace(), err)}, nil
+		return token.Token{State: token.Missing, Unreadable: true, Problem: rules.Problemf(reason, "Secret %q in namespace %q cannot be read: %v; if this lasts, check the API server and the provider's permissions", name, cr.GetNamespace(), err)}, nil
 	case !ok:
 		return missing(rules.Problemf(reason, "Secret %q in namespace %q has no key %q, which should hold the token; add the key, or name another key in spec.forProvider.subscriptionTokenSecretRef.key", name, cr.GetNamespace(), key))
 	case spec.GeneratesToken(cr) && !kubestore.IsConnectionSecretOf(s, cr):
@@ -197,7 +197,7 @@ func LeakProblem(cr *v1alpha1.Subscription) *rules.Problem {
 	const reason = v1alpha1.ReasonCredentialLeaked
 	switch name, _ := spec.TokenSource(cr); {
 	case spec.GeneratesToken(cr):
-		return rules.Problemf(reason, "the token has leaked, and is being replaced in Secret %q", name)
+		return rules.Problemf(reason, "the token has leaked, and is being replaced in Secret %q; if this lasts, see the events", name)
 	case name == "":
 		return rules.Problemf(reason, "the token has leaked, so the subscription stays suspended; name a Secret with another token in spec.forProvider.subscriptionTokenSecretRef, or set spec.writeConnectionSecretToRef to have one generated")
 	default:

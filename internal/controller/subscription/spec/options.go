@@ -62,6 +62,9 @@ func Replaceable(cr *v1alpha1.Subscription) bool {
 	return p == v1alpha1.ReplaceZeroDowntime || p == v1alpha1.ReplaceAllowDowntime
 }
 
+// AllowReplacement is the advice for a new token on a legacy gateway.
+const AllowReplacement = "set spec.replacementPolicy to ZeroDowntime to have the subscription replaced, and spec.rotation.overlap to the time that callers need to switch (without an overlap, the old token ends within seconds)"
+
 // Overlaps reports whether the spec asks for the old token to go on working after a rotation.
 func Overlaps(cr *v1alpha1.Subscription) bool {
 	r := cr.Spec.Rotation

@@ -41,7 +41,7 @@ func (u *Updater) Apply(ctx context.Context, c Change) error {
 		u.Found.Unready = spec.DescribeDifferences(c.Desired, after, fields)
 	}
 	if p := (*rules.Problem)(nil); c.Token.Lost && errors.As(err, &p) && p.Reason == v1alpha1.ReasonLegacyGateway {
-		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(u.CR), allowReplacement)
+		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(u.CR), spec.AllowReplacement)
 	}
 	return err
 }
@@ -83,7 +83,7 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 			u.tokens.NoteInDoubt(err)
 		}
 		if retryStatusAlone(err, c.Desired) {
-			return u.PutStatus(ctx, c, remote.ProblemOf(err))
+			return u.PutStatus(ctx, c, u.Unchanged(c, err))
 		}
 		return c.Live, err
 	}
@@ -116,6 +116,20 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	u.CR.Status.AtProvider.IgnoredUpdate = nil
 	u.Found.Outcome = spec.Applied
 	return nil
+}
+
+// Unchanged returns the problem of a change that the gateway has refused. For a plan, the message begins with the
+// effect on callers, because a refused create of a replacement would otherwise read like a lost subscription.
+func (u *Updater) Unchanged(c Change, refusal error) *rules.Problem {
+	p := u.ProblemOf(refusal)
+	switch staysActive := c.Live.Status == gateway.SubscriptionActive && !c.Desired.Revokes(); {
+	case p.Reason != v1alpha1.ReasonPlanMissing:
+	case staysActive:
+		p.Message = "the plan is unchanged and the token works as before; " + p.Message
+	default:
+		p.Message = "the plan is unchanged; " + p.Message
+	}
+	return p
 }
 
 // PutStatus sends the status alone, if it differs, and returns cause, the error that blocked plan and token. It does

@@ -36,8 +36,6 @@ func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State) *rules.Proble
 	return nil
 }
 
-const allowReplacement = "set spec.replacementPolicy to ZeroDowntime to have the subscription replaced"
-
 // PlanNeedsToken is the problem of a new plan on a legacy gateway, if the subscription's token is unknown. The way that
 // keeps the token comes first, because an imported subscription's callers do not read the connection Secret.
 func PlanNeedsToken() *rules.Problem {
@@ -49,7 +47,7 @@ func PlanNeedsToken() *rules.Problem {
 
 func legacyProblem(planDiffers bool, t token.State) *rules.Problem {
 	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token or of spec.rotation.every)"
-	what, allow, undo := "the token", allowReplacement, undoToken
+	what, allow, undo := "the token", spec.AllowReplacement, undoToken
 	switch {
 	case planDiffers && t == token.Changed:
 		what, undo = "the plan and the token", undoPlan+" and "+undoToken

@@ -14,9 +14,13 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package doctor
+// Package remedy finds the way out in a condition's message. The plugin's doctor prints it apart from the problem,
+// and the scenario tests fail on a problem that has none.
+package remedy
 
 import (
+	"errors"
+	"fmt"
 	"regexp"
 	"strings"
 )
@@ -27,6 +31,9 @@ const imperatives = `add|allow|apply|ask|change|check|choose|compare|convert|cop
 	`have|import|install|keep|leave|let|list|look|lower|make|move|name|point|put|raise|read|refer|remove|rename|renew|replace|report|restart|restore|revert|rotate|run|` +
 	`save|see|set|shorten|stop|supply|take|type|upgrade|use|wait|write`
 
+// Quoted matches the names in a message. Messages that differ only in them have one cause and one remedy.
+var Quoted = regexp.MustCompile(`"(?:[^"\\]|\\.)*"`)
+
 var (
 	// instruction matches a clause that tells the reader or another person what to do, also after a condition.
 	instruction = regexp.MustCompile(`(^|, )(first |or |so |you can )?(` + imperatives + `),? |\b(team|owner|administrator)\b.* has to `)
@@ -36,11 +43,11 @@ var (
 	fieldError = regexp.MustCompile(`^(\S+: |\d+\. |and \d+ more$)`)
 )
 
-// splitMessage cuts a condition's message at the semicolon before its advice, if it has any. Semicolons also
+// Split cuts a condition's message at the semicolon before its advice, if it has any. Semicolons also
 // separate several causes, and a cause from its effect.
-func splitMessage(message string) (problem, remedy string) {
+func Split(message string) (problem, remedy string) {
 	// A semicolon in a quoted name ends nothing.
-	masked := quoted.ReplaceAllStringFunc(message, func(name string) string { return strings.Repeat("x", len(name)) })
+	masked := Quoted.ReplaceAllStringFunc(message, func(name string) string { return strings.Repeat("x", len(name)) })
 	const separator = "; "
 	start, advice := 0, 0
 	for clause := range strings.SplitSeq(masked, separator) {
@@ -56,4 +63,35 @@ func splitMessage(message string) (problem, remedy string) {
 		return message, ""
 	}
 	return message[:advice-len(separator)], strings.TrimSuffix(message[advice:], ".") + "."
+}
+
+// Or returns a message with its own way out, or else with the given one.
+func Or(message, otherwise string) string {
+	if _, own := Split(message); own != "" {
+		return message
+	}
+	return message + "; " + otherwise
+}
+
+// Retried is the way out of a failure whose cause the provider does not know, and of a wait that ends by itself.
+const Retried = "the provider tries again; if this lasts, read the resource's events and the provider's log"
+
+// An adviser is an error that knows the usual way out of its sort of failure.
+type adviser interface {
+	error
+	Remedy() string
+}
+
+// Complete returns an error whose text has a way out. It returns nil for nil.
+func Complete(err error) error {
+	if err == nil {
+		return nil
+	}
+	if _, own := Split(err.Error()); own != "" {
+		return err
+	}
+	if a, ok := errors.AsType[adviser](err); ok {
+		return fmt.Errorf("%w; %s", err, a.Remedy())
+	}
+	return fmt.Errorf("%w; %s", err, Retried)
 }

@@ -14,7 +14,7 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package doctor
+package remedy
 
 import (
 	"strings"
@@ -42,7 +42,7 @@ func TestGatewayErrorsAreNoRemedy(t *testing.T) {
 		}
 		cause := pick(e.Error(), e.Refusal("API")) + pick("", "; the provider retries", "; until then, the earlier token stays valid")
 		advice := pick("", "create the plan.", "to end access, delete the key; it is not owned.", "if this persists, the platform team has to look at it.")
-		if problem, remedy := splitMessage(strings.TrimSuffix(cause+"; "+advice, "; ")); problem != cause || remedy != advice {
+		if problem, remedy := Split(strings.TrimSuffix(cause+"; "+advice, "; ")); problem != cause || remedy != advice {
 			t.Fatalf("got the problem %q and the remedy %q, want the remedy %q", problem, remedy, advice)
 		}
 	})
