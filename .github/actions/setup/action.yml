@@ -27,7 +27,7 @@ runs:
   # With micromamba, Kubernetes is the version that the tests have run on, and neither
   # kube-controller-manager nor cosign is built from source.
   - if: inputs.tools != ''
-    uses: mamba-org/setup-micromamba@v2
+    uses: mamba-org/setup-micromamba@v3
     with:
       init-shell: none
 
