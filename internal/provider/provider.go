@@ -245,6 +245,10 @@ func (o *options) run(ctx context.Context, version string) error {
 	return mgr.Start(ctx)
 }
 
+// changeLogTimeout is how long each write holds its worker while the change log service is down. The runtime's
+// default of ten seconds would queue withdrawals behind other writes.
+const changeLogTimeout = time.Second
+
 // changeLogger connects to the change log service, if that is asked for.
 func (o *options) changeLogger(version string) (managed.ChangeLogger, func(), error) {
 	if !o.EnableChangelogs {
@@ -260,5 +264,6 @@ func (o *options) changeLogger(version string) (managed.ChangeLogger, func(), er
 			fmt.Fprintln(os.Stderr, "cannot close the connection to the change log service:", err)
 		}
 	}
-	return managed.NewGRPCChangeLogger(v1alpha1.NewChangeLogServiceClient(conn), managed.WithProviderVersion("provider-apiplatform:"+version)), closeConn, nil
+	return managed.NewGRPCChangeLogger(v1alpha1.NewChangeLogServiceClient(conn),
+		managed.WithProviderVersion("provider-apiplatform:"+version), managed.WithSendTimeout(changeLogTimeout)), closeConn, nil
 }

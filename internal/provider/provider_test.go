@@ -17,12 +17,17 @@ limitations under the License.
 package provider
 
 import (
+	"context"
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/alecthomas/kong"
+	changelogs "github.com/crossplane/crossplane-runtime/v2/apis/changelogs/proto/v1alpha1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // The specification states its time limits in these two intervals.
@@ -37,6 +42,21 @@ func TestDefaults(t *testing.T) {
 	}
 	if o.Poll != 30*time.Second || o.Resync != time.Hour {
 		t.Errorf("poll %s, resync %s", o.Poll, o.Resync)
+	}
+}
+
+func TestChangeLogServiceIsDown(t *testing.T) {
+	o := &options{EnableChangelogs: true, ChangelogsSocketPath: filepath.Join(t.TempDir(), "down.sock")}
+	changes, closeChanges, err := o.changeLogger("test")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer closeChanges()
+	ctx, cancel := context.WithTimeout(t.Context(), 9*time.Second)
+	defer cancel()
+	err = changes.Log(ctx, &v1alpha1.Subscription{}, changelogs.OperationType_OPERATION_TYPE_UPDATE, nil, nil)
+	if err == nil || ctx.Err() != nil {
+		t.Errorf("want it to give up before the runtime's ten seconds, got %v", err)
 	}
 }
 
