@@ -314,6 +314,19 @@ type OAuth2Settings struct {
 	// +kubebuilder:validation:MaxItems=32
 	// +kubebuilder:validation:items:MaxLength=255
 	Scopes []string `json:"scopes,omitempty"`
+
+	// Sent as the token request's parameter audience, which Auth0 requires: the
+	// identifier of the API that the token is for. The gateway's auth.idp.audience
+	// must list it, if that is set.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	Audience string `json:"audience,omitempty"`
+
+	// Sent as the token request's parameter resource (RFC 8707): the URI by which the
+	// authorization server knows the gateway, for example https://gateway.example.org.
+	// +optional
+	// +kubebuilder:validation:MaxLength=2048
+	Resource string `json:"resource,omitempty"`
 }
 
 // BasicCredentials are a user and a password.

@@ -349,7 +349,8 @@ func TestOAuth2(t *testing.T) {
 	w.clock.advance(time.Hour)
 	calls.Store(0)
 	first := g.Probe(ctx)
-	want := "cannot log in to the gateway at " + gw.URL + gateway.DefaultBasePath + ": no token from " + idp.URL + ": the authorization server answered 401 (invalid_client)"
+	want := "cannot log in to the gateway at " + gw.URL + gateway.DefaultBasePath + ": no token from " + idp.URL + ": the authorization server answered 401 (invalid_client)" +
+		"; check the provider config's spec.credentials.oauth2.clientID, and the Secret that clientSecretRef names"
 	if diff := cmp.Diff(want, fmt.Sprint(first)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
@@ -385,9 +386,9 @@ func TestOAuth2NoAnswer(t *testing.T) {
 		want   string
 		reason gateway.Reason
 	}{
-		"Gone":     {gone.URL, "connection refused", gateway.ReasonUnavailable},
-		"HTML":     {html.URL, "the authorization server's response contains no token", gateway.ReasonUnauthorized},
-		"Redirect": {redirect.URL, "the authorization server answered 307", gateway.ReasonUnauthorized},
+		"Gone":     {gone.URL, "connection refused; check the provider config's spec.credentials.oauth2.tokenURL, and that the authorization server is up and can be reached", gateway.ReasonUnavailable},
+		"HTML":     {html.URL, "the authorization server's response contains no token; " + tokenURLAdvice, gateway.ReasonUnauthorized},
+		"Redirect": {redirect.URL, "the authorization server answered 307; " + tokenURLAdvice, gateway.ReasonUnauthorized},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

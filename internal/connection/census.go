@@ -75,10 +75,12 @@ const forbiddenPause = time.Hour
 // censusKey marks the context of a list that no managed resource needs.
 type censusKey struct{}
 
+func isCensus(ctx context.Context) bool { return ctx.Value(censusKey{}) != nil }
+
 // refused reports whether a call is the census's own list, and lacked the role. That is no fault of the
 // provider config: the role developer is enough for APIs, but may not list subscriptions.
 func (c *census) refused(ctx context.Context, err error, now time.Time) bool {
-	if gateway.ReasonOf(err) != gateway.ReasonForbidden || ctx.Value(censusKey{}) == nil {
+	if gateway.ReasonOf(err) != gateway.ReasonForbidden || !isCensus(ctx) {
 		return false
 	}
 	c.mu.Lock()

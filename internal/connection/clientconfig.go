@@ -48,6 +48,8 @@ type clientConfig struct {
 	tokenURL string
 	clientID string
 	scopes   string
+	audience string
+	resource string
 	ca       string
 	cert     gateway.Secret
 	key      gateway.Secret
@@ -174,6 +176,7 @@ func (r *reader) credentials(ctx context.Context, m *clientConfig) error {
 			return s.configError(ProblemInvalid, "spec.credentials.oauth2.tokenURL: "+err.Error())
 		}
 		m.tokenURL, m.clientID, m.scopes = s.oauth2.TokenURL, s.oauth2.ClientID, strings.Join(s.oauth2.Scopes, " ")
+		m.audience, m.resource = s.oauth2.Audience, s.oauth2.Resource
 	default:
 		return s.configError(ProblemInvalid, fmt.Sprintf("spec.credentials.source %q is unknown; it must be Basic, BearerToken, OAuth2ClientCredentials or None", s.source))
 	}

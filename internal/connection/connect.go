@@ -66,6 +66,14 @@ func (p *Pool) cachedResult(e *entry, version string) (*Gateway, error, bool) { 
 }
 
 func (p *Pool) connect(ctx context.Context, s settings) (*Gateway, error) {
+	g, err := p.currentClient(ctx, s)
+	if err == nil && g.gate.tokens != nil {
+		g.gate.tokens.noteConfig(g.version + " " + s.retryRequest)
+	}
+	return g, err
+}
+
+func (p *Pool) currentClient(ctx context.Context, s settings) (*Gateway, error) {
 	version, err := p.version(ctx, s)
 	if err != nil {
 		return nil, err

@@ -125,6 +125,14 @@ func (g *Gateway) planFailure(err error) error {
 	return &failure
 }
 
+// RetryLogin has the next call ask for a new OAuth2 token, if the gateway refuses the current token or the
+// authorization server has issued none.
+func (g *Gateway) RetryLogin() {
+	if g.gate.tokens != nil {
+		g.gate.tokens.requestRetry()
+	}
+}
+
 // BackoffRemaining returns how much longer calls will be skipped, or zero.
 func (g *Gateway) BackoffRemaining() time.Duration {
 	retryAfter, _ := g.gate.endpoint.wait()
@@ -249,9 +257,6 @@ func (l *gate) record(c gateway.Call, o gateway.Outcome, e *gateway.Error) {
 	if e != nil {
 		if e.RetryAfter > 0 && e.HTTPStatus != 0 {
 			l.endpoint.setRetryAfter(e.RetryAfter, e.HTTPStatus)
-		}
-		if e.HTTPStatus == http.StatusUnauthorized && l.tokens != nil {
-			l.tokens.invalidate()
 		}
 		if e.HTTPStatus == http.StatusUnauthorized {
 			e.Message = strings.TrimPrefix(e.Message+l.secretHint, "; ")

@@ -17,6 +17,7 @@ limitations under the License.
 package connection
 
 import (
+	"cmp"
 	"maps"
 	"net/http"
 	"slices"
@@ -197,13 +198,14 @@ func (h *health) authorized(k gateway.Kind, refusal *gateway.Error) {
 // explainForbidden blames a proxy before a role, because no role helps while a proxy refuses the requests.
 func (h *health) explainForbidden() string {
 	var kinds []string
+	var advice string
 	for _, k := range slices.Sorted(maps.Keys(h.forbidden)) {
 		if refusal := h.forbidden[k]; !refusal.Envelope {
 			return refusal.Why()
 		}
-		kinds = append(kinds, string(k))
+		kinds, advice = append(kinds, string(k)), cmp.Or(advice, h.forbidden[k].Advice)
 	}
-	return "the credentials lack the role for " + strings.Join(kinds, ", ") + "; give the user the role admin at the gateway"
+	return "the credentials lack the role for " + strings.Join(kinds, ", ") + "; " + cmp.Or(advice, "give the user the role admin at the gateway")
 }
 
 // explainUnauthorized names the user and the Secret. The managed resources' messages do not, because tenants read those.
@@ -212,7 +214,7 @@ func (h *health) explainUnauthorized(e *gateway.Error) string {
 	if h.login != "" {
 		message = strings.TrimSuffix("the gateway does not accept "+h.login+": "+e.Message, ": ")
 	}
-	return remedy.Or(message, "correct spec.credentials, or the Secret that it names")
+	return remedy.Or(message, cmp.Or(e.Advice, "correct spec.credentials, or the Secret that it names"))
 }
 
 func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {

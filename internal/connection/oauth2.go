@@ -19,15 +19,14 @@ package connection
 import (
 	"context"
 	"net/http"
-	"net/url"
-	"strconv"
-	"strings"
+	"slices"
+	"sync"
 	"time"
 
 	"golang.org/x/oauth2"
-	"golang.org/x/oauth2/clientcredentials"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -36,57 +35,70 @@ import (
 // flight.
 const tokenLeeway = 20 * time.Second
 
-// minTokenAge is how long a token is kept even if the gateway refuses it.
-const minTokenAge = 10 * time.Second
+// Bounds of how long a token is kept although the gateway refuses it.
+const (
+	minTokenAge = 10 * time.Second
+	maxTokenAge = time.Hour
+)
 
-func checkTokenURL(s string) error {
-	u, err := url.Parse(s)
-	switch {
-	case err != nil || u.Host == "" || (!strings.EqualFold(u.Scheme, "http") && !strings.EqualFold(u.Scheme, "https")):
-		return errors.New("it must be a URL such as https://login.example.org/oauth2/token")
-	case u.User != nil:
-		return errors.New("it must not contain a user name or password")
-	default:
-		return nil
-	}
+// The ways out of the gateway's refusal of a token. The gateway does not say why it refuses.
+const (
+	invalidTokenAdvice = "check that the token is a JWT, and that the gateway's auth.idp is enabled, with the token's issuer and audience"
+	missingRoleAdvice  = "give the OAuth2 client a scope or role that the gateway's auth.idp.role_mapping maps to admin, then wait up to an hour for a new token, " +
+		"or set the provider config's annotation " + meta.AnnotationKeyReconcileRequestedAt + " to a new value"
+)
+
+// tokenSource caches the current OAuth2 token, and decides when to ask for the next. An authorization
+// server that is down, or that refuses the client, is called once per back-off.
+type tokenSource struct {
+	server  *tokenServer
+	now     func() time.Time
+	breaker *breaker
+
+	// turn is held while a caller may ask the server. It is a channel so that a caller can stop waiting
+	// when its context ends.
+	turn chan struct{}
+
+	mu    sync.Mutex
+	token heldToken
+	// replaced has the refused tokens that were replaced in the last day.
+	replaced []replacement
+	// asked is when the server was last asked, and failure is why that has failed, or nil.
+	asked   time.Time
+	failure *gateway.Error
+	// retryRequested is true if a user has asked for a retry since then.
+	retryRequested bool
+	// config identifies the provider config's version and its retry annotation.
+	config string
 }
 
-// tokenSource obtains OAuth2 tokens and caches the current token. An authorization server that is
-// down, or that refuses the client, is called once per back-off.
-type tokenSource struct {
-	config  clientcredentials.Config
-	client  *http.Client
-	now     func() time.Time
-	timeout time.Duration
-	breaker *breaker
-	// secretHint is added when the authorization server refuses the client.
-	secretHint string
+type heldToken struct {
+	// Token is nil before the first token.
+	*oauth2.Token
 
-	// lock guards the fields below. It is a channel so that a caller can stop waiting when its
-	// context ends.
-	lock     chan struct{}
-	token    *oauth2.Token
 	obtained time.Time
 	// lifetime is zero for a token that does not expire.
 	lifetime time.Duration
+	// refusal is the status with which the gateway has refused the token, or zero.
+	refusal int
+}
+
+func (h heldToken) isLive(now time.Time) bool {
+	return h.Token != nil && (h.lifetime == 0 || now.Add(tokenLeeway).Before(h.obtained.Add(h.lifetime)))
+}
+
+type replacement struct {
+	at      time.Time
+	refusal int
 }
 
 func newTokenSource(m clientConfig, transport http.RoundTripper, timeout time.Duration, now func() time.Time, random func() float64) *tokenSource {
 	t := &tokenSource{
-		config: clientcredentials.Config{
-			ClientID: m.clientID, ClientSecret: m.secret.Reveal(), TokenURL: m.tokenURL,
-			Scopes: strings.Fields(m.scopes),
-		},
-		client: &http.Client{
-			Transport: transport,
-			// A redirect could carry the client secret somewhere else.
-			CheckRedirect: func(*http.Request, []*http.Request) error { return http.ErrUseLastResponse },
-		},
-		now: now, timeout: timeout, secretHint: m.secretHint,
+		server: newTokenServer(m, transport, timeout, now), now: now,
 		breaker: &breaker{now: now, random: random},
-		lock:    make(chan struct{}, 1),
+		turn:    make(chan struct{}, 1),
 	}
-	t.lock <- struct{}{}
+	t.turn <- struct{}{}
 	return t
 }
 
@@ -100,90 +112,150 @@ func (t *tokenSource) Authorize(r *http.Request) error {
 	return nil
 }
 
+// Refused implements gateway.Renewer.
+func (t *tokenSource) Refused(r *http.Request, e *gateway.Error) (advice string) {
+	switch {
+	case e.HTTPStatus == http.StatusUnauthorized:
+		advice = invalidTokenAdvice
+	case gateway.LacksRole(e) && !isCensus(r.Context()):
+		// The gateway reads the roles from the token, so a role that is granted later needs a new token.
+		advice = missingRoleAdvice
+	default:
+		return ""
+	}
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	// A slow request may have been sent with an earlier token.
+	isCurrent := r.Header.Get("Authorization") == t.token.Type()+" "+t.token.AccessToken
+	if isCurrent && t.token.refusal != http.StatusUnauthorized {
+		t.token.refusal = e.HTTPStatus
+	}
+	return advice
+}
+
+// requestRetry shortens the wait for the next token to minTokenAge, which keeps a retry of a thousand
+// resources from costing a thousand tokens. A token that the gateway accepts is kept.
+func (t *tokenSource) requestRetry() {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.retryRequested = true
+}
+
+// noteConfig requests a retry if the provider config has changed.
+func (t *tokenSource) noteConfig(config string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.config != config {
+		t.config, t.retryRequested = config, true
+	}
+}
+
 func (t *tokenSource) get(ctx context.Context) (*oauth2.Token, error) {
 	select {
-	case <-t.lock:
+	case <-t.turn:
 	case <-ctx.Done():
 		if errors.Is(ctx.Err(), context.Canceled) {
 			return nil, ctx.Err()
 		}
-		return nil, t.describe(ctx.Err())
+		return nil, t.server.describe(ctx.Err())
 	}
-	defer func() { t.lock <- struct{}{} }()
-	if t.token != nil && (t.lifetime == 0 || t.now().Add(tokenLeeway).Before(t.obtained.Add(t.lifetime))) {
-		return t.token, nil
+	defer func() { t.turn <- struct{}{} }()
+
+	held, due := t.current()
+	if !due {
+		return held.Token, nil
 	}
-	done, wait, message := t.breaker.enter()
+	if held.isLive(t.now()) && held.refusal == http.StatusForbidden {
+		// The token may be good for other kinds, as with the role developer. Their calls must not fail,
+		// or use up their time, because the authorization server is down.
+		ctx, cancel := context.WithTimeout(ctx, t.server.timeout/3)
+		defer cancel()
+		if token, err := t.replace(ctx); err == nil {
+			return token, nil
+		}
+		return held.Token, nil
+	}
+	return t.replace(ctx)
+}
+
+// current returns the token, and whether it is due to be replaced.
+func (t *tokenSource) current() (held heldToken, due bool) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	now := t.now()
+	if !t.token.isLive(now) {
+		return t.token, true
+	}
+	if t.token.refusal == 0 {
+		return t.token, false
+	}
+	t.replaced = slices.DeleteFunc(t.replaced, func(r replacement) bool { return now.Sub(r.at) > 24*time.Hour })
+	age := decideTokenAge(t.token.refusal, t.replaced)
+	if t.retryRequested || t.failure != nil {
+		// After a failure the back-off decides, so that a requested retry is not lost.
+		age = minTokenAge
+	}
+	return t.token, now.Sub(t.token.obtained) >= age
+}
+
+// decideTokenAge returns the age at which a refused token is replaced: 10, 30 and 90 seconds, and so on up to an
+// hour. That makes at most 30 tokens a day, which a plan with 1,000 tokens a month can bear. An accepted call does
+// not shorten the wait, because a client can be refused for one kind and accepted for another for ever.
+func decideTokenAge(refusal int, lastDay []replacement) time.Duration {
+	isInvalid := func(r replacement) bool { return r.refusal == http.StatusUnauthorized }
+	if refusal == http.StatusUnauthorized && !slices.ContainsFunc(lastDay, isInvalid) {
+		// A 401 stops all calls, so it must not inherit the long wait for a missing role.
+		return minTokenAge
+	}
+	age := minTokenAge
+	for range lastDay {
+		age = min(3*age, maxTokenAge)
+	}
+	return age
+}
+
+// replace asks the server for a token, unless a back-off or the server's Retry-After lasts.
+func (t *tokenSource) replace(ctx context.Context) (*oauth2.Token, error) {
+	done, wait, message := t.admit()
 	if done == nil {
 		return nil, &gateway.Error{Reason: gateway.ReasonSkipped, Message: message, RetryAfter: wait}
 	}
-	token, err := t.config.Token(context.WithValue(ctx, oauth2.HTTPClient, t.client))
-	switch {
-	case err == nil && token.AccessToken != "":
-		done(alive, "")
-		t.token, t.obtained, t.lifetime = token, t.now(), 0
-		if !token.Expiry.IsZero() {
-			// The library computes Expiry from the real clock, not from t.now.
-			t.lifetime = max(time.Until(token.Expiry), 1)
-		}
-		return token, nil
-	case errors.Is(err, context.Canceled):
+	token, err := t.server.ask(ctx)
+	if errors.Is(err, context.Canceled) {
 		done(inconclusive, "")
 		return nil, err
 	}
-	e := t.describe(err)
-	done(unreachable, e.Message)
-	return nil, e
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	t.asked, t.failure, t.retryRequested = t.now(), nil, false
+	if err != nil {
+		t.failure = t.server.describe(err)
+		done(unreachable, t.failure.Message)
+		return nil, t.failure
+	}
+	done(alive, "")
+	if t.token.isLive(t.asked) {
+		t.replaced = append(t.replaced, replacement{at: t.asked, refusal: t.token.refusal})
+	}
+	t.token = heldToken{Token: token, obtained: t.asked}
+	if !token.Expiry.IsZero() {
+		// The library computes Expiry from the real clock, not from t.now.
+		t.token.lifetime = max(time.Until(token.Expiry), 1)
+	}
+	return token, nil
 }
 
-// describe converts a failed token request to an error. Of the response it keeps only the status
-// and error code, since the body might repeat the client secret.
-func (t *tokenSource) describe(err error) *gateway.Error {
-	e := &gateway.Error{Reason: gateway.ReasonUnauthorized, Cause: err}
-	prefix := "no token from " + t.config.TokenURL + ": "
-	var refused *oauth2.RetrieveError
-	switch {
-	case errors.As(err, &refused) && refused.Response != nil:
-		e.Message = prefix + "the authorization server answered " + strconv.Itoa(refused.Response.StatusCode)
-		if isErrorCode(refused.ErrorCode) {
-			e.Message += " (" + refused.ErrorCode + ")"
-		}
-		if refused.Response.StatusCode >= http.StatusInternalServerError {
-			e.Reason = gateway.ReasonUnavailable
-		} else {
-			e.Message += t.secretHint
-		}
-	case err == nil || strings.HasPrefix(err.Error(), "oauth2:"):
-		e.Message = prefix + "the authorization server's response contains no token"
-	default:
-		e.Reason = gateway.ReasonUnavailable
-		e.Message = prefix + gateway.DescribeNetworkError(err, t.timeout) + tokenTLSAdvice(err)
+// admit is breaker.enter, after a Retry-After has passed. A requested retry ends only the back-off.
+func (t *tokenSource) admit() (done func(liveness, string), wait time.Duration, message string) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	since := t.now().Sub(t.asked)
+	if t.failure != nil && since < t.failure.RetryAfter {
+		return nil, t.failure.RetryAfter - since, t.failure.Message
 	}
-	// Drop the cause, because an oauth2.RetrieveError prints the response body.
-	e.Cause = nil
-	return e
-}
-
-// isErrorCode reports whether a code is defined by RFC 6749, as opposed to arbitrary text.
-func isErrorCode(code string) bool {
-	switch code {
-	case "invalid_request", "invalid_client", "invalid_grant", "unauthorized_client", "unsupported_grant_type", "invalid_scope":
-		return true
-	default:
-		return false
+	done, wait, message = t.breaker.enter()
+	if done == nil && t.retryRequested && since >= minTokenAge {
+		done = t.breaker.recordExtra
 	}
-}
-
-// invalidate drops the current token after the gateway refused it. A token younger than minTokenAge
-// is kept, since a new token would be refused too.
-func (t *tokenSource) invalidate() {
-	select {
-	case <-t.lock:
-		if t.now().Sub(t.obtained) >= minTokenAge {
-			t.token = nil
-		}
-		t.lock <- struct{}{}
-	default:
-		// Another caller has the lock, probably to obtain a new token.
-	}
+	return done, wait, message
 }

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -86,6 +87,8 @@ type settings struct {
 	insecure   bool
 	allowed    *metav1.LabelSelector
 	fromStatus *v1alpha1.GatewayStatus
+	// retryRequest is the value of the annotation crossplane.io/reconcile-requested-at.
+	retryRequest string
 }
 
 func settingsOf(o client.Object) (settings, bool) {
@@ -248,5 +251,6 @@ func load(ctx context.Context, c client.Reader, ref Ref) (settings, error) {
 	s, _ := settingsOf(o)
 	// A fake or a cache may return an object without the requested name.
 	s.ref = ref
+	s.retryRequest, _ = meta.GetReconcileRequest(o)
 	return s, nil
 }

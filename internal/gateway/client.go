@@ -40,6 +40,12 @@ type Authorizer interface {
 	Authorize(r *http.Request) error
 }
 
+// A Renewer is an Authorizer that can replace its credentials.
+type Renewer interface {
+	// Refused is called for each request that was answered with 401 or 403. It returns Error.Advice.
+	Refused(r *http.Request, e *Error) (advice string)
+}
+
 // AuthorizerFunc adapts a function to Authorizer.
 type AuthorizerFunc func(r *http.Request) error
 

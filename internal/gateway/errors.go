@@ -128,6 +128,8 @@ type Error struct {
 	HTTPStatus int
 	// Message is the gateway's message or the network error: redacted, truncated and on one line.
 	Message string
+	// Advice is the way out of a refused login, if the Authorizer knows one.
+	Advice string
 	// FieldErrors are the validation errors for single fields.
 	FieldErrors []FieldError
 	// RetryAfter is how long to wait before the next call, at most MaxRetryAfter, or zero.

@@ -133,6 +133,8 @@ func (e *Error) meaning() string {
 func (e *Error) advice() string {
 	tooLarge := e.HTTPStatus == http.StatusRequestEntityTooLarge
 	switch {
+	case e.Advice != "":
+		return e.Advice
 	case !e.Envelope && (e.HTTPStatus == http.StatusForbidden || e.HTTPStatus == http.StatusProxyAuthRequired):
 		return proxyAdvice
 	case tooLarge && !e.Envelope:

@@ -104,6 +104,9 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 		return nil, c.noResponseError(parent, fail, err)
 	default:
 		c.describeFailure(fail, resp, answer, c.redactor(req, body, content))
+		if login, ok := c.o.Authorizer.(Renewer); ok && (fail.HTTPStatus == http.StatusUnauthorized || fail.HTTPStatus == http.StatusForbidden) {
+			fail.Advice = login.Refused(req, fail)
+		}
 	}
 	return nil, fail
 }

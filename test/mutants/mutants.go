@@ -89,6 +89,11 @@ var mutants = []mutant{
 		pkg: withdrawal, fn: "vetoed", edit: returns("End{}"),
 		test: "TestJudge",
 	},
+	{
+		name: "token-without-the-role-is-kept", promise: "C8",
+		pkg: connection, fn: "tokenSource.Refused", edit: forces("LacksRole", false),
+		test: "TestSuspensionArrivesAfterTheRoleIsGranted", testPkg: subscription,
+	},
 
 	// A product grants only what its owner allows.
 	{

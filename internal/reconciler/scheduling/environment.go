@@ -46,6 +46,9 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	if err != nil {
 		return Environment{}, err
 	}
+	if stateFrom(ctx).newDemand && reconcileRequested(mg) {
+		gw.RetryLogin()
+	}
 	return e.environmentAt(ctx, mg, gw), nil
 }
 

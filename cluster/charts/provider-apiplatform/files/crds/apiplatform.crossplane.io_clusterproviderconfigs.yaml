@@ -207,6 +207,13 @@ spec:
                       renews tokens, using the client credentials grant. Set only
                       with source OAuth2ClientCredentials.
                     properties:
+                      audience:
+                        description: 'Sent as the token request''s parameter audience,
+                          which Auth0 requires: the identifier of the API that the
+                          token is for. The gateway''s auth.idp.audience must list
+                          it, if that is set.'
+                        maxLength: 2048
+                        type: string
                       clientID:
                         description: Client ID registered with the authorization server.
                         maxLength: 255
@@ -237,6 +244,12 @@ spec:
                         - name
                         - namespace
                         type: object
+                      resource:
+                        description: 'Sent as the token request''s parameter resource
+                          (RFC 8707): the URI by which the authorization server knows
+                          the gateway, for example https://gateway.example.org.'
+                        maxLength: 2048
+                        type: string
                       scopes:
                         description: Scopes to request. If unset, the token request
                           names no scope.
