@@ -1,5 +1,5 @@
 # The provider obtains tokens with the OAuth2 client credentials grant, and renews them
-# before they expire.
+# before they expire. The gateway must trust the server: see docs/connect.md#oauth2.
 apiVersion: v1
 kind: Secret
 metadata:
@@ -24,3 +24,7 @@ spec:
         name: oauth2
         key: clientSecret
       scopes: [gateway.admin]
+      # The name by which the server knows the gateway. Auth0 needs audience, and a server
+      # that follows RFC 8707 may need resource.
+      # audience: https://gateway.example.org
+      # resource: https://gateway.example.org
