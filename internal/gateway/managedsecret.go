@@ -22,6 +22,7 @@ import (
 	"crypto/rand"
 	"crypto/sha256"
 	"maps"
+	"net/url"
 	"sync"
 )
 
@@ -202,6 +203,11 @@ func (c *Client) UpdateManagedSecret(ctx context.Context, handle string, w Manag
 		return nil, err
 	}
 	return body.detailed(w.Value), nil
+}
+
+// ManagedSecretURL returns the URL of a secret, for a message that says how to delete it.
+func (c *Client) ManagedSecretURL(handle string) string {
+	return c.Location().String() + "/" + managedSecrets().path + "/" + url.PathEscape(handle)
 }
 
 // DeleteManagedSecret deletes a secret, even if an artifact uses it. The gateway then fails at its

@@ -74,6 +74,7 @@ type facts struct {
 	documents []gateway.Document
 	// secretsErr is set if secrets or documents is incomplete.
 	secretsErr error
+	secretURL  func(handle string) string
 
 	// cluster is nil if clusterErr is set.
 	cluster    *inventory.Cluster
@@ -192,7 +193,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, gw *connect.Gate
 	var documentsErr error
 	f.documents, documentsErr = client.ListDocuments(ctx)
 	f.secrets, f.secretsErr = client.ListManagedSecrets(ctx)
-	f.secretsErr = cmp.Or(f.secretsErr, documentsErr)
+	f.secretsErr, f.secretURL = cmp.Or(f.secretsErr, documentsErr), client.ManagedSecretURL
 
 	if f.cluster, f.clusterErr = inventory.ReadCluster(ctx, env, gw); f.clusterErr == nil && f.cluster.OnlyNamespace != "" {
 		f.cluster, f.clusterErr = nil, errors.New("you may not list managed resources in all namespaces")

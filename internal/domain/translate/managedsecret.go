@@ -18,9 +18,12 @@ package translate
 
 import (
 	"cmp"
+	"crypto/sha256"
+	"fmt"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -32,6 +35,16 @@ const (
 
 // OwnSecretPrefix begins the handles of the secrets that belong to one artifact.
 const OwnSecretPrefix = "xp-secret-"
+
+// SecretOwner returns how an artifact's resource names itself in its own secrets. The format is permanent.
+func SecretOwner(kind gateway.Kind, o record.Owner) string {
+	return strings.Join([]string{o.Cluster, o.Namespace, string(kind), o.Name}, "/")
+}
+
+// SecretPrefixOf begins the handles of one SecretOwner's secrets, and of no other's. The format is permanent.
+func SecretPrefixOf(owner string) string {
+	return fmt.Sprintf("%s%.10x-", OwnSecretPrefix, sha256.Sum256([]byte(owner)))
+}
 
 // UnreadParam stands for a parameter from a Secret that the provider does not read. It is never sent, and
 // equals any text or number at the gateway.

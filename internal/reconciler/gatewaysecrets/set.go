@@ -86,7 +86,7 @@ func New(env lifecycle.Env, mg resource.Managed) *Set {
 	kind := reflect.TypeOf(mg).Elem().Name()
 	return &Set{
 		env: env, mg: mg, kind: kind,
-		owner:  strings.Join([]string{env.Options.ClusterID, mg.GetNamespace(), kind, mg.GetName()}, "/"),
+		owner:  translate.SecretOwner(gateway.Kind(kind), env.OwnerOf(mg)),
 		inputs: translate.Inputs{Secrets: map[string]string{}, Objects: map[string]string{}},
 		own:    map[string]*ownSecret{},
 	}
@@ -352,7 +352,7 @@ func (s *Set) explain(ctx context.Context, field string, err error) error {
 }
 
 // prefix begins the handles of this resource's secrets, and of no other resource's.
-func (s *Set) prefix() string { return translate.OwnSecretPrefix + shortHash(s.owner) + "-" }
+func (s *Set) prefix() string { return translate.SecretPrefixOf(s.owner) }
 
 func (s *Set) handle(ref v1alpha1.SecretKeyReference) string {
 	return s.prefix() + shortHash(ref.Name+"/"+ref.Key)

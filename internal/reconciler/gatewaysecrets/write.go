@@ -77,6 +77,7 @@ func (s *Set) write(ctx context.Context, slot int, handle string, own *ownSecret
 	if !own.stale {
 		return nil
 	}
+	// doctor reads the first three words, because a list of secrets has no descriptions.
 	name := strings.Join([]string{s.kind, s.mg.GetNamespace(), s.mg.GetName(), own.ref.Name, own.ref.Key}, " ")
 	body := translate.ManagedSecret(handle, v1alpha1.ManagedSecretParameters{
 		DisplayName: name[:min(len(name), maxDisplayName)], Description: fmt.Sprintf(revisionFormat, own.revision),
