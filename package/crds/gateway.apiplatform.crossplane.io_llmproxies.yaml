@@ -309,7 +309,8 @@ spec:
                       rule: '!(''gateway.api-platform.wso2.com/artifact-id'' in self)'
                   context:
                     description: Base path under which the gateway serves the object,
-                      for example /chat. If unset, the object is served at the root.
+                      for example /chat. The gateway removes the context before it
+                      calls the backend. If unset, the object is served at the root.
                     maxLength: 512
                     type: string
                     x-kubernetes-validations:

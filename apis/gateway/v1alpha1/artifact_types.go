@@ -60,8 +60,8 @@ type ArtifactParameters struct {
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(v?\d+(\.\d+)?(\.\d+)?|.*\{\{.+\}\}.*)$')`,message="version must look like v1, v1.0 or 1.0.1"
 	Version string `json:"version"`
 
-	// Base path under which the gateway serves the object, for example /chat. If unset, the
-	// object is served at the root.
+	// Base path under which the gateway serves the object, for example /chat. The gateway removes
+	// the context before it calls the backend. If unset, the object is served at the root.
 	// +optional
 	// +kubebuilder:validation:MaxLength=512
 	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')`,message="context must begin with a slash, not end with one unless it is the root, and have at most 200 characters, for example /chat"

@@ -387,8 +387,9 @@ type RestApiParameters struct { //nolint:revive // Named as the gateway names it
 	Version string `json:"version"`
 
 	// Base path of all operations, for example /books or /books/$version. The gateway
-	// replaces $version with the API's version. The path has at most 200 characters,
-	// starts with a slash and, unless it is the root, does not end with one. Objects
+	// replaces $version with the API's version, and removes the context before it calls the backend.
+	// If the backend needs that path, put it into the upstream's URL too. The context has at most
+	// 200 characters, starts with a slash and, unless it is the root, does not end with one. Objects
 	// may share a context, but no route: a method, path and host.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
