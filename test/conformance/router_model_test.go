@@ -202,12 +202,14 @@ func checkHandover(t *testing.T, g *gatewayUnderTest) {
 func checkPreflight(t *testing.T, g *gatewayUnderTest) {
 	r := g.routed(t, "RestApi")
 	cors := r.withPolicies(obj{"name": "cors", "version": "v1", "params": obj{"allowedOrigins": []string{"https://a.test"}}})
-	handle := r.create(t, cors)
+	// A public GET needs no preflight, and so gets no note.
+	put := obj{"method": "PUT", "path": r.operation}
+	handle := r.create(t, cors, withOperations(getOf(r.operation), put))
 	c := r.get(handle)
 	c.Method = http.MethodOptions
 	g.wantCall(t, "without OPTIONS", http.StatusNotFound, c)
 	r.wantNote(t, handle, "preflight")
-	r.put(t, handle, cors, withOperations(getOf(r.operation), obj{"method": "OPTIONS", "path": "/*"}))
+	r.put(t, handle, cors, withOperations(getOf(r.operation), put, obj{"method": "OPTIONS", "path": "/*"}))
 	wantEqual(t, "with OPTIONS", handle, g.call(t, c).ChainHandle)
 	r.wantNote(t, handle, "")
 }

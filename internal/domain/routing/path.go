@@ -53,8 +53,8 @@ type Reading struct {
 
 var (
 	// plainSegment has the characters of RFC 3986 without the star, and parameters. A leading colon is another
-	// router's parameter, and a leading parenthesis its group.
-	plainSegment = regexp.MustCompile(`^(?:(?:[\w.~!$&'+,;=@-]|%[[:xdigit:]]{2}|\{[^{}]+\})(?:[\w.~!$&'+,;=@:()-]|%[[:xdigit:]]{2}|\{[^{}]+\})*)?$`)
+	// router's parameter, and a leading parenthesis its group, unless it encloses only a name, as in Google's (default).
+	plainSegment = regexp.MustCompile(`^(?:(?:[\w.~!$&'+,;=@-]|\([\w-]+\)|%[[:xdigit:]]{2}|\{[^{}]+\})(?:[\w.~!$&'+,;=@:()-]|%[[:xdigit:]]{2}|\{[^{}]+\})*)?$`)
 	plainName    = regexp.MustCompile(`^\{[\pL\pN_$-]+(?:[. ][\pL\pN_-]+)*\}$`)
 	braces       = regexp.MustCompile(`\{[^{}]*\}`)
 	// variable is a part that the gateway or Flux has yet to replace.

@@ -29,7 +29,7 @@ import (
 // contract: O8
 func TestReadPath(t *testing.T) {
 	for _, path := range append(strings.Fields(`/ /* /a/ /a/* /v1/models/{m}:generate /{a}...{b} /{book.id}.json /{user-id} /users/@me /$metadata
-		/People('{id}') /c++ /a,b;c=d /a%20b /.well-known/x /${BASE}/* ${PATH}`), `/{{ env "A/*" }}/*`) {
+		/People('{id}') /databases/(default)/documents /c++ /a,b;c=d /a%20b /.well-known/x /${BASE}/* ${PATH}`), `/{{ env "A/*" }}/*`) {
 		if got := ReadPath(path); got != (Reading{Understood, path}) {
 			t.Errorf("the ordinary path %s: got %+v", path, got)
 		}
@@ -37,7 +37,7 @@ func TestReadPath(t *testing.T) {
 	for misreading, paths := range map[Misreading]map[string]string{
 		AsText: {
 			"/a/**": "/a/*", "/a*": "/a/*", "/a/.*": "/a/*", "/a/.+": "/a/*", "/a/(.*)": "/a/*", "/a/*rest": "/a/*", "*": "/*", "/${B}/**": "/${B}/*",
-			"/a/*/b": "/a/{name}/b", "/*.json": "/{name}.json", "/a/[0-9]+": "/a/{name}", "/a/[^/]+/b": "/a/{name}/b", "/(a|b)": "/{name}",
+			"/a/*/b": "/a/{name}/b", "/*.json": "/{name}.json", "/a/[0-9]+": "/a/{name}", "/a/[^/]+/b": "/a/{name}/b", "/(a|b)": "/{name}", "/(.+)/a": "/{name}/a",
 			"/a/:id": "/a/{id}", "/a/<int:id>": "/a/{id}", "/a/<id>": "/a/{id}", "/a/[id]": "/a/{id}",
 			"/a?b=c": "/a", "/a#b": "/a", "^/a$": "/a", "a": "/a", "/a ": "/a", "/a//b": "/a/b", "/a/./b": "/a/b", "/a b/ü": "/a%20b/%C3%BC",
 		},

@@ -89,15 +89,13 @@ func belowWeaker(routes routing.SpecRoutes) (notes []Note) {
 }
 
 func noPreflight(spec gateway.AnySpec, routes routing.SpecRoutes, correction string) (notes []Note) {
-	served := spec.Served()
-	hasOptions := slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return o.Method == http.MethodOptions })
-	for _, o := range served {
+	for _, o := range spec.Served() {
 		if !hasPolicy(o.Policies, "cors") || o.Denied || o.Method == http.MethodOptions {
 			continue
 		}
-		// A public read needs no preflight, so an author who knows of preflights may leave its route out.
+		// A browser sends no preflight for a GET or HEAD without extra headers.
 		isPublicRead := (o.Method == http.MethodGet || o.Method == http.MethodHead) && len(routing.GuardOf(o))+len(o.Headers) == 0
-		if !(hasOptions && isPublicRead) && routes.LacksPreflight(o) {
+		if !isPublicRead && routes.LacksPreflight(o) {
 			notes = append(notes, Note{
 				Field:      "the path " + o.Path,
 				Effect:     "has the policy cors and no route for OPTIONS with that policy, so the gateway answers no browser's preflight",
