@@ -59,7 +59,9 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 			p.Policies[0].Params = &runtime.RawExtension{Raw: fmt.Appendf(nil, `{"subscriptionKeyHeader":%q}`, header)}
 		}
 	case authAPIKey:
-		params, err := json.Marshal(map[string]string{"in": inHeader, "key": keyHeader(d.keys, "X-API-Key")})
+		header, ofHeader := decideKeyHeader(d.keys)
+		warnings = append(warnings, ofHeader...)
+		params, err := json.Marshal(map[string]string{"in": inHeader, "key": header})
 		if err != nil {
 			return nil, nil, err
 		}

@@ -135,6 +135,16 @@ func decideTokenHeader(keys []key) (header string, warnings []*input.Error) {
 	return header, warnings
 }
 
+// decideKeyHeader returns the header for an API key. Authorization may be a real key's place, so it only gets a warning.
+func decideKeyHeader(keys []key) (header string, warnings []*input.Error) {
+	header = keyHeader(keys, "X-API-Key")
+	if i := slices.IndexFunc(keys, func(k key) bool { return k.isLogin() && k.name == header }); i >= 0 {
+		warnings = append(warnings, keys[i].at.errorf("the gateway takes the header Authorization of the scheme %.60q for its own API key, so callers that send a login for the backend there get 401; "+
+			"if they do, set the policy's parameter key to another header, such as X-API-Key", keys[i].scheme))
+	}
+	return header, warnings
+}
+
 // keyHeader returns the first header in which callers send one of the keys.
 func keyHeader(keys []key, otherwise string) string {
 	for _, k := range keys {
@@ -163,8 +173,8 @@ func misplacedKeys(api *v1alpha1.RestApi, d *document) (warnings []*input.Error)
 		}
 	}
 	for _, k := range d.keys {
-		if k.isLogin() && hasPolicy(policies, policySubscription) {
-			continue // Callers send their login beside the token.
+		if k.isLogin() {
+			continue // Callers send their login beside the token or key.
 		}
 		if len(read) == 0 || slices.ContainsFunc(read, func(r key) bool { return r.in == k.in && strings.EqualFold(r.name, k.name) }) {
 			continue

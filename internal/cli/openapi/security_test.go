@@ -61,8 +61,13 @@ func TestAuthorizationIsLeftToTheBackend(t *testing.T) {
 				t.Errorf("%s beside %s: got %+v", header, name, r)
 			}
 		}
-		if r := run(t, document, "--auth", "api-key"); !strings.Contains(r.Stdout, "key: "+name) || r.Stderr != "" {
+		r := run(t, document, "--auth", "api-key")
+		if r.Code != 0 || !strings.Contains(r.Stdout, "key: "+name) || !strings.Contains(r.Stderr, "parameter key") || strings.Count(r.Stderr, "\n") != 1 {
 			t.Errorf("--auth api-key: got %+v", r)
+		}
+		// Following that warning must not lead to another one.
+		if r := preview(t, document, petsAPI+"    policies: [{name: api-key-auth, version: v1, params: {in: header, key: X-API-Key}}]\n"); strings.Contains(r.Stderr, "Warning") {
+			t.Errorf("--into with another header: got %+v", r)
 		}
 		for _, params := range []string{"{}", "{subscriptionKeyHeader: Authorization}", "{subscriptionKeyHeader: Pet-Key}"} {
 			before := petsAPI + "    policies: [{name: subscription-validation, version: v1, params: " + params + "}]\n"
