@@ -91,9 +91,9 @@ func forEachArtifact(t *testing.T, all manifests) map[string]commit {
 
 		alone, variables := part[:at+1], []string{"${DOMAIN}", "example.com", "${STAGE}", "blue"}
 		edited := manifests{o}.replace(t, ".example.org", ".${DOMAIN}:8080", "displayName: ", "displayName: ${STAGE} ")
-		// A credential is open to anybody then, or cors lacks its route. A GraphQLApi has neither fault.
+		// These kinds then let anybody spend a credential. An open RestApi or GraphQLApi may be intended.
 		var notes []string
-		if o.GetKind() != "GraphQLApi" {
+		if o.GetKind() != "GraphQLApi" && o.GetKind() != "RestApi" {
 			notes = []string{"specs"}
 		}
 		commits["Variable-opens-"+name] = commit{
