@@ -40,9 +40,9 @@ func (t *scenario) cleanUp(ctx context.Context, n *runner) error {
 	err := n.run(ctx, []step{{name: "Clean up the gateway", do: func(ctx context.Context) error {
 		kept, err := t.box.CleanUp(ctx, t.isExample)
 		if len(kept) > 0 {
-			n.printf("   gateway: the sandbox has created these objects, and leaves them because other objects may use them:\n")
+			n.printf("   gateway: the sandbox has created these objects, and leaves them because other objects may use them, or their resources were deleted without them:\n")
 		} else if err == nil {
-			n.printf("   gateway: the objects that the sandbox's remaining resources created are deleted; adopted objects stay, with their secrets\n")
+			n.printf("   gateway: the objects that the sandbox created are deleted; adopted objects stay\n")
 		}
 		for _, name := range kept {
 			n.printf("     %s\n", name)

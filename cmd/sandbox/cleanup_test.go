@@ -18,7 +18,9 @@ package main
 
 import (
 	"context"
+	"fmt"
 	"io"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -31,6 +33,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
@@ -90,6 +93,46 @@ metadata: {namespace: other, name: to-their-model}
 spec:
   writeConnectionSecretToRef: {name: key}
   forProvider: {parent: {kind: LlmProvider, id: model}}
+`
+
+// withCredential has an API with a backend's key, which the sandbox must delete, a key that a test suspends, and a
+// plan that outlives its resource.
+const withCredential = `
+apiVersion: v1
+kind: Secret
+metadata: {namespace: default, name: vendor}
+stringData: {key: the-vendors-key}
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: RestApi
+metadata: {namespace: default, name: forecast}
+spec:
+  forProvider:
+    displayName: Forecast
+    version: v1.0
+    context: /forecast
+    upstream: {main: {url: "http://forecast.example.org"}}
+    operations: [{method: GET, path: /}]
+    policies:
+    - {name: set-headers, version: v1, params: {request: {headers: [{name: X-Key, value: {valueFrom: {secretKeyRef: {name: vendor, key: key}}}}]}}}
+---
+apiVersion: v1
+kind: Secret
+metadata: {namespace: default, name: resumed}
+stringData: {apiKey: ` + partnerKey + `}
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: ApiKey
+metadata: {namespace: default, name: resumed}
+spec:
+  forProvider: {parent: {kind: RestApi, id: theirs}, apiKeySecretRef: {name: resumed}}
+---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: SubscriptionPlan
+metadata: {namespace: default, name: silver}
+spec:
+  managementPolicies: [Observe, Create, Update, LateInitialize]
+  forProvider: {planName: Silver}
 `
 
 // adopted takes over a proxy, which then sends a new key, and imports a key. Its API only observes, and cannot go.
@@ -214,12 +257,13 @@ func (v visit) awaitKey(value string, want bool) {
 	})
 }
 
-// end cleans up, and wants only one resource to be listed as left.
-func (v visit) end(left string) {
+// end cleans up, and wants only the objects of these resources to be listed as left.
+func (v visit) end(left ...string) {
 	v.t.Helper()
 	var out strings.Builder
 	err := v.cleanUp(v.t.Context(), &runner{out: &out})
-	if v.t.Log(&out); err != nil || !strings.Contains(out.String(), left) || strings.Count(out.String(), "/") != 1 {
+	isMissing := func(resource string) bool { return !strings.Contains(out.String(), resource) }
+	if v.t.Log(&out); err != nil || slices.ContainsFunc(left, isMissing) || strings.Count(out.String(), "/") != len(left) {
 		v.t.Errorf("want no error, and a list with only %s; got %v", left, err)
 	}
 }
@@ -253,6 +297,35 @@ func TestCleanUp(t *testing.T) {
 	v.wantOnlyTheirAPI()
 }
 
+// A key whose create is refused after a suspension has the records of an imported key.
+func TestCleanUpAfterRefusedResume(t *testing.T) {
+	t.Parallel()
+	v := startVisit(t)
+	objects := v.play(withCredential)
+	key, plan := objects[3], objects[4]
+	framework.Delete(t, v.kube, plan)
+	framework.Gone(t, v.kube, framework.Wait{Timeout: 4 * stepTimeout}, plan)
+
+	v.merge(key, `{"spec":{"suspended":true}}`)
+	v.awaitKey(partnerKey, false)
+	// The gateway refuses a value that another key has.
+	v.gw.AddAPIKey("/rest-apis/theirs", "partner", partnerKey)
+	v.merge(key, `{"spec":{"suspended":false}}`)
+	v.await(func(ctx context.Context) error {
+		err := v.kube.Get(ctx, client.ObjectKeyFromObject(key), key)
+		if attempt, _ := record.ReadAttempt(key); attempt == nil || attempt.Outcome != record.Refused {
+			return errors.Join(err, errors.Errorf("the create is not refused: %v", key.Object["status"]))
+		}
+		return nil
+	})
+
+	v.end("default/silver")
+	_, secrets := v.gw.Do(http.MethodGet, "/secrets", nil)
+	if apis, keys := v.gw.APIs(), v.gw.APIKeys(); len(apis) != 1 || len(keys) != 1 || keys[0].Name != "partner" || strings.Contains(fmt.Sprint(secrets), "xp-secret-") {
+		t.Errorf("want only their API and their key, got %v, %v and %v", apis, keys, secrets)
+	}
+}
+
 // In the end, no resource shows a takeover: the proxy is backed out, and the key is created again with a new value.
 func TestCleanUpAfterTakeover(t *testing.T) {
 	t.Parallel()
@@ -278,7 +351,7 @@ func TestCleanUpAfterTakeover(t *testing.T) {
 		return nil
 	})
 
-	v.end("default/sent")
+	v.end("default/sent", "of LlmProxy default/chat")
 	_, hasRotated := v.gw.APIKeyWithValue(rotated)
 	if keys := v.gw.APIKeys(); !hasRotated || !slices.ContainsFunc(keys, func(k emulator.APIKey) bool { return k.Name == "sent" }) {
 		t.Errorf("want the proxy's key and the imported key, got %v", keys)

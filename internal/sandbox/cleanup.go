@@ -56,29 +56,16 @@ func (s *Sandbox) CleanUp(ctx context.Context, isExample func(client.Object) boo
 	if err != nil {
 		return nil, err
 	}
-	c := &cleanup{kube: kube, gateway: gw, takeovers: &s.takeovers, isExample: isExample, released: map[types.UID]bool{}, kept: map[types.UID]string{}}
-	ticker := time.NewTicker(100 * time.Millisecond)
-	defer ticker.Stop()
-	for {
-		remaining, err := c.round(ctx)
-		kept = slices.Sorted(maps.Values(c.kept))
-		switch failed := s.Failed(); {
-		case err != nil:
-			return kept, cmp.Or(failed, err)
-		case len(remaining) == 0 && !c.outdated:
-			return kept, nil
-		case len(remaining) > 0 && (failed != nil || ctx.Err() != nil):
-			return kept, errors.Join(errors.Errorf("the sandbox has created these objects, and could not delete them: %s; "+
-				"delete them at the gateway unless they are in use: a gateway cannot start without the secrets of its APIs", strings.Join(remaining, ", ")), failed)
-		}
-		<-ticker.C
-	}
+	c := &cleanup{kube: kube, gateway: gw, history: s.history, isExample: isExample, released: map[types.UID]bool{}, kept: map[types.UID]string{}}
+	err = c.run(ctx, s.Failed)
+	kept, listErr := c.describeKept(ctx)
+	return kept, cmp.Or(err, listErr)
 }
 
 type cleanup struct {
 	kube      client.Client
 	gateway   *gateway.Client
-	takeovers *takeovers
+	history   *history
 	isExample func(client.Object) bool
 
 	// released are the resources that were deleted without their objects.
@@ -86,6 +73,50 @@ type cleanup struct {
 	kept     map[types.UID]string
 	// outdated is true if a resource may have begun a create during the last round.
 	outdated bool
+}
+
+// run repeats rounds until nothing is left to delete, the context ends or the sandbox has failed.
+func (c *cleanup) run(ctx context.Context, failure func() error) error {
+	ticker := time.NewTicker(100 * time.Millisecond)
+	defer ticker.Stop()
+	for {
+		remaining, err := c.round(ctx)
+		switch failed := failure(); {
+		case err != nil:
+			return cmp.Or(failed, err)
+		case len(remaining) == 0 && !c.outdated:
+			return nil
+		case len(remaining) > 0 && (failed != nil || ctx.Err() != nil):
+			return errors.Join(errors.Errorf("the sandbox has created these objects, and could not delete them: %s; "+
+				"delete them at the gateway unless they are in use: a gateway cannot start without the secrets of its APIs", strings.Join(remaining, ", ")), failed)
+		}
+		<-ticker.C
+	}
+}
+
+// listTimeout is for the last request, which is also sent after the cleanup's time has run out.
+const listTimeout = 5 * time.Second
+
+// describeKept lists the created objects that stay, and then the secrets that the gateway still has.
+func (c *cleanup) describeKept(ctx context.Context) ([]string, error) {
+	objects, written := c.history.leftovers()
+	maps.Copy(objects, c.kept)
+	kept := slices.Sorted(maps.Values(objects))
+	if len(written) == 0 {
+		return kept, nil
+	}
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), listTimeout)
+	defer cancel()
+	secrets, err := c.gateway.ListManagedSecrets(ctx)
+	if gateway.LacksRole(err) {
+		return kept, nil // This user cannot have written a secret either.
+	}
+	for _, s := range secrets {
+		if resource := written[s.Name]; resource != "" {
+			kept = append(kept, fmt.Sprintf("secret %q of %s; delete it only if no API uses it, or the gateway cannot start", s.Name, resource))
+		}
+	}
+	return kept, errors.Wrap(err, "cannot list the secrets that the sandbox has written")
 }
 
 // round removes the resources that can go now, and describes the objects that are still to be deleted.
@@ -96,7 +127,7 @@ func (c *cleanup) round(ctx context.Context) (remaining []string, err error) {
 		return nil, err
 	}
 	for i := range all {
-		c.takeovers.record(&all[i]) // The watch may be behind.
+		c.history.record(&all[i]) // The watch may be behind.
 	}
 	c.outdated = false
 	var doomed []*unstructured.Unstructured
@@ -106,7 +137,7 @@ func (c *cleanup) round(ctx context.Context) (remaining []string, err error) {
 			continue
 		}
 		delete(c.kept, mg.GetUID())
-		switch c.takeovers.fateOf(mg, c.isExample(mg)) {
+		switch c.history.fateOf(mg, c.isExample(mg)) {
 		case deleted:
 			doomed = append(doomed, mg)
 		case listed:

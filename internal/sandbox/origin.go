@@ -18,9 +18,12 @@ package sandbox
 
 import (
 	"context"
+	"maps"
 	"slices"
+	"strings"
 	"sync"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 
@@ -37,8 +40,8 @@ func observed(mg *unstructured.Unstructured, field string) string {
 	return text
 }
 
-// originOf returns where a resource says that its object comes from, or "" if it does not say so yet.
-func originOf(mg *unstructured.Unstructured) v1alpha1.Origin {
+// originOf returns where a resource's object comes from, or "" if the resource does not say so yet.
+func (h *history) originOf(mg *unstructured.Unstructured) v1alpha1.Origin {
 	if gateway.Kind(mg.GetKind()) != gateway.KindAPIKey {
 		return v1alpha1.Origin(observed(mg, "origin"))
 	}
@@ -47,11 +50,24 @@ func originOf(mg *unstructured.Unstructured) v1alpha1.Origin {
 	switch {
 	case !ownsObject(mg):
 		return ""
-	case attempt == nil || attempt.Outcome == record.Refused:
+	case attempt == nil:
+		return v1alpha1.OriginImported
+	case attempt.Outcome == record.Refused && !h.createdKeys[keyOf(mg, attempt)]:
+		// A refused create of a resumed key overwrites the record of its first create, which only createdKeys still has.
 		return v1alpha1.OriginImported
 	default:
 		return v1alpha1.OriginCreated
 	}
+}
+
+// An ownKey has the key's name, because an ApiKey that has left its key can go on to import another one.
+type ownKey struct {
+	resource     types.UID
+	parent, name string
+}
+
+func keyOf(mg *unstructured.Unstructured, a *record.Attempt) ownKey {
+	return ownKey{resource: mg.GetUID(), parent: a.APIID, name: a.RequestedID}
 }
 
 func ownsObject(mg *unstructured.Unstructured) bool {
@@ -59,23 +75,63 @@ func ownsObject(mg *unstructured.Unstructured) bool {
 	return deployed || mg.GetAnnotations()[v1alpha1.AnnotationBaseline] != ""
 }
 
-// takeovers remembers the resources that have ever owned an object that they did not create. The cluster forgets
-// that when a user backs out, or when a resource creates its object again.
-type takeovers struct {
+// A history remembers what the cluster forgets when a user backs out or deletes a resource, or when a resource creates
+// its object again.
+type history struct {
 	mu sync.Mutex
-	by map[types.UID]bool
+	// takeovers are the resources that have ever owned an object that they did not create.
+	takeovers   map[types.UID]bool
+	createdKeys map[ownKey]bool
+	// orphans describes the created objects whose resources were deleted without them.
+	orphans map[types.UID]string
+	// secrets has the resource of each gateway secret that the provider has written.
+	secrets map[string]string
 }
 
-func (t *takeovers) record(mg *unstructured.Unstructured) {
-	if origin := originOf(mg); origin == "" || origin == v1alpha1.OriginCreated || !ownsObject(mg) {
+func newHistory() *history {
+	return &history{takeovers: map[types.UID]bool{}, createdKeys: map[ownKey]bool{}, orphans: map[types.UID]string{}, secrets: map[string]string{}}
+}
+
+func (h *history) record(mg *unstructured.Unstructured) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	origin := h.originOf(mg)
+	if origin != v1alpha1.OriginCreated {
+		if origin != "" && ownsObject(mg) {
+			h.takeovers[mg.GetUID()] = true
+		}
 		return
 	}
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	if t.by == nil {
-		t.by = map[types.UID]bool{}
+	if attempt, _ := record.ReadAttempt(mg); attempt != nil && gateway.Kind(mg.GetKind()) == gateway.KindAPIKey {
+		h.createdKeys[keyOf(mg, attempt)] = true
 	}
-	t.by[mg.GetUID()] = true
+	policies, _, _ := unstructured.NestedStringSlice(mg.Object, "spec", "managementPolicies")
+	deletesObject := slices.Contains(policies, "*") || slices.Contains(policies, "Delete")
+	if meta.WasDeleted(mg) && !deletesObject && !h.takeovers[mg.GetUID()] {
+		h.orphans[mg.GetUID()] = describe(mg)
+	} else {
+		delete(h.orphans, mg.GetUID())
+	}
+}
+
+// recordSecrets takes only the handles that an update adds. A manifest that was copied from another cluster lists
+// that cluster's secrets from the start.
+func (h *history) recordSecrets(before, after *unstructured.Unstructured) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	had := strings.Split(before.GetAnnotations()[v1alpha1.AnnotationSecrets], ",")
+	for handle := range strings.SplitSeq(after.GetAnnotations()[v1alpha1.AnnotationSecrets], ",") {
+		if handle != "" && !slices.Contains(had, handle) {
+			h.secrets[handle] = after.GetKind() + " " + after.GetNamespace() + "/" + after.GetName()
+		}
+	}
+}
+
+// leftovers returns copies of orphans and secrets.
+func (h *history) leftovers() (orphans map[types.UID]string, secrets map[string]string) {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	return maps.Clone(h.orphans), maps.Clone(h.secrets)
 }
 
 // A fate is what the cleanup does with the object of a resource.
@@ -88,20 +144,20 @@ const (
 	deleted
 )
 
-func (t *takeovers) fateOf(mg *unstructured.Unstructured, isExample bool) fate {
-	t.mu.Lock()
-	defer t.mu.Unlock()
-	origin := originOf(mg)
+func (h *history) fateOf(mg *unstructured.Unstructured, isExample bool) fate {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	origin := h.originOf(mg)
 	attempt, _ := record.ReadAttempt(mg)
 	switch {
-	case t.by[mg.GetUID()]:
+	case h.takeovers[mg.GetUID()]:
 		return ignored
 	case origin == "" && attempt != nil && attempt.AbsentBefore && attempt.Outcome != record.Refused:
 		// A create was sent, and its result is not in status yet.
 		return listed
 	case origin != v1alpha1.OriginCreated:
 		return ignored
-	case len(t.by) > 0 && !isExample:
+	case len(h.takeovers) > 0 && !isExample:
 		// An object that was taken over may depend on this one in ways that the gateway hides, as a proxy does on a key.
 		return listed
 	default:

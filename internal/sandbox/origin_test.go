@@ -45,7 +45,7 @@ func shown(uid int, kind gateway.Kind, origin v1alpha1.Origin, owns bool) *unstr
 
 func TestOnlyExamplesAreDeletedAfterATakeover(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
-		var history takeovers
+		history := newHistory()
 		tookOver, isOurs := false, map[*unstructured.Unstructured]bool{}
 		for uid, kind := range rapid.SliceOfN(rapid.SampledFrom(gateway.ManagedKinds()), 1, 5).Draw(t, "kinds") {
 			origin := rapid.SampledFrom([]v1alpha1.Origin{v1alpha1.OriginCreated, v1alpha1.OriginImported, v1alpha1.OriginAdopted, ""}).Draw(t, "origin")
@@ -60,6 +60,10 @@ func TestOnlyExamplesAreDeletedAfterATakeover(t *testing.T) {
 				mg = shown(uid, kind, v1alpha1.OriginCreated, true)
 				history.record(mg)
 			}
+			if kind == gateway.KindAPIKey && origin != "" && rapid.Bool().Draw(t, "resumeIsRefused") {
+				record.WriteAttempt(mg, record.Attempt{AbsentBefore: true, Outcome: record.Refused})
+				history.record(mg)
+			}
 			tookOver, isOurs[mg] = tookOver || takes, creates
 		}
 		isExample := rapid.Bool().Draw(t, "isExample")
@@ -70,4 +74,25 @@ func TestOnlyExamplesAreDeletedAfterATakeover(t *testing.T) {
 			}
 		}
 	})
+}
+
+func TestKeyThatGoesOnToImportIsATakeover(t *testing.T) {
+	history, mg := newHistory(), shown(1, gateway.KindAPIKey, v1alpha1.OriginCreated, true)
+	history.record(mg)
+	record.WriteAttempt(mg, record.Attempt{RequestedID: "theirs", AbsentBefore: true, Outcome: record.Refused})
+	history.record(mg)
+	if got := history.fateOf(mg, true); got != ignored {
+		t.Errorf("got the fate %d for a customer's key", got)
+	}
+}
+
+func TestCopiedManifestNamesNoSecretOfTheSandbox(t *testing.T) {
+	history, copied := newHistory(), shown(1, gateway.KindRestAPI, "", false)
+	copied.SetAnnotations(map[string]string{v1alpha1.AnnotationSecrets: "theirs"})
+	written := copied.DeepCopy()
+	written.SetAnnotations(map[string]string{v1alpha1.AnnotationSecrets: "ours,theirs"})
+	history.recordSecrets(copied, written)
+	if _, secrets := history.leftovers(); len(secrets) != 1 || secrets["ours"] == "" {
+		t.Errorf("got the secrets %v", secrets)
+	}
 }

@@ -149,14 +149,14 @@ type Sandbox struct {
 	router   *http.Server
 	once     sync.Once
 
-	takeovers    takeovers
+	history      *history
 	stopWatching context.CancelFunc
 }
 
 // Start a sandbox and wait until all of it is ready. The context bounds
 // starting; end it with Stop. On failure nothing is left running.
 func Start(ctx context.Context, o Options) (*Sandbox, error) {
-	s := &Sandbox{Gateway: o.Gateway}
+	s := &Sandbox{Gateway: o.Gateway, history: newHistory()}
 	err := s.start(ctx, o)
 	if outlivesSandbox := s.Emulator == nil; err == nil && (outlivesSandbox || o.NoControllers) {
 		err = s.watchResources(ctx, o.NoControllers)

@@ -37,7 +37,7 @@ import (
 // resyncPeriod is how soon a failed step of orphan is tried again.
 const resyncPeriod = 2 * time.Second
 
-// watchResources follows the managed resources until Stop. It records takeovers, and finishes the deletions that
+// watchResources follows the managed resources until Stop. It records their history, and finishes the deletions that
 // would wait for a missing garbage collector.
 func (s *Sandbox) watchResources(ctx context.Context, lacksCollector bool) error {
 	kube, err := client.NewWithWatch(s.ControlPlane.RESTConfig(), client.Options{})
@@ -51,16 +51,23 @@ func (s *Sandbox) watchResources(ctx context.Context, lacksCollector bool) error
 		if !ok {
 			return
 		}
-		s.takeovers.record(mg)
+		s.history.record(mg)
 		if lacksCollector && meta.WasDeleted(mg) && meta.FinalizerExists(mg, metav1.FinalizerOrphanDependents) {
 			_ = orphan(running, kube, mg.DeepCopy()) // The next event or resync tries again.
 		}
+	}
+	handleUpdate := func(before, after any) {
+		was, wasOK := before.(*unstructured.Unstructured)
+		if mg, ok := after.(*unstructured.Unstructured); ok && wasOK {
+			s.history.recordSecrets(was, mg)
+		}
+		handle(after)
 	}
 	var synced []cache.InformerSynced
 	for _, kind := range gateway.ManagedKinds() {
 		_, informer := cache.NewInformerWithOptions(cache.InformerOptions{
 			ListerWatcher: listWatch(kube, kind), ObjectType: &unstructured.Unstructured{}, ResyncPeriod: resyncPeriod,
-			Handler: cache.ResourceEventHandlerFuncs{AddFunc: handle, UpdateFunc: func(_, o any) { handle(o) }},
+			Handler: cache.ResourceEventHandlerFuncs{AddFunc: handle, UpdateFunc: handleUpdate},
 		})
 		go informer.RunWithContext(running)
 		synced = append(synced, informer.HasSynced)
