@@ -113,6 +113,7 @@ func TestCluster(t *testing.T) {
 }
 
 func applyQuickstart(w *world) {
+	w.sh(`sed "s|http://localhost:9090|$GATEWAY|" examples/quickstart/1-gateway.yaml | kubectl apply -f -`)
 	w.play("docs/install.md#check-the-installation")
 	w.sh(`for file in examples/quickstart/[2-9]*; do kubectl apply -f $file; done`)
 	w.passes(w.webShop())

@@ -115,7 +115,7 @@ func bundleSparesAPI(w *world) {
 // Composition that bundle has installed. With GATEWAY_URL and GATEWAY_XDS, it uses an empty real gateway.
 func bundleOnLegacyGateway(w *world) {
 	w.gw = gatewayFromEnvironment(w.t)
-	w.play("docs/install.md#check-the-installation")
+	w.connectGateway()
 	quickstart := w.example("quickstart")
 	config, uncomposed := quickstart[1], quickstart[2:]
 	w.edit(config, `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)

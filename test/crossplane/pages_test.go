@@ -139,6 +139,13 @@ func (w *world) pushed() {
 	}
 }
 
+// connectGateway stands in for docs/connect.md, which test/docs plays, and then checks the installation.
+func (w *world) connectGateway() {
+	w.t.Helper()
+	w.apply(w.example("quickstart/1-gateway.yaml")...)
+	w.play("docs/install.md#check-the-installation")
+}
+
 // The chart runs the provider out of its package. Core has no part in that, but the
 // registry and the kubelet are here; test/chart tests all else about the chart.
 func TestHelm(t *testing.T) {

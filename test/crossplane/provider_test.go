@@ -118,7 +118,7 @@ spec:
 		w.apply(w.activation(apis))
 		w.play("docs/install.md#set-the-cluster-id")
 		w.play("docs/install.md#install-with-crossplane")
-		w.play("docs/install.md#check-the-installation")
+		w.connectGateway()
 		if diff := cmp.Diff(definitions, w.names(mrdKind)); diff != "" {
 			w.t.Errorf("definitions of managed resources: -want, +got:\n%s", diff)
 		}

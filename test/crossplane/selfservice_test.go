@@ -146,7 +146,7 @@ func TestSelfService(t *testing.T) {
 		w.play("docs/install.md#set-the-cluster-id")
 		w.play("docs/install.md#install-with-crossplane")
 		w.play("docs/self-service.md#install")
-		w.play("docs/install.md#check-the-installation")
+		w.connectGateway()
 		w.play("docs/self-service.md#prepare-for-teams")
 	})
 
