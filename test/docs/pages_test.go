@@ -43,54 +43,70 @@ func TestPages(t *testing.T) {
 	all := pages(t)
 	for _, name := range slices.Sorted(maps.Keys(all)) {
 		p := all[name]
-		blocks := p.RunBy(page.Docs)
-		if len(blocks) == 0 {
+		if len(p.RunBy(page.Docs)) == 0 {
 			continue
 		}
 		t.Run(name, func(t *testing.T) {
 			if slices.Contains(p.With, "legacy gateway") || slices.Contains(p.With, "second cluster") {
 				nightly.Only(t, "the page needs another cluster; the other pages share one")
 			}
-			w := theWorld(t)
 			if slices.Contains(p.With, "legacy gateway") {
-				var err error
-				if w, err = newWorld(t.Context(), t.TempDir(), sandbox.Options{Generation: emulator.Legacy}); err != nil {
-					t.Fatal(err)
-				}
-				t.Cleanup(w.box.Stop)
+				play(t, legacyWorld(t), p)
+				return
 			}
-			if err := w.clean(t.Context()); err != nil {
-				t.Fatal(err)
-			}
-			if err := w.quickstart(t.Context()); err != nil {
-				t.Fatal(err)
-			}
-			plugin, err := plugin()
-			if err != nil {
-				t.Fatal(err)
-			}
-			path := []string{filepath.Dir(w.kubectl), filepath.Dir(plugin), os.Getenv("PATH")}
-			env := []string{"HOME=" + t.TempDir(), "PATH=" + strings.Join(path, string(os.PathListSeparator))}
-			for k, v := range w.environment(t, p.With) {
-				env = append(env, k+"="+v)
-			}
-			reader := page.Reader{Dir: t.TempDir(), Env: env, Patience: 20 * time.Second, Longest: time.Minute}
-			if err := page.Clone(w.box.Root, reader.Dir); err != nil {
-				t.Fatal(err)
-			}
-			reader.Play(t, blocks)
-			if err := w.box.Failed(); err != nil {
-				t.Error(err)
-			}
-			if t.Failed() {
-				_, tail := w.box.ProviderLog(8)
-				t.Logf("The provider's last lines:\n%s", tail)
-			}
-			// While what the page needs beside the sandbox is still there.
-			if err := w.clean(t.Context()); err != nil {
-				t.Error(err)
+			play(t, theWorld(t), p)
+			if slices.Contains(p.With, "both generations") {
+				t.Run("Legacy", func(t *testing.T) {
+					nightly.Only(t, "the page has run on an in-place gateway, and a legacy gateway needs another cluster")
+					play(t, legacyWorld(t), p)
+				})
 			}
 		})
+	}
+}
+
+func legacyWorld(t *testing.T) *world {
+	t.Helper()
+	w, err := newWorld(t.Context(), t.TempDir(), sandbox.Options{Generation: emulator.Legacy})
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(w.box.Stop)
+	return w
+}
+
+func play(t *testing.T, w *world, p *page.Page) {
+	t.Helper()
+	if err := w.clean(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	if err := w.quickstart(t.Context()); err != nil {
+		t.Fatal(err)
+	}
+	plugin, err := plugin()
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := []string{filepath.Dir(w.kubectl), filepath.Dir(plugin), os.Getenv("PATH")}
+	env := []string{"HOME=" + t.TempDir(), "PATH=" + strings.Join(path, string(os.PathListSeparator))}
+	for k, v := range w.environment(t, p.With) {
+		env = append(env, k+"="+v)
+	}
+	reader := page.Reader{Dir: t.TempDir(), Env: env, Patience: 20 * time.Second, Longest: time.Minute}
+	if err := page.Clone(w.box.Root, reader.Dir); err != nil {
+		t.Fatal(err)
+	}
+	reader.Play(t, p.RunBy(page.Docs))
+	if err := w.box.Failed(); err != nil {
+		t.Error(err)
+	}
+	if t.Failed() {
+		_, tail := w.box.ProviderLog(8)
+		t.Logf("The provider's last lines:\n%s", tail)
+	}
+	// While what the page needs beside the sandbox is still there.
+	if err := w.clean(t.Context()); err != nil {
+		t.Error(err)
 	}
 }
 

@@ -305,7 +305,7 @@ func (w *world) environment(t *testing.T, with []string) map[string]string {
 	}
 	for _, what := range with {
 		switch what {
-		case "legacy gateway":
+		case "legacy gateway", "both generations":
 			// The sandbox itself is another one.
 		case "second gateway":
 			env["SECOND_GATEWAY"] = another(t, emulator.Options{
