@@ -101,7 +101,7 @@ func (s *selfService) steps() []step {
 	}
 }
 
-// teamCommands are also in docs/getting-started.md, where test/crossplane runs them.
+// teamCommands are also in test/crossplane/sandbox.md, where a test runs them.
 const teamCommands = `As the team shop, browse the catalogue, request access, read the token and suspend the access:
 
   kubectl get apiproducts -A --as=dev --as-group=shop

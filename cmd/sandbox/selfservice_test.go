@@ -36,7 +36,7 @@ func TestTeamCommands(t *testing.T) {
 		t.Fatal(err)
 	}
 	var played []string
-	for _, b := range pages["docs/getting-started.md"].RunBy(page.Crossplane) {
+	for _, b := range pages["test/crossplane/sandbox.md"].RunBy(page.Crossplane) {
 		played = append(played, b.Lines...)
 	}
 	suggested := 0
@@ -48,7 +48,7 @@ func TestTeamCommands(t *testing.T) {
 		suggested++
 		i := slices.Index(played, "$ "+command)
 		if i < 0 {
-			t.Fatalf("docs/getting-started.md lacks this command, or has it in another place: %s", command)
+			t.Fatalf("test/crossplane/sandbox.md lacks this command, or has it in another place: %s", command)
 		}
 		played = played[i+1:]
 	}

@@ -159,7 +159,7 @@ func TestHelm(t *testing.T) {
 	w.uninstalled()
 }
 
-// getStarted sets up what make sandbox CORE=1 does, and plays the tutorial.
+// getStarted sets up what make sandbox CORE=1 does, and runs the commands that it suggests.
 func (w *world) getStarted() {
 	w.t.Helper()
 	product := w.example("access/teams/2-product.yaml")
@@ -167,7 +167,7 @@ func (w *world) getStarted() {
 		w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
 	w.has(ready, product...)
 	w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
-	w.play("docs/getting-started.md")
+	w.play("test/crossplane/sandbox.md")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)
 }
 
