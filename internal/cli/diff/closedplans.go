@@ -35,7 +35,7 @@ func offerOf(plan gateway.SubscriptionPlan, api string, offered map[string][]str
 // every token keeps working.
 func (p *preview) noteClosedPlans(ctx context.Context) {
 	for _, it := range p.items {
-		if it.Action != Update || it.result == nil || it.retracted || it.unknowns.hasField("subscriptionPlan") || it.unknowns.hasField("planName") {
+		if it.action() != Update || it.result == nil || it.retracted || it.unknowns.hasField("subscriptionPlan") || it.unknowns.hasField("planName") {
 			continue
 		}
 		switch it.Kind {
@@ -105,8 +105,8 @@ func (s *site) closes(planID, api string) bool {
 func (p *preview) subscribersOfClosed(ctx context.Context, it *item, api string, planIDs ...string) (names []string) {
 	leaving := sets.New[string]()
 	for _, other := range p.items {
-		moves := (other.Action == Update || other.Action == Replace) && slices.ContainsFunc(other.Changes, func(c Change) bool { return c.Path == pathPlanID })
-		if other.Kind == v1alpha1.SubscriptionKind && other.site == it.site && (moves || endsAccess(&other.Result, p.deleted) && !other.endsLeak) {
+		moves := (other.action() == Update || other.action() == Replace) && slices.ContainsFunc(other.Changes, func(c Change) bool { return c.Path == pathPlanID })
+		if other.Kind == v1alpha1.SubscriptionKind && other.site == it.site && (moves || other.endsAccess(p.deleted) && !other.endsLeak) {
 			leaving.Insert(other.plan.ID)
 		}
 	}

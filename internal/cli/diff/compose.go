@@ -64,11 +64,11 @@ func (p *preview) compose(ctx context.Context) {
 	s.settle(ctx)
 	blockers := s.blockers()
 	for _, c := range p.composites {
-		if !c.Pruned || c.Action != "" {
+		if !c.Pruned || c.action() != "" {
 			continue
 		}
 		if reasons := blockers[c.name]; len(reasons) > 0 {
-			c.Action, c.Pruned = Refused, false
+			c.problem, c.Pruned = Refused, false
 			c.note("it is removed from the files, but Crossplane blocks its deletion: " + firstOf(reasons))
 		} else {
 			s.prune(c)
@@ -90,9 +90,9 @@ func (s *simulation) start() {
 	byComposer := map[fullName]*composite{}
 	for _, c := range s.composites {
 		c.parts, byComposer[c.composer()] = map[string]*part{}, c
-		if c.Action == "" && c.isPaused() {
-			if c.Action = Unchanged; c.Pruned {
-				c.Action = Refused
+		if c.action() == "" && c.isPaused() {
+			if c.write = Unchanged; c.Pruned {
+				c.problem = Refused
 			}
 			c.note("it is paused, so Crossplane would do nothing")
 		}
@@ -103,7 +103,7 @@ func (s *simulation) start() {
 		}
 	}
 	for _, c := range s.composites {
-		if c.Kind == kindProduct && c.object != nil && !c.unknowns.opaque && (c.Action != Unknown || c.stored == nil) {
+		if c.Kind == kindProduct && c.object != nil && !c.unknowns.opaque && (c.action() != Unknown || c.stored == nil) {
 			s.set(c.name, &encodable{fields: c.observed()})
 		}
 	}
@@ -112,7 +112,7 @@ func (s *simulation) start() {
 	}
 	for _, r := range s.stored.Resources {
 		composer, _ := composerOf(r)
-		if c := byComposer[composer]; c != nil && c.Action == "" && !meta.WasDeleted(r) {
+		if c := byComposer[composer]; c != nil && c.action() == "" && !meta.WasDeleted(r) {
 			name := managedName(string(r.Kind), r)
 			c.parts[r.GetAnnotations()[xcrd.AnnotationKeyCompositionResourceName]] = &part{name: name, stored: r.Managed, mg: r.Managed, seen: s.asApplied(name, r.Managed, r.Managed)}
 		}
@@ -209,7 +209,7 @@ func (s *simulation) isDue(c *composite) bool {
 	for kind, version := range c.saw {
 		due = due || s.versions[kind] != version
 	}
-	return due && c.Action == ""
+	return due && c.action() == ""
 }
 
 func (s *simulation) reconcile(ctx context.Context, c *composite) {
@@ -225,8 +225,8 @@ func (s *simulation) reconcile(ctx context.Context, c *composite) {
 		return s.find(ctx, by)
 	})
 	if err != nil {
-		c.fail(err)
-		c.failed, c.parts = !errors.Is(err, errNoProduct), nil
+		c.note(err.Error())
+		c.doubt.write, c.failed, c.parts = true, !errors.Is(err, errNoProduct), nil
 		return
 	}
 	isNew := !reflect.DeepEqual(r.status, c.last.status) || !slices.Equal(r.conditions, c.last.conditions)
@@ -258,7 +258,7 @@ func (s *simulation) drop(c *composite, part *part) {
 
 // prune deletes a composite with its parts.
 func (s *simulation) prune(c *composite) {
-	if c.Action != "" {
+	if c.action() != "" {
 		return
 	}
 	if s.stored == nil && c.Kind == kindProduct {
@@ -269,7 +269,7 @@ func (s *simulation) prune(c *composite) {
 	for _, part := range c.parts {
 		s.drop(c, part)
 	}
-	if c.Action = Delete; c.Kind == kindProduct {
+	if c.write = Delete; c.Kind == kindProduct {
 		s.set(c.name, nil)
 	}
 }

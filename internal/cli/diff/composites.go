@@ -40,7 +40,7 @@ import (
 
 // A composite is an APIProduct, an APIAccess or a claim.
 type composite struct {
-	Result
+	findings
 	name fullName
 	// object is the composite after the apply. Stored is the composite before it, or nil.
 	object, stored fields
@@ -143,7 +143,7 @@ func (p *preview) chooseComposites(ctx context.Context) {
 	}
 	addStored := func(name fullName) {
 		if o := stored[name]; o != nil && !concerned[name] && chosen[name] == nil && textAt(o, "metadata", "deletionTimestamp") == "" {
-			chosen[name] = &composite{Result: name.result(), name: name, object: o, stored: o, indirect: true}
+			chosen[name] = &composite{findings: findings{subject: name.subject()}, name: name, object: o, stored: o, indirect: true}
 		}
 	}
 	edited := sets.New[fullName]()
@@ -173,7 +173,7 @@ func productOf(access fields, namespace string) fullName {
 
 // readComposite returns a composite that the files have or remove, or nil after saying why there is none.
 func (p *preview) readComposite(ctx context.Context, name fullName) *composite {
-	c, doc := &composite{Result: name.result(), name: name, stored: p.inCluster.objects[name]}, p.change.objects[name]
+	c, doc := &composite{findings: findings{subject: name.subject()}, name: name, stored: p.inCluster.objects[name]}, p.change.objects[name]
 	if name.kind == kindClaimed {
 		if o, err := p.readObject(ctx, name.group+"/"+v1alpha1.Version, name); err != nil {
 			c.fail(err)
@@ -229,26 +229,27 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 			p.env.Log.Errorf("%s", m.doc.Errorf("", "cannot merge the manifest with %s: %v", c.name, err))
 			return false
 		}
-		c.object, c.Notes, c.keepsGrant = merged, append(c.Notes, keptNotes(kept)...), slices.ContainsFunc(kept, isKeptGrant)
+		c.object, c.keepsGrant = merged, slices.ContainsFunc(kept, isKeptGrant)
+		c.note(keptNotes(kept)...)
 	}
 	admitted := true
 	for _, problem := range schema.OfComposite(c.name.group, c.Kind).Admit(ctx, c.object) {
 		if isAboutAny(problem, open) {
-			c.Action = Unknown
+			c.doubt.write = true
 		} else {
 			admitted = false
 			p.env.Log.Errorf("%s", m.doc.Errorf(problem.Field, "%s would not be admitted: %s", c.name, problem))
 		}
 	}
 	// The function only hands forProvider on. Any other field can decide which resources it composes.
-	if slices.ContainsFunc(open, isOutsideForProvider) || c.Action == Unknown {
+	if slices.ContainsFunc(open, isOutsideForProvider) || c.action() == Unknown {
 		c.giveUp(errOpaque.Error())
 	}
 	return admitted
 }
 
 func (c *composite) fail(err error) {
-	c.Action, c.failed = Unknown, true
+	c.failed = true
 	c.note(err.Error())
 }
 

@@ -108,7 +108,7 @@ func (w *world) offer(manifests string) {
 		for _, of := range [][2]string{{groupAccess, kindProduct}, {groupAccess, kindAccess}, {groupLegacy, kindAccess}} {
 			for _, o := range w.list(of[0]+"/v1alpha1", of[1]) {
 				name := nameIn(of[0], of[1], o.GetNamespace(), o.GetName())
-				w.composeOnce(&composite{Result: name.result(), name: name, object: o.Object, stored: o.Object})
+				w.composeOnce(&composite{findings: findings{subject: name.subject()}, name: name, object: o.Object, stored: o.Object})
 			}
 		}
 		for _, c := range controllers(nil) {

@@ -110,7 +110,7 @@ func (it *item) sendsCredential() bool {
 func (p *preview) checkKey(ctx context.Context, it *item) {
 	if it.sendsCredential() {
 		p.claimCredential(ctx, it, "")
-	} else if it.Action == Delete {
+	} else if it.action() == Delete {
 		p.freeCredential(ctx, it, "")
 	}
 	if key := it.plan.Key; key != nil && key.DeletesFirst {
@@ -167,7 +167,7 @@ func (p *preview) claimCredential(ctx context.Context, it *item, api string) {
 		}
 		for _, other := range p.mayHave[claim{it.site, u}] {
 			if other != it.String() && p.taken[claim{it.site, u}] == "" {
-				it.Action = Unknown
+				it.doubt.write = true
 				it.note(other + " names the same " + u.Field + " but is not applied, so the gateway may refuse the value as taken")
 			}
 		}

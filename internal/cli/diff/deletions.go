@@ -90,7 +90,7 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 		progress.Step()
 	}
 	for _, it := range d.pruned {
-		if len(d.users[it]) == 0 && (it.Action == Delete || it.Action == Unchanged) {
+		if len(d.users[it]) == 0 && (it.action() == Delete || it.action() == Unchanged) {
 			d.removeResource(it)
 		}
 	}
@@ -117,11 +117,11 @@ func (d *deletions) showGone() {
 func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	switch {
 	case isPaused(it.mg):
-		it.Action = Refused
+		it.problem = Refused
 		it.note("it is paused, so its deletion waits until the pause ends")
 		return nil
 	case !policiesOf(it.mg).ShouldDelete():
-		it.Action = Unchanged
+		it.write = Unchanged
 		it.note("it is pruned, but spec.managementPolicies lacks Delete, so its object stays in force at the gateway")
 		return nil
 	}
@@ -137,11 +137,11 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if exists, err := owns(ctx, it); err != nil {
 		return err
 	} else if !exists {
-		it.Action = Unchanged
+		it.write = Unchanged
 		it.note("it is pruned, but owns no object at the gateway")
 		return nil
 	}
-	if it.Action = Delete; it.handle == "" {
+	if it.write = Delete; it.handle == "" {
 		return nil
 	}
 	if d.users[it], err = d.usersOf(ctx, it); err != nil {
@@ -340,7 +340,7 @@ func (d *deletions) holders() map[gatewayObject]*item {
 	holders := map[gatewayObject]*item{}
 	for _, it := range slices.Concat(d.pruned, d.items) {
 		switch {
-		case it.connection == nil, it.Action == Conflict, it.Action == Unknown:
+		case it.connection == nil, it.action() == Conflict, it.action() == Unknown:
 		case it.Kind == v1alpha1.SubscriptionKind && it.stored != nil:
 			holders[it.object(it.Kind, it.stored.CommonStatus().ID)] = it
 		case it.handle != "":
@@ -361,13 +361,13 @@ func (d *deletions) proceed(ctx context.Context) bool {
 		}
 		switch successor := holders[it.object(it.Kind, it.handle)]; {
 		case successor != it && successor.isDecided() && successor.plan.Has(writeplan.Adopt):
-			it.Action = Unchanged
+			it.write, it.problem = Unchanged, ""
 			it.note("it is pruned, and its object passes to " + successor.String())
 		case len(d.staying(it, holders)) > 0:
-			it.Action = Refused
+			it.problem = Refused
 			continue
 		default:
-			it.Action = Delete
+			it.problem = ""
 			d.release(it)
 			if err := d.hide(ctx, it); err != nil {
 				d.explain(it, err)
@@ -382,7 +382,7 @@ func (d *deletions) proceed(ctx context.Context) bool {
 	}
 	d.showGone()
 	onLeft := dependsOn(left)
-	for _, it := range d.itemsWhere(func(it *item) bool { return it.writes() && it.Reason == "" && onLeft(it.mg) }) {
+	for _, it := range d.itemsWhere(func(it *item) bool { return it.writes() && it.reason == "" && onLeft(it.mg) }) {
 		d.checkReferences(ctx, it)
 	}
 	return true
@@ -434,7 +434,7 @@ func (d *deletions) staying(it *item, holders map[gatewayObject]*item) (names []
 func (d *deletions) finish() {
 	holders, creators := d.holders(), map[gatewayObject]*item{}
 	for _, it := range d.items {
-		if it.Action == Create && it.routes() != nil {
+		if it.action() == Create && it.routes() != nil {
 			creators[it.object(it.Kind, it.plan.ID)] = it
 		}
 	}
@@ -442,11 +442,11 @@ func (d *deletions) finish() {
 		switch {
 		case len(d.users[it]) > 0 && d.mayLeave(it, holders):
 			// The resource is pruned whatever the value, so --fail-on delete must still fail.
-			it.Action = Delete
+			it.doubt.problem = true
 			it.note("its deletion waits if a resource with an unknown value still uses it")
 		case len(d.users[it]) > 0:
 			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too")
-		case it.Action == Delete && creators[it.object(it.Kind, it.handle)] != nil:
+		case it.action() == Delete && creators[it.object(it.Kind, it.handle)] != nil:
 			it.note(creators[it.object(it.Kind, it.handle)].String() + " creates it again, and calls fail meanwhile")
 		}
 	}
@@ -454,7 +454,7 @@ func (d *deletions) finish() {
 
 // writes reports whether the gateway is predicted to accept a create, an update or a replacement.
 func (it *item) writes() bool {
-	return it.Action == Create || it.Action == Update || it.Action == Replace
+	return slices.Contains([]Action{Create, Update, Replace}, it.action())
 }
 
 // uses reports whether an item's write names another item's object.
@@ -470,7 +470,7 @@ func (it *item) uses(used *item) bool {
 func (it *item) leaves(used *item) bool {
 	switch {
 	case !it.writes():
-		return it.Action == Delete
+		return it.action() == Delete
 	case it.result != nil && it.result.Document != nil:
 		return !it.uses(used)
 	}

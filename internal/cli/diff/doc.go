@@ -32,12 +32,13 @@ limitations under the License.
 //     which fields can cause one, and references.go in which other resources.
 //   - configs.go connects the controllers to their gateways, and sites.go has what is known of each.
 //   - preview.go calls the controllers of kinds.go until no further write succeeds, and outcome.go reads their plans.
-//   - vetoes.go gives the controllers the products, and leaks.go shows how a leak ends.
+//   - vetoes.go gives the controllers the products.
 //   - facts.go and credentials.go add the refusals that the provider learns of only by a write.
 //   - settle.go decides between writes that want the same name, and effects.go shows the others to
 //     the resources that depend on them.
 //   - closedplans.go names the subscribers whose plan stops taking new subscriptions.
 //   - withdrawals.go finds the withdrawals without effect, and resume.go the access that returns.
 //   - routes.go finds the routes that would be shared after all writes.
+//   - findings.go has what all these passes record, and alone turns that into an outcome.
 //   - changes.go and literals.go mask values, and report.go and markdown.go print.
 package diff

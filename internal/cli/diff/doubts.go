@@ -36,7 +36,7 @@ func dependsOnUnknown(label string) string {
 func (it *item) isHidden() bool {
 	// Any other stored resource keeps its object, whatever the credential that it reads.
 	needsValue := it.stored == nil || it.Kind == v1alpha1.CertificateKind
-	return it.unknowns.opaque || it.retracted || it.Action == Unknown && !it.failed && needsValue
+	return it.unknowns.opaque || it.retracted || it.action() == Unknown && !it.failed && needsValue
 }
 
 // doubtfulTargets returns the objects of which a reference may find something else than it does now.
@@ -47,7 +47,7 @@ func (p *preview) doubtfulTargets() (all []target) {
 		}
 	}
 	for _, r := range p.others {
-		if r.Action == Unknown && r.ComposedBy != "" {
+		if r.action() == Unknown && r.ComposedBy != "" {
 			all = append(all, target{r.Kind, r.Namespace, []string{r.Name}, r.String()})
 		}
 	}
@@ -72,7 +72,7 @@ func (p *preview) retractUnproven() {
 	for again := true; again; {
 		again = false
 		for _, it := range p.items {
-			if it.retracted || it.Action != Refused && it.Action != Conflict && !it.partlyRefused {
+			if it.doubt.problem || !it.isRefusedOrConflict() && !it.partlyRefused {
 				continue
 			}
 			if p.namesNoResource(it, targets) {
@@ -92,7 +92,7 @@ func (p *preview) retractUnproven() {
 
 // namesNoResource reports whether an item is refused for a reference to an API or a plan that no value can make exist.
 func (p *preview) namesNoResource(it *item, targets []target) bool {
-	kind := map[string]string{string(v1alpha1.ReasonAPIMissing): v1alpha1.RestApiKind, string(v1alpha1.ReasonPlanMissing): v1alpha1.SubscriptionPlanKind}[it.Reason]
+	kind := map[string]string{string(v1alpha1.ReasonAPIMissing): v1alpha1.RestApiKind, string(v1alpha1.ReasonPlanMissing): v1alpha1.SubscriptionPlanKind}[it.reason]
 	return kind != "" && slices.ContainsFunc(referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace), func(ref reference) bool {
 		byKnownName := ref.kind == kind && ref.namespace != "" && ref.name != "" && !it.unknowns.has(referringFields[kind].MatchString)
 		isNamed := func(other *item) bool { return ref == reference{other.Kind, other.Namespace, other.Name} }
@@ -106,7 +106,7 @@ func (it *item) mayFailByOwnValue() bool {
 	case it.isTaken() && it.hasNameOrRoute():
 		// A made-up text equals no name or route at the gateway.
 		return u.has(isOutsideForProvider) || u.mayAvoid(it)
-	case strings.HasSuffix(it.Reason, "Missing"), strings.HasSuffix(it.Reason, "Pending"):
+	case strings.HasSuffix(it.reason, "Missing"), strings.HasSuffix(it.reason, "Pending"):
 		return u.has(reachesOthers)
 	default:
 		return u.has(affectsGateway)
@@ -115,18 +115,18 @@ func (it *item) mayFailByOwnValue() bool {
 
 // mayAvoid reports whether an unknown choice, which was compared with its default, may end an item's conflict.
 func (u unknowns) mayAvoid(conflict *item) bool {
-	return conflict.Reason == string(v1alpha1.ReasonRouteConflict) && u.has(choiceOfRoute.MatchString)
+	return conflict.reason == string(v1alpha1.ReasonRouteConflict) && u.has(choiceOfRoute.MatchString)
 }
 
 // isTaken is true of every conflict but that of an import which does not match.
 func (it *item) isTaken() bool {
-	return it.Action == Conflict && it.Reason != string(v1alpha1.ReasonAdoptionRefused)
+	return it.action() == Conflict && it.reason != string(v1alpha1.ReasonAdoptionRefused)
 }
 
 // doubtfulCause names the object whose unknown value may cause an item's refusal, or returns "".
 func (p *preview) doubtfulCause(it *item, targets []target) string {
 	switch {
-	case it.Reason == "" && len(p.unknownLabels[it.Namespace]) > 0:
+	case it.reason == "" && len(p.unknownLabels[it.Namespace]) > 0:
 		// Only a provider config refuses without a reason, and it can allow namespaces by label.
 		return kindNamespace + " " + it.Namespace
 	case len(targets) == 0:
@@ -142,7 +142,7 @@ func (p *preview) doubtfulCause(it *item, targets []target) string {
 		refs = append(refs, reference{value.kind, value.key.Namespace, value.key.Name})
 	}
 	// No other resource has a say in whether a token's Secret exists.
-	if it.Reason != string(v1alpha1.ReasonTokenSecretMissing) {
+	if it.reason != string(v1alpha1.ReasonTokenSecretMissing) {
 		refs = append(refs, referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace)...)
 	}
 	return firstTarget(targets, refs)
@@ -165,14 +165,13 @@ func (p *preview) doubtfulRival(it *item) (label string) {
 	return label
 }
 
-// retract takes back an item's refusal with its advice. A write that goes ahead anyway stays, and so does a removed token check.
+// retract doubts an item's refusal, and drops the notes that may rest on it. It keeps a write that goes ahead anyway,
+// and the note on a removed token check.
 func (it *item) retract(why string) {
-	if !it.writes() {
-		it.Action = Unknown
-	}
-	opens := slices.DeleteFunc(it.Notes, func(note string) bool { return !strings.HasPrefix(note, openToEverybody) })
-	it.Notes = slices.Concat(it.unknowns.notes, opens, []string{why})
-	it.Reason, it.partlyRefused, it.retracted = "", false, true
+	it.doubt.write = !it.writes()
+	it.doubt.problem, it.retracted = true, true
+	it.notes = slices.DeleteFunc(it.notes, func(n note) bool { return !n.opens })
+	it.note(why)
 }
 
 // retractUnprovenComposites does the same for the function's refusals, before the parts are compared. The
@@ -235,7 +234,7 @@ func (c *composite) meetsNewObstacle() bool {
 }
 
 func (c *composite) giveUp(why string) {
-	c.Action, c.Notes = Unknown, append(slices.Clone(c.unknowns.notes), why)
+	c.doubt.write, c.doubt.problem, c.unknownValues, c.notes = true, true, c.unknowns.notes, []note{{text: why}}
 	c.unknowns.opaque, c.failed, c.parts = true, false, nil
 }
 

@@ -54,12 +54,10 @@ func (p *preview) expect(ctx context.Context, it *item) error {
 		if it.unique = append(it.unique, nameOfArtifact(a.After)); a.Before != nil {
 			it.frees = append(it.frees, nameOfArtifact(*a.Before))
 		}
-		if it.Opens = len(a.Opened) > 0; it.Opens {
-			it.note(openToEverybody + "after this update, some or all calls of these operations need no token or key: " + firstOf(a.Opened))
-			if it.sameManifest {
-				// The outcome stays, because the policy may also be from a kubectl edit that the apply undoes.
-				it.note("the manifest is unchanged, and diff runs no admission webhook; if a webhook adds the policy, pipe kubectl apply --dry-run=server -o yaml to diff -f -")
-			}
+		it.noteOperations(opening("after this update, some or all calls of these operations need no token or key"), a.Opened)
+		if len(a.Opened) > 0 && it.sameManifest {
+			// The outcome stays, because the policy may also be from a kubectl edit that the apply undoes.
+			it.note("the manifest is unchanged, and diff runs no admission webhook; if a webhook adds the policy, pipe kubectl apply --dry-run=server -o yaml to diff -f -")
 		}
 		if err := checkSecrets(ctx, it, r.Document.Spec); err != nil {
 			return err
@@ -106,7 +104,7 @@ func (p *preview) readNames(ctx context.Context, it *item) error {
 
 // showResult makes the cluster and the gateway look to the later stages as they would after an item's write.
 func (p *preview) showResult(ctx context.Context, it *item) {
-	s, at, created := it.site, it.connection.Location(), it.Action == Create
+	s, at, created := it.site, it.connection.Location(), it.action() == Create
 	p.overlay.put(it.result.Resource)
 	if a := it.routes(); a != nil {
 		s.routes[routing.IDOf(a.After)] = a.After

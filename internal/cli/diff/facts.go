@@ -132,7 +132,7 @@ func (p *preview) checkSubscription(ctx context.Context, it *item, s *writeplan.
 	case s.IDTaken && (isOwned(id) || !s.MayAdopt):
 		return rules.Problemf(v1alpha1.ReasonConflict, "the ID %q is taken at the gateway; choose another spec.forProvider.externalRefId", id)
 	case s.IDTaken:
-		it.Action = Unknown
+		it.doubt.write = true
 		it.note("the gateway has a subscription with this ID, which the provider adopts if it matches; to see the changes, set the annotation crossplane.io/external-name to " + id)
 	case unowned >= 0:
 		it.note("no resource owns subscription " + s.Siblings[unowned] + " of " + cmp.Or(s.Application, "no application") +

@@ -26,7 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-const openToEverybody = "OPEN TO EVERYBODY: "
+func opening(text string) note { return note{text: "OPEN TO EVERYBODY: " + text, opens: true} }
 
 // noteBypasses reports the protected paths that are in fact open. Before is nil for a create.
 func (it *item) noteBypasses(before, after gateway.AnySpec) {
@@ -59,26 +59,22 @@ func (it *item) noteBypasses(before, after gateway.AnySpec) {
 		it.mayOpen()
 		return
 	}
-	it.noteOpen(openToEverybody+"calls of these protected operations take a wider route, which lets them in without a token or key", open)
-	it.noteOpen("DENIAL HAS NO EFFECT: calls of these denied operations take a wider route to the vendor", forwarded)
+	it.noteOperations(opening("calls of these protected operations take a wider route, which lets them in without a token or key"), open)
+	it.noteOperations(note{text: "DENIAL HAS NO EFFECT: calls of these denied operations take a wider route to the vendor", opens: true}, forwarded)
 }
 
-// mayOpen is for an item whose stand-ins open checked calls, as its true values may do too.
+// mayOpen doubts the write of an item whose made-up values open checked calls, because the true values may do so too.
 func (it *item) mayOpen() {
-	if it.Action != Refused && it.Action != Conflict {
-		it.Action = Unknown
+	if !it.isRefusedOrConflict() {
+		it.doubt.write = true
 		it.note(errOpaque.Error())
 	}
 }
 
-func (it *item) noteOpen(text string, operations []string) {
-	it.Opens = it.Opens || len(operations) > 0
-	it.noteOperations(text, operations)
-}
-
-func (it *item) noteOperations(text string, operations []string) {
-	if slices.Sort(operations); len(operations) > 0 {
-		it.note(text + ": " + firstOf(slices.Compact(operations)))
+// noteOperations adds a note that ends with a list of operations, if there are any.
+func (it *item) noteOperations(n note, operations []string) {
+	if n.text += ": " + firstOf(operations); len(operations) > 0 {
+		it.notes = append(it.notes, n)
 	}
 }
 
@@ -122,9 +118,9 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	}
 	for _, it := range changed {
 		id, _ := it.servedAs()
-		it.noteOpen(openToEverybody+"these operations take calls that another API checks now, and check them less; protect them, or choose another context or host", taken[id])
-		it.noteOpen(openToEverybody+"another API that checks less then takes the calls of these operations to the same backend; keep them, or protect that API's wider route", exposed[id])
-		it.noteOperations("another API that checks less then takes the calls of these operations, with their tokens and keys; move their callers first", left[id])
+		it.noteOperations(opening("these operations take calls that another API checks now, and check them less; protect them, or choose another context or host"), taken[id])
+		it.noteOperations(opening("another API that checks less then takes the calls of these operations to the same backend; keep them, or protect that API's wider route"), exposed[id])
+		it.noteOperations(note{text: "another API that checks less then takes the calls of these operations, with their tokens and keys; move their callers first"}, left[id])
 	}
 	if len(doubtful) == 0 {
 		return

@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -58,7 +59,7 @@ func outcomeOfPlan(p writeplan.Plan) Action {
 	return Unchanged
 }
 
-// readPlan turns an item's plan into its result. Observed is the resource after Observe. It returns the
+// readPlan turns an item's plan into its findings. Observed is the resource after Observe. It returns the
 // problem that the controller would report in place of a write, or after it.
 func (p *preview) readPlan(ctx context.Context, it *item, observed managedResource) error {
 	var changes []writeplan.Change
@@ -66,10 +67,11 @@ func (p *preview) readPlan(ctx context.Context, it *item, observed managedResour
 		if s.Reason == writeplan.Takeover {
 			it.note(fmt.Sprintf("it takes over %q at the gateway, because the provider config's spec.ownership is Exclusive", it.plan.ID))
 		}
-		changes, it.Notes = append(changes, s.Changes...), append(it.Notes, s.Notes...)
+		changes = append(changes, s.Changes...)
+		it.note(s.Notes...)
 	}
 	writes := len(changes) > 0
-	it.Action = outcomeOfPlan(it.plan)
+	it.write = outcomeOfPlan(it.plan)
 	it.addChanges(ctx, append(changes, it.plan.HeldBack...))
 	it.showLeak()
 	if problem := it.plan.Problem; problem != nil {
@@ -108,7 +110,36 @@ func (it *item) readConditions(mg managedResource) error {
 		return &rules.Problem{Reason: applied.Reason, Message: applied.Message}
 	}
 	if drifted.Status == corev1.ConditionTrue {
+		it.inert = true
 		it.note("spec.managementPolicies lacks Update, so this stays: " + drifted.Message)
 	}
 	return nil
+}
+
+// showLeak adds the consequences of a leak that take the provider more than the one reconcile which diff runs.
+func (it *item) showLeak() {
+	it.endsLeak = it.plan.EndsLeak
+	if key := it.plan.Key; key != nil && key.Closes {
+		it.write = Delete
+	}
+	s := it.plan.Subscription
+	if s == nil || !it.endsLeak && s.ActivatesFrom == "" {
+		return
+	}
+	if it.write == Unchanged || it.write == Unknown {
+		it.write = Update
+	}
+	if it.endsLeak {
+		it.note("a token has leaked, so it stops working; a suspension for that reason lasts until the gateway has a new token")
+	}
+	if s.ActivatesFrom != "" {
+		rest := slices.DeleteFunc(it.Changes, func(c Change) bool { return c.Path == pathStatus })
+		it.Changes = slices.Insert(rest, 0, Change{Path: pathStatus, From: s.ActivatesFrom, To: gateway.SubscriptionActive})
+	}
+}
+
+// refusePart records the problem that the resource reports after its write.
+func (it *item) refusePart(reason, message string) {
+	it.reason, it.partlyRefused = reason, true
+	it.note("the resource is not Ready afterwards: " + message)
 }

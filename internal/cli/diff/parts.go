@@ -121,31 +121,23 @@ func (s *simulation) applyPart(ctx context.Context, part *part, role string) {
 	part.mg, part.seen = mg, s.asApplied(part.name, mg, part.stored)
 }
 
-// addPart adds the item for a composed managed resource, or the result if there is nothing to observe.
+// addPart adds the item for a composed managed resource, or its findings if there is nothing to observe.
 func (p *preview) addPart(c *composite, part *part) {
-	r := part.name.result()
-	r.ComposedBy = c.String()
 	switch {
 	case part.name.group != v1alpha1.Group:
 	case part.taken != "":
-		r.Action = Conflict
-		r.note("the name belongs to " + part.taken + "; rename one of the two")
-		p.others = append(p.others, r)
+		p.addOther(part.name, findings{ComposedBy: c.String(), problem: Conflict}, "the name belongs to "+part.taken+"; rename one of the two")
 	case part.desired != nil && len(part.problems) > 0 && c.unknowns.has(affectsGateway):
-		r.Action = Unknown
-		r.note(dependsOnUnknown(c.String()))
-		p.others = append(p.others, r)
+		p.addOther(part.name, findings{ComposedBy: c.String(), write: Unknown}, dependsOnUnknown(c.String()))
 	case part.desired != nil && len(part.problems) > 0:
-		r.Action = Refused
-		r.note("it would not be admitted: " + strings.Join(part.problems, "; "))
-		p.others = append(p.others, r)
+		p.addOther(part.name, findings{ComposedBy: c.String(), problem: Refused}, "it would not be admitted: "+strings.Join(part.problems, "; "))
 	case part.mg == nil && part.stored != nil:
 		it := p.add(part.name.objectName, part.stored, part.stored)
-		it.Pruned, it.ComposedBy = true, r.ComposedBy
+		it.Pruned, it.ComposedBy = true, c.String()
 	case part.mg != nil && (!c.indirect || part.isEdited()):
 		p.overlay.put(part.mg)
 		it := p.add(part.name.objectName, part.mg, part.stored)
-		if it.ComposedBy = r.ComposedBy; c.unknowns.has(affectsGateway) && part.isEdited() {
+		if it.ComposedBy = c.String(); c.unknowns.has(affectsGateway) && part.isEdited() {
 			it.unknowns = unknowns{notes: []string{"it may have an unknown value from " + c.String()}, paths: c.unknowns.paths, madeUp: madeUpValues{texts: c.unknowns.madeUp.texts}}
 		}
 	}

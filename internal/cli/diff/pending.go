@@ -229,29 +229,28 @@ func isAboutAny(problem schema.Problem, paths []string) bool {
 
 var errOpaque = errors.New("to compare it, replace the values first and pipe the result to -f -")
 
-// admitUnknowns notes the values that the files do not show, and takes back what a made-up credential has caused.
-// A refusal waits for retractUnproven, because a later write may end it.
+// admitUnknowns records the values that the files do not show, and doubts what a made-up credential has caused.
+// Other refusals wait for retractUnproven, because a later write may end them.
 func (it *item) admitUnknowns() {
-	u := it.unknowns
-	if len(u.notes) == 0 {
+	u, action := it.unknowns, it.action()
+	if it.unknownValues = u.notes; len(u.notes) == 0 {
 		return
 	}
 	if u.madeUp.showLeftOut(it.Changes); u.standIn {
 		it.Changes = slices.DeleteFunc(it.Changes, func(c Change) bool { return c.secret })
 	}
 	_, isCertificate := it.mg.(*v1alpha1.Certificate)
-	aboutStandIn := u.standIn && (isCertificate || it.Reason == string(v1alpha1.ReasonLegacyGateway) || it.Action == Update || it.Action == Replace) && len(it.Changes) == 0
-	if it.Action == Unchanged && u.has(affectsGateway) && !isPaused(it.mg) {
-		it.Notes = nil // They say how the gateway differs from a spec with placeholders.
+	aboutStandIn := u.standIn && (isCertificate || it.reason == string(v1alpha1.ReasonLegacyGateway) || action == Update || action == Replace) && len(it.Changes) == 0
+	if action == Unchanged && u.has(affectsGateway) && !isPaused(it.mg) {
+		it.notes = nil // They say how the gateway differs from a spec with placeholders.
 	}
-	if it.Action == Unchanged || aboutStandIn || u.opaque {
-		if aboutStandIn {
-			it.Notes, it.unique, it.frees, it.result = nil, nil, nil, nil
-		}
-		it.Action, it.Reason, it.failed = Unknown, "", false
+	if aboutStandIn {
+		it.notes, it.unique, it.frees, it.result = nil, nil, nil, nil
 	}
-	if c, ok := it.stored.(*v1alpha1.Certificate); ok && len(c.Status.AtProvider.Authorities) > 0 && it.Action == Unknown {
+	if aboutStandIn || u.opaque {
+		it.doubt.write, it.doubt.problem, it.failed = true, true, false
+	}
+	if c, ok := it.stored.(*v1alpha1.Certificate); ok && len(c.Status.AtProvider.Authorities) > 0 && it.action() == Unknown {
 		it.note("if the change removes a CA or gives it a new key, calls that depend on that CA fail")
 	}
-	it.Notes = slices.Concat(u.notes, it.Notes)
 }

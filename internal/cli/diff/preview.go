@@ -80,8 +80,8 @@ type preview struct {
 
 	change *change
 	items  []*item
-	// others are results that need no controller.
-	others []Result
+	// others are the findings that need no controller.
+	others []*findings
 	// deleted has the resources whose objects are deleted by pruning, their own or their parent's.
 	deleted sets.Set[fullName]
 
@@ -97,7 +97,7 @@ type preview struct {
 
 // An item is a managed resource to compare.
 type item struct {
-	Result
+	findings
 	// mg is the resource after the apply. Stored is the resource before it, or nil.
 	mg, stored managedResource
 	controller controller.Preview
@@ -157,12 +157,16 @@ func (p *preview) indexOf(kind string) int {
 
 func (p *preview) add(name objectName, mg, stored managedResource) *item {
 	i := p.indexOf(name.kind)
-	it := &item{
-		Result: Result{Kind: name.kind, Namespace: name.key.Namespace, Name: name.key.Name},
-		mg:     mg, stored: stored, controller: p.controllers[i], stage: p.stage(i, mg),
-	}
+	it := &item{mg: mg, stored: stored, controller: p.controllers[i], stage: p.stage(i, mg)}
+	it.subject = fullName{objectName: name}.subject()
 	p.items = append(p.items, it)
 	return it
+}
+
+func (p *preview) addOther(name fullName, f findings, notes ...string) {
+	f.subject = name.subject()
+	f.note(notes...)
+	p.others = append(p.others, &f)
 }
 
 // run compares the items, each after those that it can refer to. Like the provider, it tries a refused
@@ -184,26 +188,26 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	p.noteClosedPlans(ctx)
 	deletions.finish()
 	p.warnOfGuesses()
-
 	for _, it := range p.items {
 		p.noteResumption(it)
-		it.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
+		it.findWithdrawalWithoutEffect(p.options.Clock.Now())
 	}
-	// Only now, because the check above takes any note for a reason why the provider would do nothing.
 	p.noteSpecs(ctx, deletions.pruned)
-	results := make([]Result, 0, len(p.items))
-	for _, it := range deletions.pruned {
-		results = append(results, it.Result)
-	}
-	for _, it := range p.items {
+
+	var all []*findings
+	for _, it := range slices.Concat(deletions.pruned, p.items) {
 		if it.indirect {
 			it.note(cmp.Or(it.cause, "it is not in the files, but reads a Secret or ConfigMap that they change"))
 		}
-		if !it.indirect || it.Action != Unchanged {
-			results = append(results, it.Result)
+		if !it.indirect || it.action() != Unchanged {
+			all = append(all, &it.findings)
 		}
 	}
-	return p.withoutMadeUpValues(p.withComposites(append(results, p.others...))), ctx.Err()
+	results := make([]Result, 0, len(all))
+	for _, f := range p.withComposites(append(all, p.others...)) {
+		results = append(results, f.conclude())
+	}
+	return p.withoutMadeUpValues(results), ctx.Err()
 }
 
 // compareStages compares the items that have no write yet. It reports whether an item has got its write
@@ -217,7 +221,7 @@ func (p *preview) compareStages(ctx context.Context) (again bool) {
 			continue
 		}
 		// These items are compared together, whatever their kinds, because two artifacts can swap routes.
-		waiting := p.itemsWhere(func(it *item) bool { return it.Action == Conflict && it.hasNameOrRoute() })
+		waiting := p.itemsWhere(func(it *item) bool { return it.action() == Conflict && it.hasNameOrRoute() })
 		p.compare(ctx, waiting, func() {})
 		again = again || slices.ContainsFunc(waiting, func(it *item) bool { return it.stage < stage && it.isDecided() })
 	}
@@ -231,9 +235,9 @@ func (p *preview) compare(ctx context.Context, items []*item, step func()) {
 			p.explain(it, err)
 		}
 		it.admitUnknowns()
-		if it.Action == Conflict && before.Action == Conflict && it.plan.Result == nil {
+		if it.action() == Conflict && before.action() == Conflict && it.plan.Result == nil {
 			// The controller has found the winner's object. Only the earlier message names the winner's resource.
-			it.Notes, it.rivals = before.Notes, before.rivals
+			it.notes, it.rivals = before.notes, before.rivals
 		}
 		step()
 	}
@@ -246,7 +250,7 @@ func (p *preview) itemsWhere(matches func(*item) bool) []*item {
 
 // isDecided reports whether an item's outcome stays, whatever is written or deleted later.
 func (it *item) isDecided() bool {
-	switch it.Action {
+	switch it.action() {
 	case "", Conflict:
 		return false
 	case Unchanged, Refused:
@@ -266,7 +270,7 @@ var errBeingDeleted = errors.New("the resource is being deleted; compare again w
 
 // observe records in an item what its controller would do, in place of any earlier prediction.
 func (p *preview) observe(ctx context.Context, it *item) error {
-	it.Result = Result{Kind: it.Kind, Namespace: it.Namespace, Name: it.Name, ComposedBy: it.ComposedBy}
+	it.findings = findings{subject: it.subject, ComposedBy: it.ComposedBy}
 	it.plan, it.handle, it.unique, it.frees, it.result, it.rivals = writeplan.Plan{}, "", nil, nil, nil, nil
 	if it.unknowns.opaque {
 		return errOpaque
@@ -281,7 +285,7 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	case meta.WasDeleted(mg):
 		return errBeingDeleted
 	case isPaused(mg):
-		it.Action = Unchanged
+		it.write, it.inert = Unchanged, true
 		it.note("it is paused, so the provider would do nothing")
 		return nil
 	}
@@ -351,17 +355,17 @@ func (p *preview) explain(it *item, err error) {
 	valueMissing := []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
 	switch {
 	case connection.ProblemOf(err) != "":
-		it.Action = Refused
+		it.problem = Refused
 	case !isProblem || problem.Reason == v1alpha1.ReasonGatewayUnavailable:
-		it.Action, it.failed = Unknown, true
+		it.failed = true
 	case p.stored == nil && slices.Contains(valueMissing, problem.Reason):
-		it.Action = Unknown
+		it.doubt.write = true
 		it.note("there is no cluster to read its Secret or ConfigMap from; add that object to the files")
 		return
 	case problem.Reason == v1alpha1.ReasonConflict || problem.Reason == v1alpha1.ReasonAdoptionRefused || problem.Reason == v1alpha1.ReasonRouteConflict:
-		it.Action, it.Reason = Conflict, string(problem.Reason)
+		it.problem, it.reason = Conflict, string(problem.Reason)
 	default:
-		it.Action, it.Reason = Refused, string(problem.Reason)
+		it.problem, it.reason = Refused, string(problem.Reason)
 	}
 	it.note(err.Error())
 }

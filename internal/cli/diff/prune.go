@@ -80,17 +80,13 @@ func (p *preview) inForce(ctx context.Context, name fullName) (o *unstructured.U
 
 // stays reports whether a removed object remains in the cluster, and if so adds the result that says why.
 func (p *preview) stays(ctx context.Context, name fullName, o metav1.Object) bool {
-	r := name.result()
 	if mark := keptBy(o); mark != "" && p.change.removed[name] != nil {
-		r.Action = Unchanged
-		r.note("it is removed from the files, but " + mark + " keeps it from being pruned")
+		p.addOther(name, findings{write: Unchanged}, "it is removed from the files, but "+mark+" keeps it from being pruned")
 	} else if usage := p.usageOf(ctx, name, o); usage != "" {
-		r.Action = Refused
-		r.note(fmt.Sprintf("it is removed from the files, but the Usage %q blocks its deletion; remove that too, or restore the manifest", usage))
+		p.addOther(name, findings{problem: Refused}, fmt.Sprintf("it is removed from the files, but the Usage %q blocks its deletion; remove that too, or restore the manifest", usage))
 	} else {
 		return false
 	}
-	p.others = append(p.others, r)
 	delete(p.change.removed, name)
 	return true
 }
@@ -144,10 +140,7 @@ func (p *preview) pruneNamespaces(ctx context.Context) {
 			}
 		}
 		if len(inside) > 0 {
-			r := name.result()
-			r.Action, r.Pruned = Delete, true
-			r.note("all resources in it are deleted too, whatever protects them from pruning")
-			p.others = append(p.others, r)
+			p.addOther(name, findings{write: Delete, Pruned: true}, "all resources in it are deleted too, whatever protects them from pruning")
 		}
 	}
 }
@@ -208,19 +201,14 @@ func (p *preview) pruneResources(ctx context.Context) {
 
 // reportAbsent adds the result for a removed object that a list lacks. The list may be of one namespace only.
 func (p *preview) reportAbsent(name fullName, onlyNamespace string) {
-	r := name.result()
 	switch {
 	case name.hasPlaceholder():
-		r.Action = Delete
-		r.note("it is removed from the files, but its name " + notReplaced)
-	case onlyNamespace != "" && onlyNamespace != r.Namespace:
-		r.Action, r.failed = Unknown, true
-		r.note(fmt.Sprintf("it is removed from the files, but you may list only namespace %q; compare each namespace in a run of its own", onlyNamespace))
+		p.addOther(name, findings{write: Delete}, "it is removed from the files, but its name "+notReplaced)
+	case onlyNamespace != "" && onlyNamespace != name.key.Namespace:
+		p.addOther(name, findings{failed: true}, fmt.Sprintf("it is removed from the files, but you may list only namespace %q; compare each namespace in a run of its own", onlyNamespace))
 	default:
-		r.Action = Unchanged
-		r.note("it is removed from the files, but the cluster does not have it")
+		p.addOther(name, findings{write: Unchanged}, "it is removed from the files, but the cluster does not have it")
 	}
-	p.others = append(p.others, r)
 }
 
 // remaining returns the managed resources that the cluster has after the change.
@@ -279,10 +267,7 @@ func (p *preview) pruneConfigs(ctx context.Context, values sets.Set[objectName])
 		}
 	}
 	for _, name := range sortedNames(readers) {
-		r := name.result()
-		r.Action, r.Pruned = Delete, true
-		r.note("it is still read by " + firstOf(readers[name]) + "; restore it, or name another one there")
-		p.others = append(p.others, r)
+		p.addOther(name, findings{write: Delete, Pruned: true}, "it is still read by "+firstOf(readers[name])+"; restore it, or name another one there")
 	}
 	for _, name := range sortedNames(p.change.removed) {
 		if name.group != configs.Group {
@@ -291,12 +276,12 @@ func (p *preview) pruneConfigs(ctx context.Context, values sets.Set[objectName])
 		if o, exists := p.inForce(ctx, name); !exists {
 			p.reportAbsent(name, "")
 		} else if !p.stays(ctx, name, o) {
-			r := name.result()
-			if r.Action, r.Pruned = Delete, true; len(users[name]) > 0 {
-				r.Action = Refused
-				r.note("its deletion waits while it is used by " + firstOf(users[name]) + "; restore it, or give them another provider config")
+			f := findings{write: Delete, Pruned: true}
+			if len(users[name]) > 0 {
+				f.problem = Refused
+				f.note("its deletion waits while it is used by " + firstOf(users[name]) + "; restore it, or give them another provider config")
 			}
-			p.others = append(p.others, r)
+			p.addOther(name, f)
 		}
 	}
 }

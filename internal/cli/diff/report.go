@@ -85,8 +85,6 @@ type Result struct {
 
 	// failed is true if an error kept the resource from being compared.
 	failed bool
-	// endsLeak is true if the provider would end a token or key that is reported as leaked.
-	endsLeak bool
 	// partlyRefused is true for a write after which the resource is not Ready.
 	partlyRefused bool
 }
@@ -111,24 +109,24 @@ func (d Dependent) String() string {
 	return text
 }
 
-func (r *Result) String() string {
-	text := r.Kind + " " + strings.TrimPrefix(r.Namespace+"/"+r.Name, "/")
-	if r.Claim {
+// A subject is the resource that a result is about.
+type subject struct {
+	Kind, Namespace, Name string
+	Claim                 bool
+}
+
+func (s subject) String() string {
+	text := s.Kind + " " + strings.TrimPrefix(s.Namespace+"/"+s.Name, "/")
+	if s.Claim {
 		text += " (claim)"
 	}
 	return text
 }
 
+func (r *Result) String() string { return subject{r.Kind, r.Namespace, r.Name, r.Claim}.String() }
+
 // isNews reports whether people are told of a result.
 func (r *Result) isNews() bool { return r.Action != Unchanged || len(r.Notes) > 0 }
-
-func (r *Result) note(text string) { r.Notes = append(r.Notes, text) }
-
-// refusePart records the problem that the resource reports after its write.
-func (r *Result) refusePart(reason, message string) {
-	r.Reason, r.partlyRefused = reason, true
-	r.note("the resource is not Ready afterwards: " + message)
-}
 
 // A Report is the output of -o json.
 type Report struct {

@@ -23,12 +23,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 )
 
-// resume marks a result for --fail-on resume.
-func (r *Result) resume(what string) {
-	if r.Resumes = true; r.Action == Unchanged {
-		r.Action = Update
-	}
-	r.note("ACCESS RESUMES: " + what)
+// resume marks a resource for --fail-on resume.
+func (f *findings) resume(what string) {
+	f.resumes = true
+	f.note("ACCESS RESUMES: " + what)
 }
 
 // noteResumption marks a write after which the gateway accepts a credential that it refuses now. It goes by the
@@ -54,7 +52,7 @@ func (it *item) resumesCredential() bool {
 	}
 	// The provider sends a subscription's status even if the rest of the update is refused.
 	isStatus := s != nil && !it.plan.Has(writeplan.Create)
-	return isStatus || it.Action != Refused && it.Action != Conflict
+	return isStatus || !it.isRefusedOrConflict()
 }
 
 // hasSuspendedLeak reports whether the gateway has shown that a subscription has a leaked token. The provider

@@ -92,7 +92,7 @@ func (t routeTable) conflicts(id routing.ID, routes []gateway.Route) []routing.C
 // blocking returns the routes that a refused write wants, and that other artifacts have.
 func (t routeTable) blocking(it *item) []routing.Conflict {
 	r := it.plan.Result
-	if r == nil || r.Artifact == nil || it.Action != Refused && it.Action != Conflict {
+	if r == nil || r.Artifact == nil || !it.isRefusedOrConflict() {
 		return nil
 	}
 	return t.conflicts(routing.IDOf(r.Artifact.After), routing.Added(r.Artifact.After, r.Artifact.Before))
@@ -192,16 +192,16 @@ func (p *preview) reportSharedRoutes(ctx context.Context) {
 		after := j.after(s)
 		for _, it := range items {
 			if found := after.blocking(it); len(found) > 0 && !after.isSwap(it, items) {
-				if problem := routeProblem(it.plan.Result.Artifact.After, found); string(problem.Reason) != it.Reason {
+				if problem := routeProblem(it.plan.Result.Artifact.After, found); string(problem.Reason) != it.reason {
 					it.addRivals(found)
 					p.explain(it, problem)
 				}
 			}
 			id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
-			if found := after.conflicts(id, after.artifacts[id].Routes); len(found) > 0 && (it.Action == Unchanged || it.Action == Update) {
+			if found := after.conflicts(id, after.artifacts[id].Routes); len(found) > 0 && (it.action() == Unchanged || it.action() == Update) {
 				problem := rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s too, so calls can get the backend and the policies of either; %s",
 					routing.IDOf(found[0].With), found[0].Route, found[0].Remedy())
-				if it.Action == Update {
+				if it.action() == Update {
 					it.note(problem.Message) // An existing overlap blocks no edit.
 				} else {
 					it.addRivals(found)

@@ -130,7 +130,7 @@ func takenProblem(it *item, u uniqueValue, holder string) *rules.Problem {
 		return rules.Problemf(v1alpha1.ReasonConflict, "%s has the %s %q too; change one of the two", holder, u.Field, u.Value)
 	}
 	reason := v1alpha1.ReasonConflict
-	if s := it.plan.Subscription; s != nil && it.Action == Create && !s.MayAdopt {
+	if s := it.plan.Subscription; s != nil && it.action() == Create && !s.MayAdopt {
 		reason = v1alpha1.ReasonAdoptionRefused
 	}
 	return rules.Problemf(reason, "%s has the same %s; put another value into the Secret", holder, u.Field)

@@ -41,7 +41,7 @@ func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 	views := map[view][]*item{}
 	for _, it := range slices.Concat(pruned, p.items) {
 		it.noteTemplate()
-		if _, ok := it.servedAs(); ok && (!it.Pruned || it.Action == Delete) {
+		if _, ok := it.servedAs(); ok && (!it.Pruned || it.action() == Delete) {
 			v := view{it.site, it.connection.InvocationURL()}
 			views[v] = append(views[v], it)
 		}
@@ -100,7 +100,7 @@ func (it *item) servedAs() (routing.ID, bool) {
 		return routing.IDOf(a.After), true
 	}
 	id := routing.ID{Kind: gateway.Kind(it.Kind), Handle: it.handle}
-	return id, id.Kind.IsRouted() && id.Handle != "" && it.Action != Refused && it.Action != Conflict
+	return id, id.Kind.IsRouted() && id.Handle != "" && !it.isRefusedOrConflict()
 }
 
 func listSpecs(ctx context.Context, at *gateway.Client) map[routing.ID]gateway.AnySpec {
@@ -151,6 +151,6 @@ func (it *item) noteTemplate() {
 	}
 	// The controller has reported any error.
 	if body, err := translate.LLMProviderTemplate(it.handle, t.Spec.ForProvider, ""); err == nil {
-		it.Notes = append(it.Notes, specnote.Texts(specnote.OfTemplate(body.Spec))...)
+		it.note(specnote.Texts(specnote.OfTemplate(body.Spec))...)
 	}
 }

@@ -64,11 +64,11 @@ func (n fullName) isComposite() bool { return n.group == groupAccess || n.group 
 
 func (n fullName) hasPlaceholder() bool { return hasPlaceholder(withFlux, n.key.String()) }
 
-func (n fullName) result() Result {
-	return Result{Kind: n.kind, Namespace: n.key.Namespace, Name: n.key.Name, Claim: n.group == groupLegacy && n.kind == kindAccess}
+func (n fullName) subject() subject {
+	return subject{Kind: n.kind, Namespace: n.key.Namespace, Name: n.key.Name, Claim: n.group == groupLegacy && n.kind == kindAccess}
 }
 
-func (n fullName) String() string { return new(n.result()).String() }
+func (n fullName) String() string { return n.subject().String() }
 
 func sortedNames[T any](m map[fullName]T) []fullName {
 	return slices.SortedFunc(maps.Keys(m), func(a, b fullName) int {

@@ -37,58 +37,59 @@ const (
 	reasonProductMissing  = "ProductMissing"
 )
 
-// withComposites puts the results of the products and accesses before those of the other resources.
-func (p *preview) withComposites(results []Result) []Result {
-	if len(p.composites) == 0 {
-		return results
+// withComposites puts the findings on the products and accesses before those on the other resources.
+func (p *preview) withComposites(all []*findings) []*findings {
+	partsOf := map[string][]*findings{}
+	for _, f := range all {
+		partsOf[f.ComposedBy] = append(partsOf[f.ComposedBy], f)
 	}
-	partsOf := map[string][]*Result{}
-	for i, r := range results {
-		partsOf[r.ComposedBy] = append(partsOf[r.ComposedBy], &results[i])
-	}
-	var first []Result
+	var first []*findings
 	for _, c := range p.composites {
 		parts := partsOf[c.String()]
-		slices.SortFunc(parts, func(a, b *Result) int { return strings.Compare(a.String(), b.String()) })
+		slices.SortFunc(parts, func(a, b *findings) int { return strings.Compare(a.String(), b.String()) })
 		// A paused access is unchanged so far, but its product's veto still reaches its parts.
-		followsParts := c.Kind != kindProduct && (c.Action == "" || c.Action == Unchanged)
-		if c.Action == "" {
-			c.decide(parts)
+		followsParts := c.Kind != kindProduct && (c.action() == "" || c.action() == Unchanged)
+		if c.action() == "" {
+			c.sumUp(parts)
 		}
-		if followsParts && slices.ContainsFunc(parts, func(r *Result) bool { return endsAccess(r, p.deleted) }) {
-			c.Action = Suspend
-		}
-		if followsParts && slices.ContainsFunc(parts, func(r *Result) bool { return r.Resumes }) {
+		c.suspends = followsParts && slices.ContainsFunc(parts, func(f *findings) bool { return f.endsAccess(p.deleted) })
+		if followsParts && slices.ContainsFunc(parts, func(f *findings) bool { return f.resumes }) {
 			c.resume("its token or key works again")
 		}
-		c.refuseWithdrawalWithoutEffect(p.options.Clock.Now())
-		if c.indirect && c.isNews() {
+		c.findWithdrawalWithoutEffect(p.options.Clock.Now())
+		isNews := c.action() != Unchanged || len(c.notes) > 0
+		if c.indirect && isNews {
 			c.note("it is not in the files")
 		}
-		if c.isNews() || !c.indirect {
-			first = append(first, c.Result)
+		if isNews || !c.indirect {
+			first = append(first, &c.findings)
 		}
 	}
-	return append(first, results...)
+	return append(first, all...)
 }
 
-// decide sets a composite's outcome from the function's conditions and the outcomes of its parts.
-func (c *composite) decide(parts []*Result) {
-	c.Action = Unchanged
+// sumUp records what the function's conditions and the outcomes of its parts mean for a composite.
+func (c *composite) sumUp(parts []*findings) {
+	c.write, c.unknownValues = Unchanged, c.unknowns.notes
 	if c.stored == nil {
-		c.Action = Create
-	} else if c.Changes = specChanges(c.stored, c.object); c.isEdited() || slices.ContainsFunc(parts, func(r *Result) bool { return r.Action != Unchanged }) {
-		c.Action = Update
+		c.write = Create
+	} else if c.Changes = specChanges(c.stored, c.object); c.isEdited() || slices.ContainsFunc(parts, func(f *findings) bool { return f.action() != Unchanged }) {
+		c.write = Update
 	}
 	for _, action := range []Action{Unknown, Conflict, Refused} {
 		var names []string
-		for _, r := range parts {
-			if r.Action == action {
-				c.Action, c.Reason, names = action, r.Reason, append(names, r.String())
+		for _, f := range parts {
+			if f.action() == action {
+				c.reason, names = f.conclude().Reason, append(names, f.String())
 			}
 		}
-		if len(names) > 0 {
-			c.note("see " + firstOf(names))
+		if len(names) == 0 {
+			continue
+		}
+		if c.note("see " + firstOf(names)); action == Unknown {
+			c.doubt.write = true
+		} else {
+			c.problem = action
 		}
 	}
 	for _, now := range c.last.conditions {
@@ -97,27 +98,24 @@ func (c *composite) decide(parts []*Result) {
 		switch {
 		case now.kind == typeAccepted && now.status == "False":
 			if isNew || !c.indirect && c.isEdited() {
-				c.Reason = now.reason
+				c.reason = now.reason
 				c.note(now.message)
 				// To ask for an approval is no mistake, and neither is a product's denial of an access that stays as it is.
 				isDeniedByProduct := now.reason == grant.ReasonDenied && !c.isEdited()
 				if now.reason != reasonApprovalPending && !isDeniedByProduct {
-					c.Action = Refused
+					c.problem = Refused
 				}
 			}
 		case now.status == "True" && now.message != "" && (isNew || c.isEdited() && was.message != now.message) && slices.Contains([]string{typeAccepted, "Withdrawn", "Deprecated"}, now.kind):
 			c.note(now.message)
 		}
 	}
-	if c.Notes = slices.Concat(c.unknowns.notes, c.Notes); len(c.unknowns.notes) > 0 && c.Action == Unchanged {
-		c.Action = Unknown
-	}
 }
 
-// endsAccess reports whether a result makes the gateway refuse a credential that it accepts now.
-func endsAccess(r *Result, deleted sets.Set[fullName]) bool {
-	return r.Action == Delete || r.endsLeak || r.Action != Create && deleted.Has(nameIn(v1alpha1.Group, r.Kind, r.Namespace, r.Name)) ||
-		slices.ContainsFunc(r.Changes, func(c Change) bool { return c.Path == pathStatus && c.From == gateway.SubscriptionActive })
+// endsAccess reports whether the gateway would refuse a credential that it accepts now.
+func (f *findings) endsAccess(deleted sets.Set[fullName]) bool {
+	return f.action() == Delete || f.endsLeak || f.action() != Create && deleted.Has(nameIn(v1alpha1.Group, f.Kind, f.Namespace, f.Name)) ||
+		slices.ContainsFunc(f.Changes, func(c Change) bool { return c.Path == pathStatus && c.From == gateway.SubscriptionActive })
 }
 
 func storedCondition(object fields, kind string) condition {

@@ -40,7 +40,7 @@ func (p *preview) loadProduct(ctx context.Context, mg managedResource) {
 	}
 	p.loadedProducts.Insert(name)
 	product := &unstructured.Unstructured{}
-	if i := slices.IndexFunc(p.composites, func(c *composite) bool { return c.name == name && c.Action != Unknown }); i >= 0 {
+	if i := slices.IndexFunc(p.composites, func(c *composite) bool { return c.name == name && c.action() != Unknown }); i >= 0 {
 		product.Object = p.composites[i].observed()
 	} else if product, _ = p.readObject(ctx, groupAccess+"/"+v1alpha1.Version, name); product == nil {
 		return
@@ -56,7 +56,7 @@ func (p *preview) loadAccess(mg managedResource) {
 	}
 	composer, _ := composerOf(mg)
 	for _, c := range p.composites {
-		if c.composer() == composer && c.Action != Unknown && !c.Pruned {
+		if c.composer() == composer && c.action() != Unknown && !c.Pruned {
 			p.options.SelfService.SetAccess(&unstructured.Unstructured{Object: c.object})
 		}
 	}

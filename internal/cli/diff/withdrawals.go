@@ -19,7 +19,6 @@ package diff
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"maps"
 	"slices"
 	"strings"
@@ -27,8 +26,10 @@ import (
 
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/fieldmanager"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
@@ -37,27 +38,27 @@ import (
 
 const noEffect = "this withdrawal would have no effect"
 
-// refuseWithdrawalWithoutEffect refuses a withdrawal in a resource that is paused, or may not write.
-func (it *item) refuseWithdrawalWithoutEffect(now time.Time) {
-	// A note says why the provider would do nothing. Without one, the gateway has the withdrawal already.
-	providerDoesNothing := it.Action == Unchanged && len(it.Notes) > 0
-	if !providerDoesNothing || it.stored == nil {
+func (f *findings) noteNoEffect(why string) {
+	f.noEffect = true
+	f.note(noEffect + why)
+}
+
+// findWithdrawalWithoutEffect finds a new withdrawal in a resource that is paused, or may not write.
+func (it *item) findWithdrawalWithoutEffect(now time.Time) {
+	if !it.inert || it.action() != Unchanged || it.stored == nil {
 		return
 	}
-	if wasPending := withdrawal.Judge(it.stored, now).Pending != ""; wasPending {
-		return
-	}
-	if pending := withdrawal.Judge(it.mg, now).Pending; pending != "" {
-		it.Action = Refused
-		it.note(noEffect + ": " + pending)
+	wasPending := withdrawal.Judge(it.stored, now).Pending != ""
+	if pending := withdrawal.Judge(it.mg, now).Pending; pending != "" && !wasPending {
+		it.noteNoEffect(": " + pending)
 	}
 }
 
-// refuseWithdrawalWithoutEffect refuses a grant that stays, a new denial that matches nothing or has expired,
+// findWithdrawalWithoutEffect finds a grant that stays, a new denial that matches nothing or has expired,
 // and the suspension or leak of a paused access.
-func (c *composite) refuseWithdrawalWithoutEffect(now time.Time) {
+func (c *composite) findWithdrawalWithoutEffect(now time.Time) {
 	existsBeforeAndAfter := c.stored != nil && !c.Pruned
-	wouldPass := c.Action == Unchanged || c.Action == Update
+	wouldPass := c.action() == Unchanged || c.action() == Update
 	if !existsBeforeAndAfter || !wouldPass {
 		return
 	}
@@ -66,16 +67,14 @@ func (c *composite) refuseWithdrawalWithoutEffect(now time.Time) {
 	after, before := &unstructured.Unstructured{Object: c.object}, &unstructured.Unstructured{Object: c.stored}
 	withdraws := isSuspended && !wasSuspended || reportsNewLeak(after.GetAnnotations(), before.GetAnnotations())
 	if c.keepsGrant || withdraws && c.isPaused() {
-		c.Action = Refused
-		c.note(noEffect)
+		c.noteNoEffect("")
 	}
 	if unmatched := c.newUnmatchedDenials(); len(unmatched) > 0 {
-		c.Action, c.Reason = Refused, "Unmatched"
-		c.note(fmt.Sprintf("%s: no access has or asks for the plan in the denial %s; compare the entry with kubectl apiplatform access list", noEffect, firstOf(unmatched)))
+		c.reason = "Unmatched"
+		c.noteNoEffect(": no access has or asks for the plan in the denial " + firstOf(unmatched) + "; compare the entry with kubectl apiplatform access list")
 	}
 	if expired := c.newExpiredDenials(now); len(expired) > 0 {
-		c.Action = Refused
-		c.note(fmt.Sprintf("%s: the expiresAt of the denial %s has passed; set a later time, or remove the entry to allow the access", noEffect, firstOf(expired)))
+		c.noteNoEffect(": the expiresAt of the denial " + firstOf(expired) + " has passed; set a later time, or remove the entry to allow the access")
 	}
 }
 
@@ -141,12 +140,17 @@ func (p *preview) reportKeptLabels(ctx context.Context, namespace fullName, labe
 				continue
 			}
 			if rules := rulesOf(o); rules.Allows(labels) && !rules.Allows(intended) {
-				r := namespace.result()
-				r.Action, r.Notes = Refused, append(keptNotes(kept), noEffect)
-				p.others = append(p.others, r)
+				p.addOther(namespace, findings{noEffect: true}, append(keptNotes(kept), noEffect)...)
 				return
 			}
 		}
 	}
 	p.warnOfKept(kindNamespace+" "+namespace.key.Name, kept)
+}
+
+// reportsNewLeak compares the annotations of an object after and before a change.
+func reportsNewLeak(after, before map[string]string) bool {
+	known, _ := leak.Record{}.With(before[v1alpha1.AnnotationLeaked])
+	_, added := known.With(after[v1alpha1.AnnotationLeaked])
+	return added
 }
