@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/function"
 )
 
 // maxRounds ends a simulation that does not settle. Each step of a composition takes one round.
@@ -308,6 +309,10 @@ func (s *simulation) asApplied(name fullName, mg, stored managedResource) *encod
 			delete(at, "subscriptionPlanId")
 			delete(at, "subscriptionPlanName")
 		}
+		return &encodable{fields: o}
+	}
+	if key, ok := mg.(*v1alpha1.ApiKey); ok && key.Spec.Suspended && key.Annotations[function.AnnotationTakeoverOnly] != "" {
+		// This ApiKey belongs to a request that waits, and creates no key. Once deployed, it would count as an access.
 		return &encodable{fields: o}
 	}
 	maps.Copy(at, runtime.DeepCopyJSON(ensure(o, "spec", "forProvider")))

@@ -20,6 +20,8 @@ import (
 	"slices"
 	"strings"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -27,6 +29,8 @@ import (
 
 // This file has one rule: a result that rests on an unknown value is unknown, also for the resources that
 // depend on it. The controllers and the function have judged stand-ins, so a refusal needs proof to stay.
+//
+// Add no further cases. For any other spelling or field, the answer is to substitute the variables first.
 
 func dependsOnUnknown(label string) string {
 	return "its result depends on an unknown value, through " + label
@@ -72,10 +76,7 @@ func (p *preview) retractUnproven() {
 	for again := true; again; {
 		again = false
 		for _, it := range p.items {
-			if it.doubt.problem || !it.isRefusedOrConflict() && !it.partlyRefused {
-				continue
-			}
-			if p.namesNoResource(it, targets) {
+			if it.doubt.problem || !it.isRefusedOrConflict() && !it.partlyRefused || p.namesNothing(it, targets) {
 				continue
 			}
 			if it.mayFailByOwnValue() {
@@ -90,14 +91,29 @@ func (p *preview) retractUnproven() {
 	}
 }
 
-// namesNoResource reports whether an item is refused for a reference to an API or a plan that no value can make exist.
-func (p *preview) namesNoResource(it *item, targets []target) bool {
-	kind := map[string]string{string(v1alpha1.ReasonAPIMissing): v1alpha1.RestApiKind, string(v1alpha1.ReasonPlanMissing): v1alpha1.SubscriptionPlanKind}[it.reason]
-	return kind != "" && slices.ContainsFunc(referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace), func(ref reference) bool {
-		byKnownName := ref.kind == kind && ref.namespace != "" && ref.name != "" && !it.unknowns.has(referringFields[kind].MatchString)
+// namesNothing reports whether an item is refused for a reference that no value can mend, such as a mistyped name.
+func (p *preview) namesNothing(it *item, targets []target) bool {
+	reason := xpv2.ConditionReason(it.reason)
+	if slices.Contains(valueMissing, reason) {
+		refs := valueReferences(it.mg)
+		if reason == v1alpha1.ReasonValueSecretMissing {
+			refs = append(refs, reference{kind: v1alpha1.ApiKeyKind, namespace: it.Namespace}) // Any ApiKey may write that Secret.
+		}
+		return !it.unknowns.has(fieldOfValue.MatchString) && firstTarget(targets, refs) == ""
+	}
+	kind, isMissing := missingKinds[reason]
+	if !isMissing || it.unknowns.has(referringFields[kind].MatchString) {
+		return false
+	}
+	refs := slices.DeleteFunc(referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace), func(ref reference) bool { return kind != "" && ref.kind != kind })
+	if kind != v1alpha1.SubscriptionPlanKind {
+		return len(refs) > 0 && firstTarget(targets, refs) == ""
+	}
+	// PlanMissing is also the reason for a plan that exists, and that an API with an unknown value may offer.
+	return slices.ContainsFunc(refs, func(ref reference) bool {
 		isNamed := func(other *item) bool { return ref == reference{other.Kind, other.Namespace, other.Name} }
-		return byKnownName && !slices.ContainsFunc(p.items, isNamed) && p.stored.Get(gateway.Kind(kind), ref.namespace, ref.name) == nil &&
-			firstTarget(targets, []reference{ref}) == ""
+		return ref.namespace != "" && ref.name != "" && !slices.ContainsFunc(p.items, isNamed) &&
+			p.stored.Get(gateway.Kind(kind), ref.namespace, ref.name) == nil && firstTarget(targets, []reference{ref}) == ""
 	})
 }
 
@@ -134,16 +150,9 @@ func (p *preview) doubtfulCause(it *item, targets []target) string {
 	case it.isTaken():
 		return p.doubtfulRival(it)
 	}
-	var refs []reference
+	refs := append(valueReferences(it.mg), referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace)...)
 	if it.connection == nil {
 		refs = append(refs, reference{kind: kindNamespace, name: it.Namespace})
-	}
-	for _, value := range valuesReadBy(it.mg) {
-		refs = append(refs, reference{value.kind, value.key.Namespace, value.key.Name})
-	}
-	// No other resource has a say in whether a token's Secret exists.
-	if it.reason != string(v1alpha1.ReasonTokenSecretMissing) {
-		refs = append(refs, referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace)...)
 	}
 	return firstTarget(targets, refs)
 }

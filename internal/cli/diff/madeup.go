@@ -71,6 +71,9 @@ func makeUpValues(ctx context.Context, kind *schema.Kind, object fields, pattern
 		switch {
 		case strings.HasSuffix(path, ".url"):
 			tryNext(path) // The API server admits a placeholder in a host, but the provider does not.
+		case strings.HasSuffix(path, ".timeout"):
+			// A long made-up timeout would get the notes on timeouts.
+			untried[path] = slices.Insert(untried[path], 0, any(pattern.ReplaceAllLiteralString(text, "0.0000"+strconv.Itoa(numberOf(text)))))
 		case partOfRoute.MatchString(path) && !isParam(path) && (text[0] == '/' || strings.HasSuffix(path, ".version")):
 			tryNext(path)
 		}

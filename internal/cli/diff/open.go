@@ -102,35 +102,55 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	if u, err := url.Parse(g.InvocationURL); err == nil {
 		invoked = routing.HostOf(u)
 	}
-	taken, exposed, left := map[routing.ID][]string{}, map[routing.ID][]string{}, map[routing.ID][]string{}
+	operations := map[routing.ID]map[note][]string{}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(after), invoked) {
 		if !h.Taken && hasUnknownSuccessor && after[h.From.Of] == nil {
 			// The new artifact may take the pruned artifact's calls, as after a rename.
 			continue
 		}
-		list, own := left, h.From
-		if h.Taken {
-			list, own = taken, h.To
-		} else if host := backendHost(after[h.To.Of]); host != "" && host == backendHost(s.specsBefore[h.From.Of]) {
-			list = exposed
+		own, n := noteOnHandover(h, s.specsBefore[h.From.Of], after[h.To.Of])
+		if operations[own.Of] == nil {
+			operations[own.Of] = map[note][]string{}
 		}
-		list[own.Of] = append(list[own.Of], routing.NameOf(own.ServedOperation))
+		operations[own.Of][n] = append(operations[own.Of][n], routing.NameOf(own.ServedOperation))
 	}
 	for _, it := range changed {
 		id, _ := it.servedAs()
-		it.noteOperations(opening("these operations take calls that another API checks now, and check them less; protect them, or choose another context or host"), taken[id])
-		it.noteOperations(opening("another API that checks less then takes the calls of these operations to the same backend; keep them, or protect that API's wider route"), exposed[id])
-		it.noteOperations(note{text: "another API that checks less then takes the calls of these operations, with their tokens and keys; move their callers first"}, left[id])
+		for _, n := range []note{takesChecked, takesFromCatchAll, leavesBackendOpen, leavesCalls} {
+			it.noteOperations(n, operations[id][n])
+		}
 	}
 	if len(doubtful) == 0 {
 		return
 	}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(g.Specs), invoked) {
-		if it := doubtful[h.To.Of]; h.Taken && it != nil {
-			it.mayOpen()
+		if _, n := noteOnHandover(h, s.specsBefore[h.From.Of], g.Specs[h.To.Of]); n == takesChecked && doubtful[h.To.Of] != nil {
+			doubtful[h.To.Of].mayOpen()
 			delete(doubtful, h.To.Of)
 		}
 	}
+}
+
+var (
+	takesChecked      = opening("calls that another API protects now would go to these operations, which check fewer credentials; protect them, or choose another context or host")
+	takesFromCatchAll = note{text: "calls that another API protects now with /* at the root would go to these operations, which have a different backend and check fewer credentials"}
+	leavesBackendOpen = opening("calls of these operations would reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
+	leavesCalls       = note{text: "calls of these operations would go, with their tokens and keys, to another API that checks fewer credentials; move their callers first"}
+)
+
+// noteOnHandover returns the route whose change has caused a handover, and the note for it.
+func noteOnHandover(h routing.Handover, from, to gateway.AnySpec) (*routing.Route, note) {
+	host := backendHost(to)
+	switch sameBackend := host == backendHost(from); {
+	case h.Taken && h.From.IsCatchAll() && host != "" && !sameBackend:
+		// Every new route takes calls from a catch-all, and these calls cannot reach the backend that it protects.
+		return h.To, takesFromCatchAll
+	case h.Taken:
+		return h.To, takesChecked
+	case host != "" && sameBackend:
+		return h.From, leavesBackendOpen
+	}
+	return h.From, leavesCalls
 }
 
 func backendHost(spec gateway.AnySpec) string {

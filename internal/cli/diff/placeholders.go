@@ -26,6 +26,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
@@ -152,7 +153,9 @@ func takePlaceholders(object fields, pattern *regexp.Regexp, stored map[string]s
 			if decoded, err := base64.StdEncoding.DecodeString(text); err == nil && (field == "binaryData" || field == "data" && object["kind"] == kindSecret) {
 				text = string(decoded)
 			}
-			if hasPlaceholder(pattern, text) && text != stored[key] {
+			// A deploy job may fill in other spellings, such as $KEY, which the provider would refuse.
+			isVariable := hasPlaceholder(pattern, text) || pattern != withoutFlux && savedtext.IsVariable(text)
+			if isVariable && text != stored[key] {
 				keys = append(keys, key)
 				delete(values, key)
 			}

@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -352,7 +351,6 @@ func (p *preview) leaveOutHiddenToken(ctx context.Context, it *item, mg managedR
 func (p *preview) explain(it *item, err error) {
 	it.unique, it.frees, it.result = nil, nil, nil
 	problem, isProblem := errors.AsType[*rules.Problem](err)
-	valueMissing := []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
 	switch {
 	case connection.ProblemOf(err) != "":
 		it.problem = Refused

@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
@@ -43,6 +44,26 @@ var referringFields = map[string]*regexp.Regexp{
 	v1alpha1.ApiKeyKind:              regexp.MustCompile(`\.apiKeyRef\.`),
 	v1alpha1.ManagedSecretKind:       regexp.MustCompile(`[mM]anagedSecretRef\.`),
 	v1alpha1.CertificateKind:         regexp.MustCompile(`\.tls\.|\.ca$`),
+}
+
+// missingKinds has the key of referringFields for each reason that a reference can cause.
+var missingKinds = map[xpv2.ConditionReason]string{
+	v1alpha1.ReasonParentMissing: "", v1alpha1.ReasonAPIMissing: v1alpha1.RestApiKind, v1alpha1.ReasonPlanMissing: v1alpha1.SubscriptionPlanKind,
+	v1alpha1.ReasonTemplateMissing: v1alpha1.LlmProviderTemplateKind, v1alpha1.ReasonProviderMissing: v1alpha1.LlmProviderKind, v1alpha1.ReasonKeyMissing: v1alpha1.ApiKeyKind,
+	v1alpha1.ReasonSecretMissing: v1alpha1.ManagedSecretKind, v1alpha1.ReasonCertificateMissing: v1alpha1.CertificateKind,
+}
+
+// These are the fields that name a key of a Secret or ConfigMap, and the reasons if that key is missing.
+var (
+	fieldOfValue = regexp.MustCompile(`(?i)(secret|secretkey|configmap)ref\.`)
+	valueMissing = []xpv2.ConditionReason{v1alpha1.ReasonValueSecretMissing, v1alpha1.ReasonTokenSecretMissing, v1alpha1.ReasonCertificateSourceMissing}
+)
+
+func valueReferences(mg managedResource) (all []reference) {
+	for _, value := range valuesReadBy(mg) {
+		all = append(all, reference{value.kind, value.key.Namespace, value.key.Name})
+	}
+	return all
 }
 
 // referencesIn returns the managed resources that the spec of a resource or a product needs.

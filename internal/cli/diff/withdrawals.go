@@ -45,7 +45,11 @@ func (f *findings) noteNoEffect(why string) {
 
 // findWithdrawalWithoutEffect finds a new withdrawal in a resource that is paused, or may not write.
 func (it *item) findWithdrawalWithoutEffect(now time.Time) {
-	if !it.inert || it.action() != Unchanged || it.stored == nil {
+	// An observe-only resource with a doubted problem never got as far as its drift.
+	doesNothing := it.inert || it.retracted && policiesOf(it.mg).ShouldOnlyObserve()
+	// A made-up value would look like the removal of a client CA. It can cause no other withdrawal.
+	mayKeepCA := it.unknowns.hasField("params.accept") || it.unknowns.has(nameOfPolicy.MatchString)
+	if !doesNothing || mayKeepCA || it.isRefusedOrConflict() || it.stored == nil {
 		return
 	}
 	wasPending := withdrawal.Judge(it.stored, now).Pending != ""
@@ -58,7 +62,7 @@ func (it *item) findWithdrawalWithoutEffect(now time.Time) {
 // and the suspension or leak of a paused access.
 func (c *composite) findWithdrawalWithoutEffect(now time.Time) {
 	existsBeforeAndAfter := c.stored != nil && !c.Pruned
-	wouldPass := c.action() == Unchanged || c.action() == Update
+	wouldPass := !c.failed && !c.suspends && !c.isRefusedOrConflict()
 	if !existsBeforeAndAfter || !wouldPass {
 		return
 	}
@@ -66,8 +70,11 @@ func (c *composite) findWithdrawalWithoutEffect(now time.Time) {
 	wasSuspended, _ := fieldsAt(c.stored, "spec")["suspended"].(bool)
 	after, before := &unstructured.Unstructured{Object: c.object}, &unstructured.Unstructured{Object: c.stored}
 	withdraws := isSuspended && !wasSuspended || reportsNewLeak(after.GetAnnotations(), before.GetAnnotations())
-	if c.keepsGrant || withdraws && c.isPaused() {
+	if withdraws && c.isPaused() || c.keepsGrant && !c.unknowns.opaque {
 		c.noteNoEffect("")
+	}
+	if c.unknowns.opaque {
+		return // A variable may stand for the entry that seems to be removed or new.
 	}
 	if unmatched := c.newUnmatchedDenials(); len(unmatched) > 0 {
 		c.reason = "Unmatched"

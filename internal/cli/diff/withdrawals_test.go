@@ -19,9 +19,14 @@ package diff
 import (
 	"strings"
 	"testing"
+	"time"
 
+	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A change that is meant to end access, and would not, fails the gate of the example workflow.
@@ -39,6 +44,12 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 	denying := func(entry string) string { return productYAML + "  denials: [" + stale + ", " + entry + "]\n" }
 	revoked := strings.Replace(subscription, "applicationId: own", "applicationId: own, status: REVOKED", 1)
 	leaked := strings.Replace(paused, "'true'", "'true', gateway.apiplatform.crossplane.io/leaked: "+strings.Repeat("a", 64), 1)
+	pause := strings.NewReplacer("metadata: {name: own}", "metadata: {name: own"+paused, "{name: home}", "{name: home"+paused).Replace
+	observe := strings.NewReplacer("spec: {", "spec: {managementPolicies: [Observe], ").Replace
+	// The cluster's value fits the first variable, and does not fit the second.
+	known := strings.NewReplacer("applicationId: own", "applicationId: '${ENV}'", "application: home", "application: '${ENV}'").Replace
+	unknown := strings.NewReplacer("applicationId: own", "applicationId: 'new-${ENV}'", "application: home", "application: 'new-${ENV}'").Replace
+	suspended := strings.Replace(homeYAML, "plan: free", "plan: free, suspended: true", 1)
 	w := newWorld(t, emulator.InPlace)
 	w.offer(teamYAML + denying("") + homeYAML + guestsYAML + waitingYAML + subscription)
 
@@ -62,6 +73,17 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 		"OnlyPaused":       {strings.Replace(subscription, "metadata: {name: own}", "metadata: {name: own"+paused, 1), 0, false},
 		"ObserveRevoked":   {strings.Replace(revoked, "spec: {", "spec: {managementPolicies: [Observe], ", 1), 1, true},
 		"Revoked":          {revoked, 0, false},
+
+		"PausedBesideVariable":       {pause(known(revoked)), 1, true},
+		"PausedBesideNewVariable":    {pause(unknown(revoked)), 1, true},
+		"ObservedBesideVariable":     {observe(known(revoked)), 1, true},
+		"ObservedBesideNewVariable":  {observe(unknown(revoked)), 1, true},
+		"AccessBesideVariable":       {pause(known(suspended)), 1, true},
+		"AccessBesideNewVariable":    {pause(unknown(suspended)), 1, true},
+		"DenialBesideVariable":       {strings.Replace(denying("{namespace: team, name: ap, plan: free}"), "method: GET, path: /}", "method: '${METHOD}', path: /a}", 1), 1, true},
+		"PausedWithVariable":         {pause(unknown(subscription)), 0, false},
+		"PausedWithVariableAsStatus": {pause(strings.Replace(revoked, "REVOKED", "'RE${STATUS}'", 1)), 0, false},
+		"PausedWithVariableAsLeak":   {strings.Replace(subscription, "metadata: {name: own}", "metadata: {name: own"+strings.Replace(leaked, strings.Repeat("a", 64), "'${LEAK}'", 1), 1), 0, false},
 	} {
 		t.Run(name, func(t *testing.T) {
 			got := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: tc.files}, "-f", "-", "-o", "markdown", "--fail-on", "refused,conflict,delete,suspend")
@@ -70,5 +92,21 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 				t.Errorf("want exit code %d, and no effect to be %t, got %+v", tc.code, tc.hasNoEffect, got)
 			}
 		})
+	}
+}
+
+// contract: G1
+func TestVariableIsNoRemovedCA(t *testing.T) {
+	accepting := func(ca string) *v1alpha1.RestApi {
+		api := &v1alpha1.RestApi{}
+		framework.Must(t, yaml.Unmarshal([]byte("{status: {deployed: true, atProvider: {id: a, acceptedCAs: [partners]}}, "+
+			"spec: {forProvider: {policies: [{name: mtls-auth, version: v1, params: {accept: [{ca: '"+ca+"'}]}}]}}}"), api))
+		return api
+	}
+	for ca, paths := range map[string][]string{"other": nil, "${ENV}-ca": {"spec.forProvider.policies[0].params.accept[0].ca"}} {
+		it := &item{findings: findings{write: Unchanged, inert: true}, stored: accepting("partners"), mg: accepting(ca), unknowns: unknowns{paths: paths}}
+		if it.findWithdrawalWithoutEffect(time.Now()); (it.action() == Refused) != (paths == nil) {
+			t.Errorf("a paused API that accepts %s is %s", ca, it.action())
+		}
 	}
 }

@@ -87,7 +87,10 @@ func Handovers(before, after Router, invoked string) (found []Handover) {
 		findHandovers(before.byHost[was], after.byHost[is], wanted, func(h Handover) {
 			// If the host has lost its last route, a wider host gets the calls with the routes that it had.
 			h.Taken = h.Taken && (after.byHost[was] != nil || before.byHost[is] == nil)
-			found, taking[h.To] = append(found, h), h.Taken
+			found = append(found, h)
+			// One handover is enough for a new route. But taking calls from a catch-all can be harmless, and must not
+			// hide that the route also takes those of another API.
+			taking[h.To] = taking[h.To] || h.Taken && !h.From.IsCatchAll()
 		})
 	}
 	return found

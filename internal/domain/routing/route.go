@@ -40,6 +40,9 @@ type Route struct {
 	rank []int
 }
 
+// IsCatchAll reports whether a route is /* at the root, which gets the calls that no other route of its host takes.
+func (r *Route) IsCatchAll() bool { return r.Key.Path == "/*" }
+
 // ContextOf returns the resolved context of a spec, which is empty for the root.
 func ContextOf(spec gateway.AnySpec) string {
 	return strings.TrimSuffix(spec.Summary().ResolvedContext(), "/")

@@ -26,12 +26,8 @@ import (
 // ErrPlaceholder describes a value for which IsPlaceholder is true.
 var ErrPlaceholder = errors.New("it is a placeholder that a tool has not filled in; check the tool that writes the Secret, or put the real value there")
 
-// unfilled is what tools leave in place of a value. Words such as "none" and "changeme" are not listed, because
-// people type them on purpose.
-var unfilled = strings.Join([]string{
-	`<[A-Za-z][\w .-]*>`,        // Go's <no value> and <nil>, and a key of argocd-vault-plugin
-	`%!\w\(<nil>\)`,             // printf in a Go template
-	`null|undefined`,            // jq, yq and JavaScript
+// variables are what a deployment tool replaces.
+var variables = strings.Join([]string{
 	`\$\{[A-Za-z_][^{}]*\}`,     // Flux and envsubst
 	`\$[A-Z]+`,                  // a shell
 	`\$[A-Z][A-Z\d]*_[A-Z\d_]*`, // the same with digits, which need an underscore: $ECRET1 may be a password
@@ -41,7 +37,24 @@ var unfilled = strings.Join([]string{
 	`ENC\[[^\]]*\]`,             // SOPS
 }, "|")
 
-var placeholder = regexp.MustCompile(`^(?:(?i:bearer)|(?i:bearer +)?(?:` + unfilled + `))$`)
+// unfilled is what tools write if they have no value. Words such as "none" and "changeme" are not listed, because
+// people type them on purpose.
+var unfilled = strings.Join([]string{
+	`<[A-Za-z][\w .-]*>`, // Go's <no value> and <nil>, and a key of argocd-vault-plugin
+	`%!\w\(<nil>\)`,      // printf in a Go template
+	`null|undefined`,     // jq, yq and JavaScript
+}, "|")
+
+var (
+	variable    = regexp.MustCompile(`^(?i:bearer +)?(?:` + variables + `)$`)
+	placeholder = regexp.MustCompile(`^(?:(?i:bearer)|(?i:bearer +)?(?:` + variables + "|" + unfilled + `))$`)
+)
+
+// IsVariable reports whether a saved value is a placeholder that a deployment tool may yet replace.
+func IsVariable(raw string) bool {
+	text, _ := decode(raw) // Empty if unusable.
+	return variable.MatchString(text)
+}
 
 // IsPlaceholder reports whether a tool has failed to fill in a text from Text, Credential or Token. Only the
 // whole text counts, with or without the scheme Bearer, because a real credential may contain anything.
