@@ -138,7 +138,8 @@ func (c *controller) memoryOf(env *remote.Env) *memory {
 
 // forgetSubscription drops the memory of the previous subscription, when the resource gets another.
 func (e *external) forgetSubscription() {
-	e.tokens.ForgetApplied()
+	e.tokens.Ledger.OtherSubscription()
+	e.tokens.ForgetAnswers()
 	e.updater.ForgetUpdatedAt()
 	kubestore.ReportMissing(e.CR, false)
 	e.memory.refusals, e.memory.hadSubscription = refusalMemory{}, true

@@ -100,7 +100,8 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 	if e.records.PendingElsewhere() {
 		e.Recorder.Event(e.CR, events.LeftElsewhere(events.BecauseGatewayChanged, "subscription", in.Attempt))
 	}
-	c.Inputs, c.toSend = kubestore.SetAttempt(e.CR, in, a, t.Version), t
+	e.tokens.Ledger.Sending(t.Version)
+	c.Inputs, c.toSend = kubestore.SetAttempt(e.CR, in, a), t
 	return &observation{create: &c}, nil
 }
 
@@ -114,7 +115,7 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 		a.Conflict = earlier.Conflict
 	}
 	if c.earlierPending {
-		same := sameRequest(*earlier, a) && (e.Gateway.UpdatesToken() || token.SameVersion(kubestore.CreateToken(e.CR), t.Version))
+		same := sameRequest(*earlier, a) && (e.Gateway.UpdatesToken() || token.SameVersion(e.tokens.Ledger.SentVersion(), t.Version))
 		if same && c.earlierInFlight {
 			return earlier, nil
 		}
@@ -216,6 +217,6 @@ func (e *external) closeAttempt(c creation) {
 	kubestore.SetRefused(e.CR)
 	if c.Baseline != nil {
 		// A restore of the gateway can bring the recorded subscription back, which never got this create's token.
-		kubestore.RemoveCreateToken(e.CR)
+		e.tokens.Ledger.NotSent()
 	}
 }

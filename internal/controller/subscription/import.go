@@ -121,7 +121,8 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		in.Baseline.FormerIDs = []string{name}
 	}
 
-	if err := e.records.StoreImport(ctx, in.Baseline); err != nil {
+	// The records of an earlier create say nothing about an imported subscription.
+	if err := e.records.StoreImport(ctx, in.Baseline, v1alpha1.AnnotationCreateAttempt, e.tokens.Ledger.NotSent()); err != nil {
 		return nil, err
 	}
 

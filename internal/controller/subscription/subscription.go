@@ -384,11 +384,11 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 	e.forgetSubscription()
 	switch {
 	case t != nil:
-		e.tokens.MarkCreated(*t)
+		e.tokens.Ledger.Created(*t)
 	case origin == v1alpha1.OriginAdopted || !e.Gateway.UpdatesOnlyStatus():
 		// The token is unknown until an update sets it. A create that was recovered on a legacy gateway keeps the
 		// annotation: there no other token is sent until that create has expired, so the annotation is right.
-		kubestore.RemoveCreateToken(e.CR)
+		e.tokens.Ledger.NotSent()
 	}
 }
 

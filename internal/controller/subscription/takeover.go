@@ -158,7 +158,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 		return o, err
 	}
 
-	kubestore.RemoveCreateToken(e.CR)
+	e.tokens.Ledger.NotSent()
 	e.forgetSubscription()
 	if secret.ID == v.Ours.ID {
 		if err := e.tokens.Inherit(ctx, secret, v.Ours); err != nil {

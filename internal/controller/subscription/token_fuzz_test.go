@@ -28,7 +28,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -88,25 +87,5 @@ func FuzzToken(f *testing.F) {
 			t.Fatalf("of %q the token is %q, but the gateway answers %d or keeps another", content, got.Value.Reveal(), status)
 		}
 		gw.DeleteSubscription(id)
-	})
-}
-
-// FuzzTokenMemory reads annotations that anybody may have written.
-//
-// contract: S26
-func FuzzTokenMemory(f *testing.F) {
-	for _, s := range []string{`{"uid":"u","key":"k","resourceVersion":"1"}`, `{"uid":7}`, `[]`, `null`, ``, `{"UID":"u"}`, `{"uid":"u"}{}`} {
-		f.Add(s)
-	}
-	f.Fuzz(func(t *testing.T, raw string) {
-		cr := subscription("s", annotated(v1alpha1.AnnotationTokenMemory, raw))
-		v := kubestore.CreateToken(cr)
-		if v == nil {
-			return
-		}
-		kubestore.SetCreateToken(cr, v)
-		if again := kubestore.CreateToken(cr); again == nil || *again != *v {
-			t.Fatalf("%q reads as %v, and written again as %v", raw, v, again)
-		}
 	})
 }

@@ -18,7 +18,6 @@ package kubestore
 
 import (
 	"context"
-	"encoding/json"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -31,7 +30,7 @@ import (
 
 // SetAttempt sets the record of a create in memory, for the runtime to store before it calls Create. It
 // returns the inputs with that record.
-func SetAttempt(cr *v1alpha1.Subscription, in spec.Inputs, a *record.Attempt, sends *v1alpha1.TokenVersion) spec.Inputs {
+func SetAttempt(cr *v1alpha1.Subscription, in spec.Inputs, a *record.Attempt) spec.Inputs {
 	if in.Baseline != nil {
 		b := *in.Baseline
 		b.RecreateSent = true
@@ -39,7 +38,6 @@ func SetAttempt(cr *v1alpha1.Subscription, in spec.Inputs, a *record.Attempt, se
 		in.Baseline = &b
 	}
 	record.WriteAttempt(cr, *a)
-	SetCreateToken(cr, sends)
 	in.Attempt = a
 	return in
 }
@@ -122,26 +120,4 @@ func SentAt(cr *v1alpha1.Subscription) time.Time {
 // UntilSettled returns how much longer an unanswered create may still take effect.
 func (w Writer) UntilSettled() time.Duration {
 	return w.Target.CreateDeadline(w.CR, w.CR.Status.CreateAttempt, w.Now()).Sub(w.Now())
-}
-
-// CreateToken returns the version of the Secret whose token the last create sent, or nil.
-func CreateToken(cr *v1alpha1.Subscription) *v1alpha1.TokenVersion {
-	v := &v1alpha1.TokenVersion{}
-	if json.Unmarshal([]byte(cr.GetAnnotations()[v1alpha1.AnnotationTokenMemory]), v) != nil || v.UID == "" {
-		return nil
-	}
-	return v
-}
-
-// SetCreateToken sets the annotation that CreateToken reads, in memory.
-func SetCreateToken(cr *v1alpha1.Subscription, v *v1alpha1.TokenVersion) {
-	if v != nil {
-		raw, _ := json.Marshal(v) // A struct of strings always encodes.
-		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationTokenMemory: string(raw)})
-	}
-}
-
-// RemoveCreateToken removes the annotation that CreateToken reads, in memory.
-func RemoveCreateToken(cr *v1alpha1.Subscription) {
-	meta.RemoveAnnotations(cr, v1alpha1.AnnotationTokenMemory)
 }

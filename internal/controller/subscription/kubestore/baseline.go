@@ -50,10 +50,8 @@ func SetCreated(cr *v1alpha1.Subscription, b *record.Baseline, origin v1alpha1.O
 	}
 }
 
-// StoreImport records the baseline of an imported subscription.
-func (w Writer) StoreImport(ctx context.Context, b *record.Baseline) error {
-	// The records of an earlier create say nothing about an imported subscription.
-	obsolete := []string{v1alpha1.AnnotationCreateAttempt, v1alpha1.AnnotationTokenMemory}
+// StoreImport records the baseline of an imported subscription, and removes the obsolete annotations.
+func (w Writer) StoreImport(ctx context.Context, b *record.Baseline, obsolete ...string) error {
 	if w.Policies.ShouldLateInitialize() {
 		// The runtime stores the filled fields, and the baseline with them.
 		setBaseline(w.CR, b, append(OperatorAnnotations(), obsolete...)...)

@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
@@ -74,7 +73,7 @@ func (r *Replacer) sendStatusAlone(ctx context.Context, step Step, cause error) 
 		// Restoring the old plan gave the subscription a new ID. Publish that ID here, because Updater.Compare does not
 		// run while the new plan is refused. If this write fails, report the refusal instead.
 		if version, err := r.tokens.PublishApplied(ctx, step.Baseline, step.Token); err == nil {
-			secrets.MarkUnchanged(r.CR, version)
+			r.tokens.Ledger.Republished(version)
 		}
 	}
 	_, err := r.updater.PutStatus(ctx, step.Change, cause)
@@ -171,7 +170,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		// A user's token may be a sibling's, and a legacy gateway cannot trace the 409.
 		return r.giveUpOnSecond(ctx, step)
 	}
-	r.tokens.MarkApplied(step.Token.Value, step.Token.Version)
+	r.tokens.Ledger.Accepted(step.Token.Value, step.Token.Version)
 	return r.forgetCreate(ctx, step.Baseline)
 }
 
@@ -275,8 +274,7 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 	r.endCreate()
 	r.StartReadLag()
 	if replaces.Token != nil {
-		kubestore.SetCreateToken(r.CR, replaces.Token)
-		secrets.MarkUnchanged(r.CR, replaces.Token)
+		r.tokens.Ledger.Replaced(replaces.Token)
 	}
 	r.memory.sentToken = ""
 	r.Recorder.Event(r.CR, replacedEvent(replaces.ID, s.ID))

@@ -141,9 +141,9 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 	if ownedID != b.ID {
 		r.Recorder.Event(r.CR, replacedEvent(b.ID, ownedID))
 		b = r.own(ctx, step.Inputs, second)
-		kubestore.SetCreateToken(r.CR, version)
+		r.tokens.Ledger.Replaced(version)
 	}
-	r.tokens.MarkApplied(t.Value, version)
+	r.tokens.Ledger.Accepted(t.Value, version)
 	r.memory.sentToken = ""
 	if state.Token == nil {
 		secrets.MarkRotated(r.CR, state)
@@ -166,7 +166,7 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 		if v, traceErr := r.tokens.Trace(ctx, t.Value, step.second); v != verdict.Has {
 			return cmp.Or(traceErr, err)
 		}
-		r.tokens.MarkApplied(t.Value, t.Version)
+		r.tokens.Ledger.Accepted(t.Value, t.Version)
 		return nil
 	}
 	if err != nil {
@@ -207,7 +207,7 @@ func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
 	if err := r.tokens.PublishAfterUpdate(ctx, b, step.Token); err != nil {
 		return err
 	}
-	kubestore.SetCreateToken(r.CR, r.CR.Status.AtProvider.Token)
+	r.tokens.Ledger.Replaced(r.CR.Status.AtProvider.Token)
 	return r.save(ctx, b, r.CR.Status.Replacement)
 }
 

@@ -39,7 +39,7 @@ import (
 func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	state := k.CR.Status.Replacement
 	allowed := k.Gateway.Exclusive() && k.MayAsk()
-	known := k.memory.applied != nil || k.LastApplied(in, live) != nil
+	known := k.Ledger.hasMAC() || k.LastApplied(in, live) != nil
 	// The new subscription of a replacement would cause the 409 itself.
 	replacing := kubestore.PendingReplacement(in) != nil || state != nil && token.Unpublished(state.Phase)
 	revocationFirst := in.Desired.Revokes() && (live.Status != in.Desired.Status || state != nil)
@@ -58,7 +58,7 @@ func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Sub
 }
 
 // MayDoubt reports whether Doubted needs the second subscription.
-func (k *Keeper) MayDoubt() bool { return k.sendsGenerated() && !k.memory.trusted }
+func (k *Keeper) MayDoubt() bool { return k.sendsGenerated() && !k.Ledger.isTrusted() }
 
 // sendsGenerated reports whether an update can replace the gateway's token by the generated token in the Secret.
 func (k *Keeper) sendsGenerated() bool {
@@ -77,13 +77,13 @@ func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, seen Seen) (*token
 		return nil, err
 	}
 	applied := t.State == token.Applied
-	f := doubtFacts{Trusted: k.memory.trusted, History: seen.History}
+	f := doubtFacts{Trusted: k.Ledger.isTrusted(), History: seen.History}
 	if applied && f.History == verdict.Unrecorded {
 		f.History = verdict.Untouched // LastApplied has compared updatedAt with the create.
 	}
 	// The usual case, also after a restart, needs no read of the Secret.
 	if applied && (f.Trusted || f.History == verdict.Untouched && seen.Second == nil) {
-		k.memory.trusted = true
+		k.Ledger.Verified()
 		return nil, nil
 	}
 	if t, err = k.Load(ctx, t); err != nil || t.Value == "" {
@@ -102,7 +102,7 @@ func (k *Keeper) Doubted(ctx context.Context, in spec.Inputs, seen Seen) (*token
 	if t.MayBeWithdrawn = decideDoubt(f); t.MayBeWithdrawn {
 		return &t, nil
 	}
-	k.memory.trusted = true
+	k.Ledger.Verified()
 	return nil, nil
 }
 
@@ -129,7 +129,7 @@ func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, err
 	v := k.OursHave(t.Value)
 	switch {
 	case v == verdict.Has:
-		k.MarkApplied(t.Value, t.Version)
+		k.Ledger.Accepted(t.Value, t.Version)
 	case v == verdict.Lacks && t.MayBeWithdrawn:
 		// The Secret is from before a rotation, and a withdrawn token must not be sent again. The
 		// current token counts as lost.
@@ -167,7 +167,7 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 // CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription
 // may have caused the check's 409. A token that this resource's create sent needs no check.
 func (k *Keeper) CheckAgain() {
-	if k.Gateway.Exclusive() && kubestore.CreateToken(k.CR) == nil {
-		k.MarkUnknown()
+	if k.Gateway.Exclusive() && !k.Ledger.SentByProvider() {
+		k.Ledger.Unknown()
 	}
 }

@@ -150,7 +150,7 @@ func (k *Keeper) extraToken(v Verdicts, committed, specAccepted bool) gateway.Se
 // cannot change the token, and a token that the provider has not merely presumed after a takeover or an import.
 func (k *Keeper) isProof(secret *corev1.Secret, owned *gateway.Subscription) bool {
 	namesOwned := owned != nil && string(secret.Data[kubestore.KeySubscriptionID]) == owned.ID
-	sentByProvider := spec.GeneratesToken(k.CR) || kubestore.CreateToken(k.CR) != nil
+	sentByProvider := spec.GeneratesToken(k.CR) || k.Ledger.SentByProvider()
 	return k.Gateway.UpdatesOnlyStatus() && namesOwned && sentByProvider
 }
 
@@ -182,7 +182,7 @@ func (k *Keeper) recordOfSpec(in spec.Inputs, seen Seen, t token.Token, accepted
 // isPresumed reports whether the record of a user's token may rest on a 409 that was not traced. Check makes such
 // a record after a takeover.
 func (k *Keeper) isPresumed() bool {
-	return k.Gateway.Exclusive() && !spec.GeneratesToken(k.CR) && kubestore.CreateToken(k.CR) == nil
+	return k.Gateway.Exclusive() && !spec.GeneratesToken(k.CR) && !k.Ledger.SentByProvider()
 }
 
 // needsProof reports whether a wrong verdict could leave a leaked token working.
@@ -221,7 +221,7 @@ func (k *Keeper) OursHave(value gateway.Secret) verdict.Verdict {
 // WeighLostCreate returns the token that an unanswered create has sent, and whether any subscription has that token.
 func (k *Keeper) WeighLostCreate(ctx context.Context) (gateway.Secret, verdict.Verdict) {
 	t, err := ReadAnyToken(ctx, k.Kube, k.CR)
-	if err != nil || !token.SameVersion(kubestore.CreateToken(k.CR), t.Version) {
+	if err != nil || !token.SameVersion(k.Ledger.SentVersion(), t.Version) {
 		return "", verdict.Unknown
 	}
 	return t.Value, k.StrangersHave(t.Value)

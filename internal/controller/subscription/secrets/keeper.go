@@ -16,15 +16,13 @@ limitations under the License.
 
 // Package secrets reads a Subscription's token from its Secret, and publishes it in the connection Secret.
 //
-// The gateway never returns a token. So status records the version of the Secret whose token was applied, and
-// this process remembers that token's MAC, which tells a new token from another edit of the Secret. evidence.go
-// turns those records, and the answers from ask.go, into verdicts on the owned and the second subscription.
+// The gateway never returns a token, so ledger.go records which token it has. evidence.go turns those records, and
+// the answers from ask.go, into verdicts on the owned and the second subscription.
 // Package leakguard has a worked example.
 package secrets
 
 import (
 	"context"
-	"crypto/hmac"
 	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -39,9 +37,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/timing"
 )
 
-// A Keeper reads and publishes the token of one Subscription, and alone knows which token was applied last.
+// A Keeper reads and publishes the token of one Subscription.
 type Keeper struct {
 	*remote.Env
+
+	Ledger Ledger
 
 	records kubestore.Writer
 	key     token.Key
@@ -51,20 +51,19 @@ type Keeper struct {
 
 // NewKeeper returns the keeper for one reconcile. All reconciles share the key and the pacer.
 func NewKeeper(env *remote.Env, key token.Key, pacer *timing.Pacer, m *Memory) *Keeper {
-	return &Keeper{Env: env, records: kubestore.Writer{Env: env}, key: key, pacer: pacer, memory: m}
+	return &Keeper{Env: env, Ledger: Ledger{cr: env.CR, key: key, memory: &m.ledger}, records: kubestore.Writer{Env: env}, key: key, pacer: pacer, memory: m}
 }
 
 // A Memory identifies the tokens that a resource has sent, because the gateway never returns a token.
 type Memory struct {
 	turn timing.Turn
 
-	// applied is the MAC of the last applied token, and ignored of the last token that a legacy
-	// gateway ignored.
-	applied, ignored []byte
-	asked            askMemory
-	// trusted is true once this process has applied or verified the token. withdrawn is true once this process
-	// has removed a withdrawn token from the connection Secret.
-	trusted, withdrawn bool
+	ledger ledgerMemory
+	asked  askMemory
+	// ignored is the MAC of the last token that a legacy gateway ignored.
+	ignored []byte
+	// withdrawn is true once this process has removed a withdrawn token from the connection Secret.
+	withdrawn bool
 	// checked is the version of the last usable token that was read. usesPlaceholder is true if that is a placeholder.
 	checked         *v1alpha1.TokenVersion
 	usesPlaceholder bool
@@ -91,52 +90,25 @@ func (k *Keeper) LastApplied(in spec.Inputs, live *gateway.Subscription) *v1alph
 		// An update may have replaced the create's token, and a restore may have lost the status that recorded it.
 		return nil
 	}
-	return kubestore.CreateToken(k.CR)
+	return k.Ledger.SentVersion()
 }
 
 // IsLastApplied reports whether a token that was just read is the last applied token.
 func (k *Keeper) IsLastApplied(in spec.Inputs, live *gateway.Subscription, t token.Token) bool {
-	return t.Value != "" && (token.SameVersion(k.LastApplied(in, live), t.Version) || hmac.Equal(k.memory.applied, k.key.MAC(t.Value)))
-}
-
-// MarkApplied records that the gateway has the token value, which the given version of its Secret holds.
-func (k *Keeper) MarkApplied(value gateway.Secret, version *v1alpha1.TokenVersion) {
-	k.memory.applied, k.memory.trusted, k.CR.Status.AtProvider.Token = k.key.MAC(value), true, version
-}
-
-// MarkUnchanged records that the applied token is also in a later version of its Secret.
-func MarkUnchanged(cr *v1alpha1.Subscription, version *v1alpha1.TokenVersion) {
-	cr.Status.AtProvider.Token = version
-}
-
-// MarkCreated is MarkApplied for Create, after which the runtime stores the annotations but not status.
-func (k *Keeper) MarkCreated(t token.Token) {
-	kubestore.SetCreateToken(k.CR, t.Version)
-	k.memory.applied, k.memory.trusted = k.key.MAC(t.Value), true
+	return t.Value != "" && (token.SameVersion(k.LastApplied(in, live), t.Version) || k.Ledger.matches(t.Value))
 }
 
 // MarkIgnored remembers the token that a legacy gateway ignored, so that it is not sent again.
 func (k *Keeper) MarkIgnored(t token.Token) { k.memory.ignored = k.key.MAC(t.Value) }
 
-// MarkUnknown records that the gateway may have any token.
-func (k *Keeper) MarkUnknown() {
-	k.memory.applied, k.memory.trusted, k.CR.Status.AtProvider.Token = nil, false, nil
-}
-
-// ForgetApplied drops the memory of a token that was applied to another subscription.
-func (k *Keeper) ForgetApplied() {
-	k.memory.applied, k.memory.trusted = nil, false
-	k.ForgetAnswers()
-}
-
 // Remember computes the MAC of the applied token after a restart. Without the MAC, it would take a create to
 // find out whether the next edit of the Secret changed the token.
 func (k *Keeper) Remember(ctx context.Context, t token.Token) {
-	if k.memory.applied != nil || t.State != token.Applied || spec.GeneratesToken(k.CR) {
+	if k.Ledger.hasMAC() || t.State != token.Applied || spec.GeneratesToken(k.CR) {
 		return
 	}
 	if read, err := k.Load(ctx, t); err == nil && token.SameVersion(read.Version, t.Version) && read.Uncleaned == read.Value {
-		k.memory.applied = k.key.MAC(read.Value)
+		k.Ledger.Learnt(read.Value)
 	}
 }
 
@@ -144,7 +116,8 @@ func (k *Keeper) Remember(ctx context.Context, t token.Token) {
 // without a running provider's memory.
 func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
 	if t, err := ReadToken(ctx, kube, cr); err == nil && token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
-		k.memory.applied, k.memory.trusted = k.key.MAC(t.Value), true
+		k.Ledger.Learnt(t.Value)
+		k.Ledger.Verified()
 	}
 }
 
@@ -160,9 +133,9 @@ func (k *Keeper) Inherit(ctx context.Context, r kubestore.RestoredSecret, live *
 		return err
 	}
 	if t.Problem == nil && (t.Value == r.Token() || t.Uncleaned == r.Token()) {
-		kubestore.SetCreateToken(k.CR, t.Version)
+		k.Ledger.Inherited(t.Version)
 	} else {
-		k.memory.applied = k.key.MAC(r.Token())
+		k.Ledger.Learnt(r.Token())
 	}
 	return nil
 }

@@ -18,7 +18,6 @@ package secrets
 
 import (
 	"context"
-	"crypto/hmac"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
@@ -45,7 +44,7 @@ func (k *Keeper) readUsable(ctx context.Context, applied *v1alpha1.TokenVersion)
 	k.reportChecked()
 	if isPlaceholder(t) && token.SameVersion(applied, t.Version) && t.Uncleaned == t.Value {
 		// Without the MAC, the next edit of the Secret's labels would make the placeholder look new.
-		k.memory.applied = k.key.MAC(t.Value)
+		k.Ledger.Learnt(t.Value)
 	}
 	return t, nil
 }
@@ -63,8 +62,8 @@ func (k *Keeper) isInUse(ctx context.Context, t token.Token, applied *v1alpha1.T
 	switch published := connectionsecret.Name(k.CR); {
 	case token.SameVersion(applied, t.Version):
 		return true
-	case k.memory.applied != nil:
-		return hmac.Equal(k.memory.applied, k.key.MAC(t.Value))
+	case k.Ledger.hasMAC():
+		return k.Ledger.matches(t.Value)
 	case published == "", published == source:
 		return false
 	}

@@ -112,7 +112,7 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 		k.Recorder.Event(k.CR, event.Normal("TokenRotated", "The gateway accepts the new token and no longer the old token"))
 	}
 	if !spec.GeneratesToken(k.CR) {
-		k.MarkApplied(t.Value, t.Version)
+		k.Ledger.Accepted(t.Value, t.Version)
 	}
 	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return nil
@@ -130,10 +130,10 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 		const why = "the gateway accepted a generated token that could not be written to the connection Secret; another token is generated once the Secret is writable"
 		k.Found.Unready, k.Found.TokenDoubt = why, why
 		// The write may have succeeded. Remember the token, so that the next reconcile does not take it for a new token.
-		k.memory.applied = k.key.MAC(t.Value)
+		k.Ledger.Learnt(t.Value)
 	default:
 		// A generated token counts only once it is published. Until then each retry generates anew.
-		k.MarkApplied(t.Value, version)
+		k.Ledger.Accepted(t.Value, version)
 		k.CR.Status.AtProvider.HandledRotation = k.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}
 	return err
@@ -252,7 +252,7 @@ func (k *Keeper) noteIssued(issuedAt time.Time) {
 // tokenToPublish returns the bytes of an applied token for the connection Secret. Earlier releases sent a token with
 // its byte order mark. If that form is published, it stays, because the gateway accepts no other.
 func (k *Keeper) tokenToPublish(ctx context.Context, t token.Token) ([]byte, error) {
-	if sentByThisProcess := k.memory.applied != nil; sentByThisProcess || t.Uncleaned == t.Value {
+	if sentByThisProcess := k.Ledger.hasMAC(); sentByThisProcess || t.Uncleaned == t.Value {
 		return []byte(t.Value.Reveal()), nil
 	}
 	s, name := &corev1.Secret{}, connectionsecret.Name(k.CR)

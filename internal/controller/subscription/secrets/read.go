@@ -81,8 +81,8 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Missing:    t.Problem != nil,
 		Unreadable: t.Unreadable,
 		Known:      last != nil || k.memory.withdrawn || in.Baseline != nil && !kubestore.Imported(in.Baseline),
-		Comparable: k.memory.applied != nil && !unsure,
-		Equal:      t.Problem == nil && hmac.Equal(k.memory.applied, k.key.MAC(t.Value)),
+		Comparable: k.Ledger.hasMAC() && !unsure,
+		Equal:      t.Problem == nil && k.Ledger.matches(t.Value),
 		Ignored:    ignored,
 	})
 	if rotate || state == token.Unmanaged {

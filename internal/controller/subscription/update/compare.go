@@ -93,7 +93,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 	}
 	if t.State == token.Unmanaged && !u.Gateway.UpdatesOnlyStatus() {
 		// The token is no longer enforced, so it is unknown should the spec name a token again.
-		u.tokens.MarkUnknown()
+		u.tokens.Ledger.Unknown()
 	}
 
 	d, now := in.Desired, u.Now()
@@ -165,7 +165,7 @@ func (u *Updater) upToDate(ctx context.Context, c Change) error {
 		return err
 	}
 	if c.Token.State == token.Applied {
-		secrets.MarkUnchanged(u.CR, version)
+		u.tokens.Ledger.Republished(version)
 	}
 	if !c.decision.Contested {
 		u.Contests.Settled()

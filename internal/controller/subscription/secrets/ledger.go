@@ -1,0 +1,141 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package secrets
+
+import (
+	"crypto/hmac"
+	"encoding/json"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// A Ledger records which token the gateway has, because the gateway never returns a token. It has four stores:
+//
+//   - The annotation token-memory has the version of the Secret whose token a create has sent. It survives a restore.
+//   - status.atProvider.token has the version of the Secret whose token the gateway accepted last. It goes before the
+//     annotation. A restore loses it, and package kubestore empties status.atProvider for each new subscription.
+//   - The MAC of that token tells a new token from another edit of the Secret. A restart loses it.
+//   - Trusted is true once this process has applied or verified the token. A restart loses it.
+//
+// Only these events write the stores, and only in memory. Their callers then store the resource.
+//
+//	event              annotation  status   MAC      trusted
+//	Sending            set
+//	Created            set                  set      yes
+//	NotSent            removed
+//	Accepted                       set      set      yes
+//	Replaced           set         set
+//	Republished                    set
+//	Inherited          set
+//	Learnt                                  set
+//	Verified                                         yes
+//	OtherSubscription                       cleared  no
+//	Unknown                        cleared  cleared  no
+//
+// A lost create leaves only the annotation of Sending. Once its subscription is found, OtherSubscription follows. A
+// legacy gateway got no other token meanwhile, so the annotation stays. An in-place gateway may have got a repeated
+// create with another token, so NotSent follows too, and the ledger is empty until an update sends the token.
+//
+// A replacement is Accepted when its token is published. On a legacy gateway the resource then owns a new
+// subscription, so Replaced comes first, and all four stores have the new token. On an in-place gateway the
+// subscription stays, and the annotation keeps the token of its create. A new plan under the same token is only Replaced.
+//
+// A takeover empties the ledger, by NotSent and OtherSubscription. If a restored connection Secret names the
+// subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. Without such a
+// Secret, only a token check or an update leads to Accepted, and SentByProvider stays false.
+type Ledger struct {
+	cr     *v1alpha1.Subscription
+	key    token.Key
+	memory *ledgerMemory
+}
+
+type ledgerMemory struct {
+	mac     []byte
+	trusted bool
+}
+
+// Sending is for a create that is about to be sent. A nil version changes nothing.
+func (l Ledger) Sending(version *v1alpha1.TokenVersion) {
+	if version != nil {
+		raw, _ := json.Marshal(version) // A struct of strings always encodes.
+		meta.AddAnnotations(l.cr, map[string]string{v1alpha1.AnnotationTokenMemory: string(raw)})
+	}
+}
+
+// Created is for a create or an adoption that has proven its token. The runtime then stores the annotations, but not status.
+func (l Ledger) Created(t token.Token) {
+	l.Sending(t.Version)
+	l.memory.mac, l.memory.trusted = l.key.MAC(t.Value), true
+}
+
+// NotSent is for a subscription that is not known to have its token from a create of this resource. It returns the
+// name of the annotation, for a caller that has to patch it away.
+func (l Ledger) NotSent() (removed string) {
+	meta.RemoveAnnotations(l.cr, v1alpha1.AnnotationTokenMemory)
+	return v1alpha1.AnnotationTokenMemory
+}
+
+// Accepted is for a token that the gateway has accepted or confirmed, and that a version of its Secret holds.
+func (l Ledger) Accepted(value gateway.Secret, version *v1alpha1.TokenVersion) {
+	l.memory.mac, l.memory.trusted, l.cr.Status.AtProvider.Token = l.key.MAC(value), true, version
+}
+
+// Replaced is for a new subscription that a replacement has created, and that the resource now owns.
+func (l Ledger) Replaced(version *v1alpha1.TokenVersion) {
+	l.Sending(version)
+	l.Republished(version)
+}
+
+// Republished is for a later version of the Secret that still has the gateway's token.
+func (l Ledger) Republished(version *v1alpha1.TokenVersion) { l.cr.Status.AtProvider.Token = version }
+
+// Inherited is for the spec's token, if a restored connection Secret shows that a predecessor has sent it.
+func (l Ledger) Inherited(version *v1alpha1.TokenVersion) { l.Sending(version) }
+
+// Learnt is for the value of the gateway's token, if this process has only read it, or could not publish it.
+func (l Ledger) Learnt(value gateway.Secret) { l.memory.mac = l.key.MAC(value) }
+
+// Verified is for a Secret whose token the gateway cannot have replaced since.
+func (l Ledger) Verified() { l.memory.trusted = true }
+
+// OtherSubscription is for a resource that has got another subscription by a create, an adoption or a takeover.
+func (l Ledger) OtherSubscription() { *l.memory = ledgerMemory{} }
+
+// Unknown is for a subscription that may have any token.
+func (l Ledger) Unknown() { *l.memory, l.cr.Status.AtProvider.Token = ledgerMemory{}, nil }
+
+// SentVersion returns the version in the annotation, or nil.
+func (l Ledger) SentVersion() *v1alpha1.TokenVersion {
+	v := &v1alpha1.TokenVersion{}
+	if json.Unmarshal([]byte(l.cr.GetAnnotations()[v1alpha1.AnnotationTokenMemory]), v) != nil || v.UID == "" {
+		return nil
+	}
+	return v
+}
+
+// SentByProvider reports whether this resource or its predecessor has given the subscription its token. Otherwise
+// the record of a user's token may rest on a 409 that another subscription caused.
+func (l Ledger) SentByProvider() bool { return l.SentVersion() != nil }
+
+func (l Ledger) hasMAC() bool    { return l.memory.mac != nil }
+func (l Ledger) isTrusted() bool { return l.memory.trusted }
+
+func (l Ledger) matches(value gateway.Secret) bool { return hmac.Equal(l.memory.mac, l.key.MAC(value)) }
