@@ -84,6 +84,8 @@ func (r *Report) unreachable(err error, config *connect.Config) {
 		remedy = "Correct spec.credentials of the provider config, or the Secret that it names."
 	case reason == gateway.ReasonUnauthorized:
 		remedy = "Set APIPLATFORM_USERNAME and APIPLATFORM_PASSWORD, or APIPLATFORM_TOKEN, to credentials that the gateway accepts."
+	case reason == gateway.ReasonUnavailable && !gateway.AsError(err).Sent:
+		remedy = "Check the OAuth2 authorization server, and try again."
 	case reason == gateway.ReasonUnsupportedVersion:
 		remedy = "Upgrade the gateway."
 	case reason == gateway.ReasonUnavailable, reason == gateway.ReasonRateLimited:

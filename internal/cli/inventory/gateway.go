@@ -108,6 +108,10 @@ func Probe(ctx context.Context, c *gateway.Client) error {
 	case gateway.ReasonForbidden:
 		return nil
 	case gateway.ReasonUnauthorized:
+		if e := gateway.AsError(err); e.Advice != "" || !e.Sent {
+			// A failed OAuth2 login names its own way out.
+			return err
+		}
 		return fmt.Errorf("%w; check the provider config's credentials, or with --endpoint alone the APIPLATFORM_ variables", err)
 	default:
 		return err
