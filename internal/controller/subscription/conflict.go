@@ -43,7 +43,7 @@ func (e *external) prove(ctx context.Context, c creation, t token.Token, candida
 	if !e.owners.Reserve(candidate) {
 		return false, nil
 	}
-	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Full(c.Desired, t))
+	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Request(c.Desired, c.Desired.Status, t.Value))
 	if remote.Rejected(err) || gateway.IsNotFound(err) {
 		e.owners.Release(candidate)
 		return false, nil

@@ -367,3 +367,32 @@ func TestRotationOfOwnTokenIgnored(t *testing.T) {
 	w.wantEvents("RotationIgnored", 1)
 	w.wantWorking(true, secretToken)
 }
+
+// One commit has a new token, a new SubscriptionPlan and a reference to that plan. The token arrives first.
+//
+// contract: S37
+func TestUndeployedPlanFollowsToken(t *testing.T) {
+	for name, changes := range map[string][]change{"FromNoPlan": nil, "FromAnotherPlan": {planName("Bronze")}} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true},
+				tokenSecret("tok", secretToken), subscription("s", append(changes, zeroDowntime)...))
+			w.addPlan("Bronze")
+			w.settle("s")
+			w.setToken("tok", otherToken)
+			w.reconcileThrice("s")
+
+			w.addManagedPlan("gold", "")
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanName = nil }, planRef("gold"))
+			w.wait(routerWait)
+			w.h.ReconcileTimes(3, w.stored("s"))
+			gold := w.addPlan("Gold")
+			w.deployPlan("gold", gold.ID)
+			w.h.ReconcileTimes(3, w.stored("s"))
+
+			cr := w.finish()
+			if wantApplied(t, cr); cr.Status.AtProvider.SubscriptionPlanID != gold.ID || !w.passes(otherToken) {
+				t.Errorf("the plan is %q, and the new token passes: %t", cr.Status.AtProvider.SubscriptionPlanID, w.passes(otherToken))
+			}
+		})
+	}
+}

@@ -111,6 +111,8 @@ type replacementFacts struct {
 	Phase                                              v1alpha1.ReplacementPhase
 	Due                                                bool
 	SecondGone, SecondStatusDiffers, SecondPlanDiffers bool
+	// PlanUnresolved is true if the spec names a plan whose ID is unknown, so that no subscription counts as differing.
+	PlanUnresolved bool
 
 	// HasSentToken is true if the token that the replacement sent is still known, and still desired.
 	HasSentToken bool
@@ -166,8 +168,9 @@ func (f replacementFacts) secondIsObsolete() bool {
 		// But if it was deleted for a leak, a failed create must not cost the old token its overlap.
 		return !f.replacesLeaked()
 	case f.Phase == v1alpha1.ReplacementPropagating:
-		// kubectl apply may change the plan just after the token. A legacy gateway cannot change it later, so start again.
-		return f.SecondGone || !f.HasSentToken || f.UpdatesOnlyStatus && f.SecondPlanDiffers
+		// kubectl apply may change the plan just after the token. A legacy gateway cannot change it later, so start again,
+		// also if the new SubscriptionPlan is not deployed yet.
+		return f.SecondGone || !f.HasSentToken || f.UpdatesOnlyStatus && (f.SecondPlanDiffers || f.PlanUnresolved)
 	}
 	return f.Phase == v1alpha1.ReplacementRetiring && (f.SecondGone || f.Due)
 }

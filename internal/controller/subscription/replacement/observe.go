@@ -124,7 +124,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token) && !r.leaks.State().PublishedLeaked
 		f.StatusDiffers = step.status != live.Status
 		f.MustRevoke = f.StatusDiffers && d.Revokes()
-		f.PlanDiffers = d.Plan.ID != live.SubscriptionPlanID
+		f.PlanDiffers = spec.DiffersBeyondStatus(d, live)
 	}
 
 	if state := r.CR.Status.Replacement; state != nil {
@@ -137,7 +137,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		f.Phase, f.Due, f.SecondGone = state.Phase, !r.Now().Before(r.phaseEnd()), step.second == nil
 		step.secondStatus = r.statusForSecond(step.status, step.second, step.Live)
 		f.SecondStatusDiffers = step.second != nil && step.second.Status != step.secondStatus
-		f.SecondPlanDiffers = step.second != nil && step.second.SubscriptionPlanID != d.Plan.ID
+		f.SecondPlanDiffers, f.PlanUnresolved = spec.DiffersBeyondStatus(d, step.second), d.Plan.Problem != nil
 	}
 
 	pending := kubestore.PendingReplacement(in)

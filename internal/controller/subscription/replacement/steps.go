@@ -100,17 +100,17 @@ func (r *Replacer) putStatuses(ctx context.Context, step Step) error {
 // putPlans sends the plan to both subscriptions of an in-place overlap.
 func (r *Replacer) putPlans(ctx context.Context, step Step) error {
 	for _, s := range []*gateway.Subscription{step.second, &step.Live} {
-		if s.SubscriptionPlanID == step.Desired.Plan.ID {
+		if !spec.DiffersBeyondStatus(step.Desired, s) {
 			continue
 		}
-		after, err := r.updater.Put(ctx, s.ID, gateway.SubscriptionUpdate{Plan: gateway.SetPlan(step.Desired.Plan.ID)})
+		after, err := r.updater.Put(ctx, s.ID, update.Request(step.Desired, "", ""))
 		if s.ID == step.Live.ID {
 			r.updater.ExpectUpdatedAt(s, err)
 		}
 		if err != nil {
 			return err
 		}
-		if p := update.CheckIgnored(false, after.SubscriptionPlanID != step.Desired.Plan.ID, token.Applied); p != nil {
+		if p := update.CheckIgnored(false, spec.DiffersBeyondStatus(step.Desired, after), token.Applied); p != nil {
 			return p
 		}
 		r.records.ReportMutable(ctx, step.Desired, after)

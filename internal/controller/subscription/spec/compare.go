@@ -31,10 +31,22 @@ func Differs(d Desired, s gateway.Subscription) []string {
 	if d.Status != "" && d.Status != s.Status {
 		fields = append(fields, FieldStatus)
 	}
-	if d.Plan.Problem == nil && d.Plan.ID != s.SubscriptionPlanID {
+	if d.Plan.Problem == nil && !d.Plan.Has(s) {
 		fields = append(fields, FieldSubscriptionPlanID)
 	}
 	return fields
+}
+
+// DiffersBeyondStatus reports whether a subscription differs in a field that a legacy gateway cannot change, which
+// today is the plan. A plan that does not resolve is no difference. s may be nil.
+func DiffersBeyondStatus(d Desired, s *gateway.Subscription) bool {
+	d.Status = ""
+	return s != nil && len(Differs(d, *s)) > 0
+}
+
+// SameFields reports whether two reads of a subscription agree in the fields that Differs compares.
+func SameFields(a, b *gateway.Subscription) bool {
+	return a.Status == b.Status && !DiffersBeyondStatus(Desired{Plan: Plan{ID: a.SubscriptionPlanID}}, b)
 }
 
 // DescribeDifferences gives the desired and the observed value of each field, except of the token.

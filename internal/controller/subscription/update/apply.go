@@ -64,9 +64,9 @@ func (u *Updater) send(ctx context.Context, c Change) (gateway.Subscription, err
 	return c.Live, c.decision.Problem
 }
 
-// Full returns the request that sets status, plan and token.
-func Full(d spec.Desired, t token.Token) gateway.SubscriptionUpdate {
-	return gateway.SubscriptionUpdate{Status: d.Status, Plan: gateway.SetPlan(d.Plan.ID), SubscriptionToken: t.Value}
+// Request returns the update that sets the spec's fields. An empty status or token is not sent.
+func Request(d spec.Desired, status string, value gateway.Secret) gateway.SubscriptionUpdate {
+	return gateway.SubscriptionUpdate{Status: status, Plan: gateway.SetPlan(d.Plan.ID), SubscriptionToken: value}
 }
 
 // PutAll sends status, plan and token in one request. If the token cannot be read or published, or
@@ -76,7 +76,7 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 	if err != nil {
 		return u.PutStatus(ctx, c, err)
 	}
-	after, err := u.Put(ctx, c.Baseline.ID, Full(c.Desired, t))
+	after, err := u.Put(ctx, c.Baseline.ID, Request(c.Desired, c.Desired.Status, t.Value))
 	if err != nil {
 		u.ExpectUpdatedAt(&c.Live, err)
 		if !u.Gateway.UpdatesOnlyStatus() && (t.State == token.Changed || t.State == token.Unknown) {
@@ -106,7 +106,7 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 			return err
 		}
 	}
-	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), after.SubscriptionPlanID != c.Desired.Plan.ID, t.State); p != nil {
+	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), spec.DiffersBeyondStatus(c.Desired, after), t.State); p != nil {
 		if u.Gateway.UpdatesOnlyStatus() {
 			u.CR.Status.AtProvider.IgnoredUpdate = requestedChange(u.CR, c.Desired, c.Token)
 			u.tokens.MarkIgnored(t)

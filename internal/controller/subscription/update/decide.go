@@ -93,7 +93,8 @@ func decideUpdate(f updateFacts) decision {
 	fields := spec.Differs(d, f.Observed)
 	statusDiffers := slices.Contains(fields, spec.FieldStatus)
 	tokenDiffers := f.Token == token.Changed || f.Token == token.Unknown && !f.UpdatesOnlyStatus
-	restDiffers := tokenDiffers || slices.ContainsFunc(fields, func(field string) bool { return field != spec.FieldStatus })
+	planDiffers := spec.DiffersBeyondStatus(d, &f.Observed)
+	restDiffers := tokenDiffers || planDiffers
 	anyDiffers := statusDiffers || restDiffers
 	revokes := statusDiffers && d.Revokes()
 	externalWrite := verdict.HistoryOf(f.Accepted, &f.Observed, f.UpdatesOnlyStatus).Changed()
@@ -115,7 +116,7 @@ func decideUpdate(f updateFacts) decision {
 	case d.Plan.Pending:
 		return decision{Problem: d.Plan.Problem, Waiting: true}
 	case f.UpdatesOnlyStatus && restDiffers && f.SentAlready:
-		return statusOnly(legacyProblem(slices.Contains(fields, spec.FieldSubscriptionPlanID), f.Token))
+		return statusOnly(legacyProblem(planDiffers, f.Token))
 	case f.UpdatesOnlyStatus && restDiffers:
 		return decision{Action: actionFull}
 	case anyDiffers && f.KeepsBeingUndone && !revokes:

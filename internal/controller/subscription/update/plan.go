@@ -29,7 +29,7 @@ func (u *Updater) Describe(p *writeplan.Plan, c Change) {
 	status, rest := c.Changes()
 	problem := c.decision.Problem
 	if u.Gateway.UpdatesOnlyStatus() && c.decision.Action == actionFull {
-		problem = CheckIgnored(true, c.changesPlan(), c.Token.State)
+		problem = CheckIgnored(true, spec.DiffersBeyondStatus(c.Desired, &c.Live), c.Token.State)
 	}
 	if problem == nil {
 		c.Describe(p, writeplan.Step{Action: writeplan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Gateway.UpdatesOnlyStatus())
@@ -51,7 +51,7 @@ func (c Change) Describe(p *writeplan.Plan, s writeplan.Step, unverified bool) {
 		s.Reason = writeplan.InProgress
 	}
 	p.Steps = append(p.Steps, s)
-	if c.changesPlan() {
+	if spec.DiffersBeyondStatus(c.Desired, &c.Live) {
 		p.Subscription.NewPlan = c.Desired.Plan.ID
 	}
 	if unverified && c.Token.State != token.Changed {
@@ -63,19 +63,15 @@ func (c Change) Describe(p *writeplan.Plan, s writeplan.Step, unverified bool) {
 
 // Changes returns any change of the status, and separately the changes of plan and token.
 func (c Change) Changes() (status, rest []writeplan.Change) {
-	if slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldStatus) {
+	fields := spec.Differs(c.Desired, c.Live)
+	if slices.Contains(fields, spec.FieldStatus) {
 		status = append(status, writeplan.Field(spec.FieldStatus, c.Live.Status, c.Desired.Status))
 	}
-	if c.changesPlan() {
+	if slices.Contains(fields, spec.FieldSubscriptionPlanID) {
 		rest = append(rest, writeplan.Field(spec.FieldSubscriptionPlanID, c.Live.SubscriptionPlanID, c.Desired.Plan.ID))
 	}
 	if c.Token.State == token.Changed {
 		rest = append(rest, writeplan.Secret(spec.FieldToken))
 	}
 	return status, rest
-}
-
-// changesPlan reports whether the spec resolves to another plan than the subscription has.
-func (c Change) changesPlan() bool {
-	return slices.Contains(spec.Differs(c.Desired, c.Live), spec.FieldSubscriptionPlanID)
 }

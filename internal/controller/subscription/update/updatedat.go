@@ -79,7 +79,7 @@ func (u *Updater) readBack(ctx context.Context, written *gateway.Subscription) *
 	switch live, err := u.Gateway.ObserveSubscription(ctx, u.Read.Live(), written.ID); {
 	case err != nil:
 		return &gateway.Subscription{}
-	case live.Status == written.Status && live.SubscriptionPlanID == written.SubscriptionPlanID:
+	case spec.SameFields(written, live):
 		u.memory.updates.timesDiffer = !spec.SameMillisecond(live.UpdatedAt, written.UpdatedAt)
 		return live
 	}
