@@ -40,6 +40,20 @@ limitations under the License.
 // and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
 // named.go writes accessCheck.
 //
+// A Subscription's state is in four places, because each survives another loss:
+//
+//	place                    holds                                                    survives
+//	annotations              external-name, baseline, create-attempt, token-memory,   a restart, and a restore without status
+//	                         former-gateways, moved-at
+//	status                   the fields above, with copies of the baseline and the    a restart, and a user's edit of the annotations
+//	                         last create that win over those annotations
+//	the connection Secret's  token-issued-at, rotate-token, api-seen-at,              a rebuild from Git, if the Secret is restored;
+//	annotations              second-subscription                                      the Secret has the only copy of a generated token
+//	memory                   the token's MAC, an unpublished token, the last          a lost write of status or a stale cache, but
+//	                         updatedAt and status sent, answers to token checks       no restart
+//
+// secrets/ledger.go says which of them record the gateway's token, and kubestore/doc.go in which order they are written.
+//
 // The gateway never returns a token. Whether a subscription has a token is decided in one place, package verdict:
 // verify.go gets the verdicts for leaks and takeovers, and restored.go those for a restored Secret.
 //

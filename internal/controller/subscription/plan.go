@@ -36,7 +36,8 @@ import (
 
 // An observation is the decision of Observe. Create, Update and Delete carry it out, and Plan describes it.
 type observation struct {
-	// exists is true if the resource has a subscription at the gateway.
+	// exists is true if the resource has a subscription at the gateway. It is also set without a subscription, to have
+	// the runtime call Update or Delete in place of Create: for a token check, a clean-up or a step of a replacement.
 	exists bool
 
 	// At most one of the next six fields is set.
@@ -60,28 +61,38 @@ type observation struct {
 
 // result tells the runtime whether to call Create, Update or Delete.
 func (o *observation) result() managed.ExternalObservation {
-	r := managed.ExternalObservation{ResourceExists: o.exists, ResourceLateInitialized: o.lateInitialized}
+	phase, why := o.choice()
+	return managed.ExternalObservation{ResourceExists: o.exists, ResourceLateInitialized: o.lateInitialized, ResourceUpToDate: phase == "", Diff: why}
+}
+
+// choice names the phase that has chosen a write, and its reason, for the debug log. Both are empty if there is no write.
+func (o *observation) choice() (phase, why string) {
 	switch {
-	case o.create != nil, o.remove != nil:
+	case o.remove != nil:
+		return "delete", "the resource is being deleted"
+	case o.create != nil && o.create.recovered != nil:
+		return "recover", "the result of an unanswered create was found"
+	case o.create != nil:
+		return "create", "the gateway has no subscription of this resource"
 	case o.change != nil:
-		r.Diff = strings.Join(o.change.Differences(), ", ")
-	case o.check != nil, o.strays != nil:
-		r.Diff = spec.FieldToken
+		return "update", "the gateway may differ in " + cmp.Or(strings.Join(o.change.Differences(), ", "), "a field that cannot be applied")
+	case o.check != nil:
+		return "token check", "the records do not show which subscription has a token"
+	case o.strays != nil:
+		return "clean-up", "the gateway has a subscription that this resource has made, and does not own"
 	case o.replace != nil && !o.replace.Waits():
-		r.Diff = "replacement"
+		return "replacement", o.replace.Why()
 	case o.resend != nil:
-		r.Diff = spec.FieldStatus
-	default:
-		r.ResourceUpToDate = true
+		return "resend", "an earlier write got no response"
 	}
-	return r
+	return "", ""
 }
 
 // Plan implements writeplan.Planner.
 func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 	o, at := e.observation, cr.Status.AtProvider
 	p := writeplan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &writeplan.Subscription{API: at.APIID}}
-	if o.adopted != "" {
+	if p.Phase, p.Cause = o.choice(); o.adopted != "" {
 		p.Steps = []writeplan.Step{{Action: writeplan.Adopt, Reason: o.adopted}}
 	}
 	switch {

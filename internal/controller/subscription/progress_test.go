@@ -294,7 +294,11 @@ func TestUpdateNamesChanges(t *testing.T) {
 	if got := w.h.Events.Messages(events.ReasonUpdated); !slices.Equal(got, want) {
 		t.Errorf("want the events %q, got %q", want, got)
 	}
-	for _, part := range []string{`"action"="Create" "reason"="Missing"`, `"action"="Update" "reason"="Differs" "fields"=["spec.forProvider.subscriptionPlanId"]`, "The gateway has the spec"} {
+	for _, part := range []string{
+		`"phase"="create" "cause"="the gateway has no subscription of this resource" "action"="Create" "reason"="Missing"`,
+		`"phase"="update" "cause"="the gateway may differ in subscriptionPlanId" "action"="Update" "reason"="Differs" "fields"=["spec.forProvider.subscriptionPlanId"]`,
+		"The gateway has the spec",
+	} {
 		if !strings.Contains(log.String(), part) {
 			t.Errorf("the log lacks %s:\n%s", part, &log)
 		}

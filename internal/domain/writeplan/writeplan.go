@@ -41,6 +41,10 @@ type Plan struct {
 	// policies forbid are left out.
 	Steps []Step
 
+	// Phase names the part of the controller that has chosen the steps, and Cause says why. They are optional, and only
+	// for the log: two plans that differ in them alone are the same write.
+	Phase, Cause string `json:"-"`
+
 	// Problem keeps the changes in HeldBack from being written. The steps go ahead all the same.
 	Problem  *Problem
 	HeldBack []Change

@@ -56,12 +56,16 @@ func (n *recordingClient[T]) planOf(mg T) writeplan.Plan {
 func (n *recordingClient[T]) notePlan(ctx context.Context, mg T) []writeplan.Step {
 	p := n.planOf(mg)
 	stateFrom(ctx).finding = findingOf(p)
+	log := n.log
+	if p.Phase != "" {
+		log = log.WithValues("phase", p.Phase, "cause", p.Cause)
+	}
 	for _, s := range p.Steps {
 		var fields []string
 		for _, c := range s.Changes {
 			fields = append(fields, c.Path)
 		}
-		n.log.Debug("Writing to the gateway", "action", s.Action, "reason", s.Reason, "fields", fields)
+		log.Debug("Writing to the gateway", "action", s.Action, "reason", s.Reason, "fields", fields)
 	}
 	return p.Steps
 }

@@ -16,13 +16,7 @@ limitations under the License.
 
 // Package kubestore makes every write to Kubernetes that the runtime does not make for a Subscription.
 //
-// Records are kept in three places. Each needs its own write, so a crash can come between any two:
-//
-//   - Annotations: the baseline names the owned subscription, and the attempt describes the last create. They
-//     survive a restore, but any user can edit them.
-//   - Status repeats both. Only the provider should write status, so it wins where the two differ. A restore loses it.
-//   - The connection Secret has the only copy of a generated token. Package secrets says when it is written.
-//
+// The annotations, status and the connection Secret each need their own write, so a crash can come between any two.
 // A create writes them in this order:
 //
 //	write                                after a crash, the next reconcile

@@ -21,48 +21,39 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 )
 
-// A stepKind says which step a replacement takes next.
-type stepKind int
+// A stepKind says which step a replacement takes next. Its text is the reason in the debug log.
+type stepKind string
 
 const (
 	// stepNone leaves the reconcile to the other phases.
-	stepNone stepKind = iota
+	stepNone stepKind = ""
 
-	// stepStatus sends the desired status to both subscriptions, and stepPlan the desired plan.
-	stepStatus
-	stepPlan
+	stepStatus stepKind = "one of the two subscriptions lacks its desired status"
+	stepPlan   stepKind = "one of the two subscriptions lacks the desired plan"
 
 	// stepCreate creates a second subscription with the spec's token. If the gateway has that token
 	// already and only the plan differs, it deletes the subscription and creates it again.
-	stepCreate
-	// stepRecreate repeats the create that follows such a delete.
-	stepRecreate
+	stepCreate   stepKind = "the token or plan needs a new subscription"
+	stepRecreate stepKind = "the subscription was deleted for its replacement, whose create has failed"
 
-	// These steps are for a create whose response was lost: its result was found, may still
-	// appear, or does not exist.
-	stepRecordCreate
-	stepAwaitCreate
-	stepForgetCreate
+	stepRecordCreate stepKind = "the result of an unanswered create was found"
+	stepAwaitCreate  stepKind = "the result of an unanswered create may still appear"
+	stepForgetCreate stepKind = "an unanswered create has made nothing"
 
-	// stepAwaitRouter waits until the router knows a new token, and stepPublish then publishes it.
-	stepAwaitRouter
-	stepPublish
+	stepAwaitRouter stepKind = "the router may not know the new token yet"
+	stepPublish     stepKind = "the router has had time to learn the new token"
 
-	// stepRotateOwned gives the owned subscription a further token during an in-place overlap.
-	stepRotateOwned
+	stepRotateOwned   stepKind = "a further token has come during an in-place overlap"
+	stepReplaceLeaked stepKind = "the current token of an overlap has leaked, and the old token has not"
 
-	// stepReplaceLeaked replaces the current token of an overlap, and keeps the old token.
-	stepReplaceLeaked
-
-	// stepDeleteSecond ends an overlap, or abandons a replacement. stepMoveToken also moves the second
-	// subscription's token to the owned subscription.
-	stepDeleteSecond
-	stepMoveToken
+	// stepMoveToken deletes the second subscription too, and moves its token to the owned subscription.
+	stepDeleteSecond stepKind = "the overlap is over, or the replacement is abandoned"
+	stepMoveToken    stepKind = "the in-place overlap is over"
 
 	// These steps refuse a replacement.
-	stepNotAllowed
-	stepUnknownToken
-	stepRestoredRecently
+	stepNotAllowed       stepKind = "the management policies lack Create or Delete"
+	stepUnknownToken     stepKind = "a new plan needs the token, which is unknown"
+	stepRestoredRecently stepKind = "the gateway has recently refused the new plan"
 )
 
 // A createState is the state of a replacement's create.

@@ -74,7 +74,7 @@ func TestDecideReplacement(t *testing.T) {
 				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered,
 			} {
 				if broken {
-					t.Fatalf("%s, but the step is %d for %+v", rule, got, f)
+					t.Fatalf("%s, but the step is %q for %+v", rule, got, f)
 				}
 			}
 		}

@@ -90,6 +90,9 @@ type Step struct {
 // Waits reports whether the step only waits for the router, and so needs no Update.
 func (s *Step) Waits() bool { return s.kind == stepAwaitRouter }
 
+// Why returns the reason for the step.
+func (s *Step) Why() string { return string(s.kind) }
+
 // Describe adds a step to a plan, with the changes that the following steps make.
 func (r *Replacer) Describe(p *writeplan.Plan, step Step) {
 	if step.kind == stepMoveToken || step.kind == stepDeleteSecond && step.second != nil && !token.Unpublished(r.CR.Status.Replacement.Phase) {
