@@ -631,6 +631,16 @@ var mutants = []mutant{
 		test: "TestShortLives", testPkg: life,
 	},
 	{
+		name: "token-goes-without-its-plan", promise: "S37",
+		pkg: subscription + "/replacement", fn: "replacementFacts.secondIsObsolete", edit: forces("PlanUnresolved", false),
+		test: "TestUndeployedPlanFollowsToken", testPkg: subscription,
+	},
+	{
+		name: "refused-creates-token-counts", promise: "S26",
+		pkg: subscription + "/secrets", fn: "Ledger.NotSent", edit: returns(`"example.org/other"`),
+		test: "TestImportAfterConflict", testPkg: subscription,
+	},
+	{
 		name: "restored-token-is-sent", promise: "S53",
 		pkg: subscription + "/secrets", fn: "decideDoubt", edit: returns("false"),
 		test: "TestShortLives", testPkg: life,
