@@ -98,8 +98,8 @@ func TestRetryAfterAppliesToTheEndpoint(t *testing.T) {
 	if diff := cmp.Diff(want, fmt.Sprint(held)); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
-	if got := gateway.RetryAfterOf(held); got != 3*time.Second || g.BackoffRemaining() != got {
-		t.Errorf("want 3s to go, got %v and %v", got, g.BackoffRemaining())
+	if got := gateway.RetryAfterOf(held); got != 3*time.Second || backoffOf(g) != got {
+		t.Errorf("want 3s to go, got %v and %v", got, backoffOf(g))
 	}
 	w.clock.advance(3 * time.Second)
 	if err := g.Probe(ctx); err != nil {
@@ -188,10 +188,10 @@ func TestListTimeoutAllowsOneRevocation(t *testing.T) {
 
 	dead.Store(false)
 	w.clock.advance(maxBackoff)
-	if err := list(); g.BackoffRemaining() == 0 {
+	if err := list(); backoffOf(g) == 0 {
 		t.Fatalf("want a list to use up the try: %v", err)
 	}
-	if err := get(); g.BackoffRemaining() != 0 {
+	if err := get(); backoffOf(g) != 0 {
 		t.Errorf("want a read to show that the gateway is there: %v", err)
 	}
 }
@@ -435,4 +435,10 @@ func TestOAuth2HasADeadline(t *testing.T) {
 	if err := w.must(t).Probe(ctx); err == nil || ctx.Err() != nil {
 		t.Errorf("want it to give up by itself, got %v", err)
 	}
+}
+
+// backoffOf returns how much longer calls will be skipped, or zero.
+func backoffOf(g *Gateway) time.Duration {
+	retryAfter, _ := g.gate.endpoint.wait()
+	return max(retryAfter, g.gate.breaker.wait())
 }

@@ -93,14 +93,6 @@ func (g *Gateway) Generation() Generation {
 	return detected
 }
 
-// SetGeneration records the gateway's generation for all provider configs with its endpoint.
-// GenerationUnknown is ignored.
-func (g *Gateway) SetGeneration(detected Generation) {
-	if g.gate.endpoint.setGeneration(detected) {
-		g.gate.pool.endpointChanged(g.gate.endpoint)
-	}
-}
-
 // UpdateSubscriptionPlan merges values into a plan.
 func (g *Gateway) UpdateSubscriptionPlan(ctx context.Context, id string, p gateway.SubscriptionPlanWrite) (*gateway.SubscriptionPlan, error) {
 	plan, err := g.Client.UpdateSubscriptionPlan(ctx, id, p)
@@ -131,12 +123,6 @@ func (g *Gateway) RetryLogin() {
 	if g.gate.tokens != nil {
 		g.gate.tokens.requestRetry()
 	}
-}
-
-// BackoffRemaining returns how much longer calls will be skipped, or zero.
-func (g *Gateway) BackoffRemaining() time.Duration {
-	retryAfter, _ := g.gate.endpoint.wait()
-	return max(retryAfter, g.gate.breaker.wait())
 }
 
 // gate is the gateway.Gate of one client. It limits and orders calls, skips calls during a back-off,

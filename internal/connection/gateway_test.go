@@ -142,8 +142,8 @@ func TestGatewayID(t *testing.T) {
 	if diff := cmp.Diff([]string{"g1", ""}, read()); diff != "" {
 		t.Errorf("learnt: -want, +got:\n%s", diff)
 	}
-	g.SetGeneration(GenerationLegacy)
-	g.SetGeneration(GenerationUnknown)
+	g.gate.endpoint.setGeneration(GenerationLegacy)
+	g.gate.endpoint.setGeneration(GenerationUnknown)
 	if diff := cmp.Diff([]string{"g1", "Legacy"}, read()); diff != "" {
 		t.Errorf("kept: -want, +got:\n%s", diff)
 	}

@@ -22,6 +22,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
@@ -69,4 +70,6 @@ func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 
 func appliedReason(cr *v1alpha1.Subscription) xpv2.ConditionReason { return spec.PreviousOf(cr).Reason }
 
-func reportsTokenApplied(cr *v1alpha1.Subscription) bool { return spec.PreviousOf(cr).TokenInForce }
+func reportsTokenApplied(cr *v1alpha1.Subscription) bool {
+	return cr.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
+}

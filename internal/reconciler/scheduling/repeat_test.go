@@ -32,8 +32,10 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -86,6 +88,13 @@ func TestRepeat(t *testing.T) {
 	secret := func(name string) func(*world) {
 		return func(w *world) { w.Add(&corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: name}}) }
 	}
+	// The provider learns of an upgrade from the response about any subscription.
+	upgrade := func(w *world) {
+		w.Gateway.SetGeneration(emulator.InPlace)
+		w.Gateway.AddAPI("books")
+		_, err := w.Connection().CreateSubscription(t.Context(), gateway.SubscriptionCreate{ExternalRefID: "other", APIID: "books", SubscriptionToken: "token"})
+		framework.Must(t, err)
+	}
 	for title, tc := range map[string]struct {
 		change            func(*world)
 		observes, repeats bool
@@ -101,7 +110,7 @@ func TestRepeat(t *testing.T) {
 		"Request":      {patch("annotations", meta.AnnotationKeyReconcileRequestedAt), true, true},
 		"Secret":       {secret("token"), true, true},
 		"Config":       {func(w *world) { w.AcceptGateway() }, true, true},
-		"Upgrade":      {func(w *world) { w.Connection().SetGeneration(connection.GenerationInPlace) }, true, true},
+		"Upgrade":      {upgrade, true, true},
 		"NewStatus":    {func(w *world) { w.found = "news"; label(w) }, true, true},
 		"Outage":       {func(w *world) { w.failure = errors.New("down"); label(w); w.Step(); w.failure = nil }, true, true},
 	} {

@@ -91,7 +91,7 @@ type Previous struct {
 	// Status is the subscription's status as that reconcile read it.
 	Status string
 
-	Applied, Ready, Synced, TokenInForce bool
+	Applied, Ready, Synced bool
 
 	// SawSpec is true if a reconcile has reported on the present spec. ReadSinceEdit is true if that reconcile
 	// also reached the gateway, because Ready stays as it is while the gateway cannot be read.
@@ -105,7 +105,6 @@ func PreviousOf(cr *v1alpha1.Subscription) Previous {
 	return Previous{
 		Reason: applied.Reason, Since: applied.LastTransitionTime.Time, Status: cr.Status.AtProvider.Status,
 		Applied: isTrue(v1alpha1.TypeApplied), Ready: isTrue(xpv2.TypeReady), Synced: isTrue(xpv2.TypeSynced),
-		TokenInForce: isTrue(v1alpha1.TypeTokenInForce),
 		SawSpec:      conditions.GenerationObserved(cr), ReadSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
 	}
 }
