@@ -24,6 +24,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // failLists has all lists of the gateway fail from now on.
@@ -43,25 +44,32 @@ func (w *world) revoked() bool {
 //
 // contract: S23
 func TestRevocationDespiteStaleStatus(t *testing.T) {
+	revokeAgain := func(t *testing.T, o scenario.Options, fault emulator.Fault) {
+		t.Helper()
+		w := newWorldWith(t, o, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionRevoked)))
+		w.settle("s")
+		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, fault.After()))
+		w.edit("s", status(v1alpha1.SubscriptionActive))
+		_, _ = w.reconcile("s")
+		back := w.Inject(emulator.Always(emulator.Match{}, emulator.Status(http.StatusServiceUnavailable, "no")))
+		w.edit("s", status(v1alpha1.SubscriptionRevoked))
+		if cr, _ := w.reconcile("s"); cr.Status.AtProvider.Status != "REVOKED" || !w.passes(secretToken) {
+			t.Fatalf("want status to be wrong; it says %s", cr.Status.AtProvider.Status)
+		}
+		back()
+		w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
+		w.h.DriftInterval = time.Minute
+		w.restart()
+		if _, err := w.reconcile("s"); !w.revoked() {
+			t.Errorf("it is not revoked: %v", err)
+		}
+	}
 	for name, g := range generations() {
-		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionRevoked)))
-			w.settle("s")
-			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.Cut().After()))
-			w.edit("s", status(v1alpha1.SubscriptionActive))
-			_, _ = w.reconcile("s")
-			back := w.Inject(emulator.Always(emulator.Match{}, emulator.Status(http.StatusServiceUnavailable, "no")))
-			w.edit("s", status(v1alpha1.SubscriptionRevoked))
-			if cr, _ := w.reconcile("s"); cr.Status.AtProvider.Status != "REVOKED" || !w.passes(secretToken) {
-				t.Fatalf("want status to be wrong; it says %s", cr.Status.AtProvider.Status)
-			}
-			back()
-			w.failLists(emulator.Status(http.StatusServiceUnavailable, "no"))
-			w.h.DriftInterval = time.Minute
-			w.restart()
-			if _, err := w.reconcile("s"); !w.revoked() {
-				t.Errorf("it is not revoked: %v", err)
-			}
+		o := scenario.Options{Gateway: emulator.Options{Generation: g}}
+		t.Run(name, func(t *testing.T) { revokeAgain(t, o, emulator.Cut()) })
+		// The gateway's own error sets no status.unansweredWrite, so only the edit shows that status may be stale.
+		t.Run(name+"Answered", func(t *testing.T) {
+			revokeAgain(t, scenario.Options{Gateway: o.Gateway, Unrecorded: true}, emulator.Status(http.StatusInternalServerError, "oops"))
 		})
 	}
 }

@@ -105,6 +105,6 @@ func PreviousOf(cr *v1alpha1.Subscription) Previous {
 	return Previous{
 		Reason: applied.Reason, Since: applied.LastTransitionTime.Time, Status: cr.Status.AtProvider.Status,
 		Applied: isTrue(v1alpha1.TypeApplied), Ready: isTrue(xpv2.TypeReady), Synced: isTrue(xpv2.TypeSynced),
-		SawSpec:      conditions.GenerationObserved(cr), ReadSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
+		SawSpec: conditions.GenerationObserved(cr), ReadSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
 	}
 }
