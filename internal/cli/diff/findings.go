@@ -28,7 +28,8 @@ type findings struct {
 	Changes    []Change
 	Dependents []Dependent
 
-	// write is what would happen if nothing stood in the way. It is empty until the resource has been observed.
+	// write is what would happen if nothing stood in the way, or Unknown if that cannot be predicted. It is empty
+	// until the resource has been observed.
 	write Action
 	// problem is Conflict or Refused if the write would not happen.
 	problem Action

@@ -102,22 +102,19 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	if u, err := url.Parse(g.InvocationURL); err == nil {
 		invoked = routing.HostOf(u)
 	}
-	operations := map[routing.ID]map[note][]string{}
+	operations := map[note]map[routing.ID][]string{takesChecked: {}, takesFromCatchAll: {}, leavesBackendOpen: {}, leavesCalls: {}}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(after), invoked) {
 		if !h.Taken && hasUnknownSuccessor && after[h.From.Of] == nil {
 			// The new artifact may take the pruned artifact's calls, as after a rename.
 			continue
 		}
 		own, n := noteOnHandover(h, s.specsBefore[h.From.Of], after[h.To.Of])
-		if operations[own.Of] == nil {
-			operations[own.Of] = map[note][]string{}
-		}
-		operations[own.Of][n] = append(operations[own.Of][n], routing.NameOf(own.ServedOperation))
+		operations[n][own.Of] = append(operations[n][own.Of], routing.NameOf(own.ServedOperation))
 	}
 	for _, it := range changed {
 		id, _ := it.servedAs()
 		for _, n := range []note{takesChecked, takesFromCatchAll, leavesBackendOpen, leavesCalls} {
-			it.noteOperations(n, operations[id][n])
+			it.noteOperations(n, operations[n][id])
 		}
 	}
 	if len(doubtful) == 0 {
@@ -140,8 +137,8 @@ var (
 
 // noteOnHandover returns the route whose change has caused a handover, and the note for it.
 func noteOnHandover(h routing.Handover, from, to gateway.AnySpec) (*routing.Route, note) {
-	host := backendHost(to)
-	switch sameBackend := host == backendHost(from); {
+	host := routing.BackendHost(to)
+	switch sameBackend := host == routing.BackendHost(from); {
 	case h.Taken && h.From.IsCatchAll() && host != "" && !sameBackend:
 		// Every new route takes calls from a catch-all, and these calls cannot reach the backend that it protects.
 		return h.To, takesFromCatchAll
@@ -151,12 +148,4 @@ func noteOnHandover(h routing.Handover, from, to gateway.AnySpec) (*routing.Rout
 		return h.From, leavesBackendOpen
 	}
 	return h.From, leavesCalls
-}
-
-func backendHost(spec gateway.AnySpec) string {
-	address, _ := routing.Backend(spec.Summary(), spec.Summary().Upstream.Upstream)
-	if u, err := url.Parse(address); err == nil {
-		return routing.HostOf(u)
-	}
-	return address
 }

@@ -105,7 +105,7 @@ type item struct {
 	indirect bool
 	cause    string
 	unknowns unknowns
-	// retracted is true if a refusal was taken back, because it may rest on an unknown value.
+	// retracted is true if the refusal may rest on an unknown value, so that the resources which refer to it are in doubt too.
 	retracted bool
 	// rivals are the objects at the gateway that have a name or a route which the item wants.
 	rivals []reference

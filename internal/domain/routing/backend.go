@@ -17,6 +17,7 @@ limitations under the License.
 package routing
 
 import (
+	"net/url"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -31,4 +32,13 @@ func Backend(s gateway.Summary, u gateway.Upstream) (address string, definition 
 		}
 	}
 	return strings.TrimSpace(u.URL), definition
+}
+
+// BackendHost returns the host and port of an artifact's main backend. It is empty for an LLM proxy, which has none.
+func BackendHost(spec gateway.AnySpec) string {
+	address, _ := Backend(spec.Summary(), spec.Summary().Upstream.Upstream)
+	if u, err := url.Parse(address); err == nil {
+		return HostOf(u)
+	}
+	return address
 }
