@@ -746,4 +746,11 @@ var mutants = []mutant{
 		pkg: "internal/function", fn: "isForeign", edit: returns("false"),
 		test: "TestTakenNames",
 	},
+
+	// diff fails the gate for a withdrawal that would not arrive.
+	{
+		name: "paused-revocation-passes", promise: "G5",
+		pkg: "internal/cli/diff", fn: "findings.action", edit: forces("noEffect", false),
+		test: "TestWithdrawalWithoutEffect",
+	},
 }

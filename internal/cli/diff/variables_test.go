@@ -105,6 +105,9 @@ func tryVariables(t *testing.T, objects []fields, scalars []scalar) {
 	t.Helper()
 	w := newExampleWorld(t, objects)
 	tryEach := func(stage string, objects []fields, scalars []scalar) {
+		if len(scalars) == 0 {
+			return
+		}
 		truth := w.outputOf(asFile(objects))
 		if truth.Code == 2 {
 			t.Fatalf("%s: %+v", stage, truth.Result)
@@ -127,6 +130,14 @@ func tryVariables(t *testing.T, objects []fields, scalars []scalar) {
 	scalars = slices.DeleteFunc(scalars, func(s scalar) bool { return tokenCheck.MatchString(`"name":"` + s.text + `"`) })
 	tryEach("deployed", unchecked, scalars)
 
+	for _, hold := range []fields{
+		{"metadata": fields{"annotations": fields{"crossplane.io/paused": "true"}}},
+		{"spec": fields{"managementPolicies": []any{"Observe"}}},
+	} {
+		withdrawn, own := withdraw(objects, scalars, hold)
+		tryEach("withdrawn", withdrawn, own)
+	}
+
 	// The cluster's value does not fit a text with another ending, so diff has nothing to go by.
 	for _, s := range scalars {
 		s.text += "7"
@@ -134,6 +145,21 @@ func tryVariables(t *testing.T, objects []fields, scalars []scalar) {
 			w.tryVariable("edited", unchecked, s, len(s.text)-1, truth)
 		}
 	}
+}
+
+// withdraw ends each token and key, and merges hold into its resource. It also returns the other scalars of those resources.
+func withdraw(objects []fields, scalars []scalar, hold fields) ([]fields, []scalar) {
+	ends := map[string]fields{"Subscription": {"forProvider": fields{"status": "REVOKED"}}, "ApiKey": {"suspended": true}}
+	objects = slices.Clone(objects)
+	for i, o := range objects {
+		if end := ends[textAt(o, "kind")]; end != nil {
+			objects[i] = merge(merge(o, nil, hold), nil, fields{"spec": end})
+		}
+	}
+	withdraws := regexp.MustCompile(`\.(status$|suspended$|managementPolicies)`)
+	return objects, slices.DeleteFunc(slices.Clone(scalars), func(s scalar) bool {
+		return ends[textAt(objects[s.object], "kind")] == nil || withdraws.MatchString(s.path)
+	})
 }
 
 // tryVariable replaces the first bytes of a scalar by a variable.
@@ -148,6 +174,9 @@ func (w *world) tryVariable(stage string, objects []fields, s scalar, length int
 	for _, r := range truth.Resources {
 		if r.Opens && !mayHide && !got.resultOf(r.String()).Opens {
 			faults = append(faults, "misses that "+r.String()+" opens")
+		}
+		if strings.Contains(fmt.Sprint(r.Notes), noEffect) && !mayHide && got.resultOf(r.String()).Action != Refused {
+			faults = append(faults, "misses that the withdrawal of "+r.String()+" has no effect")
 		}
 	}
 	for _, fault := range faults {
