@@ -127,7 +127,7 @@ func TestThreeReadersAgree(t *testing.T) {
 		"subscription-validation": {"RestApi", withField(api, "subscriptionPlans: [Gold]")},
 		"is taken as text":        {"RestApi", apiAt("own", "/own", openGet("/:id"))},
 		"lies below":              {"RestApi", apiAt("own", "/own", checkedGet("/admin/{id}"), openGet("/*"))},
-		"preflight":               {"RestApi", withField(api, "policies: [{name: cors, version: v1}]")},
+		"preflight":               {"RestApi", withField(apiAt("own", "/own", "{method: PUT, path: /}"), "policies: [{name: cors, version: v1}]")},
 		"has capitals":            {"RestApi", withField(api, "vhosts: {main: A.test}")},
 		"resource mapping":        {"LlmProviderTemplate", "{kind: LlmProviderTemplate, metadata: {name: own}, spec: {forProvider: {displayName: own, resourceMappings: {resources: [{resource: /a/*/b}]}}}}"},
 	} {
