@@ -42,6 +42,8 @@ func corrections() map[string][]correction {
 	notes := correction{"a closed plan and a public operation are notes", "Close-plan|Revoke-beside-a-public-operation", "doctor: 1 -> 0"}
 	resumes := correction{"diff says that an ended token or key works again", "Redeploy-.*", "diff of .*: update -> update, resume"}
 	const deploys = "kstatus: Failed -> Current"
+	pausedRevocation := correction{"diff refuses a withdrawal without effect beside a variable", "Company-paused-revocation", "diff --fail-on refused: 0 -> 1|diff of Subscription/the-partner: unknown -> refused"}
+	modelRequest := correction{"a request for a model plan is not refused", ".*", "diff of APIAccess/company-assistant: refused -> create|example gate: 1 -> 0"}
 	return map[string][]correction{
 		"v0.5.0": {
 			keptToken, variables, notes, resumes,
@@ -65,6 +67,15 @@ func corrections() map[string][]correction {
 			variables, notes,
 			{"an undeploy leaves apiUrl unchanged", "Undeploy-the-graph", `apiUrl in Secret .*\.invalid/countries -> https://api.example.org/countries`},
 			{"an observe-only resource that needs an edit fails", "Wrong-observed-subscription", "kstatus: InProgress -> Failed"},
+		},
+		"v0.8.0": {
+			pausedRevocation, modelRequest,
+			{"a variable in a Secret is no new credential", ".*", "diff of LlmProvider/company-vendor: update -> unknown"},
+		},
+		"v0.9.0": {
+			pausedRevocation, modelRequest,
+			{"a variable in a Secret is not refused", ".*", "diff of LlmProvider/company-vendor: refused -> (unknown|update)"},
+			{"a public route beside a catch-all opens nothing", "(Company|Example|Import|ServerError)-.*", "diff of .*: (create, open -> create|update, open -> update)"},
 		},
 	}
 }

@@ -52,9 +52,17 @@ import (
 func TestCommits(t *testing.T) {
 	commits := table(t)
 	maps.Copy(commits, examples(t))
+	old, compares := earlier()
+	// The corrections for the releases before v0.8.0 describe gateways without the company.
+	if !compares || !old.predates("v0.8.0") {
+		if compares {
+			moveIntoCompany(t, commits)
+		}
+		maps.Copy(commits, companyCommits(t))
+	}
 	var now map[string]outcome
 	t.Run("Today", func(t *testing.T) { now = deployAll(t, today(t), commits) })
-	if old, ok := earlier(); ok {
+	if compares {
 		t.Run(old.release, func(t *testing.T) { compare(t, old.release, deployAll(t, old, commits), now) })
 	}
 }
@@ -115,7 +123,7 @@ func (p *pipeline) expect(err error) {
 func (p *pipeline) play(c commit) outcome {
 	p.legacy = c.legacy
 	for _, m := range c.history {
-		p.deploy(commit{content: m, offline: strings.Contains(m.yaml(p.t), "deploymentState: undeployed")})
+		p.deploy(commit{content: m, company: c.company, offline: strings.Contains(m.yaml(p.t), "deploymentState: undeployed")})
 	}
 	former := map[string]credential{}
 	for _, o := range p.applied {
@@ -194,7 +202,7 @@ func (p *pipeline) deploy(c commit) status.Status {
 
 // sync applies a commit, and returns the objects that it has pruned.
 func (p *pipeline) sync(c commit) manifests {
-	next := p.localize(c.content)
+	next := p.localize(c.content.with(c.company.deployed))
 	pruned := p.applied.without(next)
 	for _, o := range next {
 		err := p.kube.Apply(p.t.Context(), client.ApplyConfigurationFromUnstructured(o), client.FieldOwner("git"), client.ForceOwnership)

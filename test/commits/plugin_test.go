@@ -34,7 +34,13 @@ func (p *pipeline) plugin(stdin string, args ...string) (code int, output string
 
 // diff previews a commit. Each value of --fail-on follows from the JSON, which saves a run for each.
 func (p *pipeline) diff(c commit) outcome {
-	got, content := outcome{}, p.localize(c.content).yaml(p.t)
+	got, content := outcome{}, p.localize(c.content.with(c.company.inGit)).yaml(p.t)
+	if c.passesGate {
+		code, report := p.plugin(content, "diff", "-f", "-", "--fail-on", exampleGate)
+		if got["example gate"] = strconv.Itoa(code); code != 0 {
+			p.expect(fmt.Errorf("diff --fail-on %s exits with %d:\n%s", exampleGate, code, report))
+		}
+	}
 	if c.gate != "" {
 		code, report := p.plugin(content, "diff", "-f", "-", "--fail-on", c.gate)
 		if got["diff --fail-on "+c.gate] = strconv.Itoa(code); code != 1 {

@@ -34,6 +34,7 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
@@ -79,7 +80,7 @@ func (s *site) localize(m manifests) (local manifests) {
 			// All sites share the names of ClusterProviderConfigs.
 			o.SetName(s.namespace + "-" + o.GetName())
 			local = append(local, s.connect(o)...)
-		case isManaged(o):
+		case isManaged(o), o.GetKind() == grant.KindProduct:
 			setField(s.t, o, "spec.providerConfigRef.kind", cmp.Or(field(o, "spec.providerConfigRef.kind"), v1alpha1.ClusterProviderConfigKind))
 			setField(s.t, o, "spec.providerConfigRef.name", s.namespace+"-"+cmp.Or(field(o, "spec.providerConfigRef.name"), "default"))
 		}

@@ -30,6 +30,8 @@ type commit struct {
 	// history are the commits that are deployed before it.
 	history []manifests
 	content manifests
+	// company is added to the history and to the content.
+	company company
 
 	// legacy selects a gateway that cannot change a subscription in place.
 	legacy bool
@@ -56,6 +58,8 @@ type commit struct {
 	notes []string
 	// gate is an outcome for which diff --fail-on must fail.
 	gate string
+	// passesGate is true if diff must pass the check of the example workflow.
+	passesGate bool
 	// offline is true if the commit undeploys an artifact. No connection Secret may change then.
 	offline bool
 }
