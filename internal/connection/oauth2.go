@@ -17,9 +17,13 @@ limitations under the License.
 package connection
 
 import (
+	"cmp"
 	"context"
+	"encoding/base64"
+	"encoding/json"
 	"net/http"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -43,9 +47,9 @@ const (
 
 // The ways out of the gateway's refusal of a token. The gateway does not say why it refuses.
 const (
-	invalidTokenAdvice = "check that the token is a JWT, and that the gateway's auth.idp is enabled, with the token's issuer and audience"
-	missingRoleAdvice  = "give the OAuth2 client a scope or role that the gateway's auth.idp.role_mapping maps to admin, then wait up to an hour for a new token, " +
-		"or set the provider config's annotation " + meta.AnnotationKeyReconcileRequestedAt + " to a new value"
+	invalidTokenAdvice = "check that the token is a JWT, and that the gateway's auth.idp is enabled, with the token's issuer and audience" + forNewToken
+	missingRoleAdvice  = "give the OAuth2 client a scope or role that the gateway's auth.idp.role_mapping maps to admin" + forNewToken
+	forNewToken        = ", then wait up to an hour for a new token, or set the provider config's annotation " + meta.AnnotationKeyReconcileRequestedAt + " to a new value"
 )
 
 // tokenSource caches the current OAuth2 token, and decides when to ask for the next. An authorization
@@ -237,12 +241,26 @@ func (t *tokenSource) replace(ctx context.Context) (*oauth2.Token, error) {
 	if t.token.isLive(t.asked) {
 		t.replaced = append(t.replaced, replacement{at: t.asked, refusal: t.token.refusal})
 	}
-	t.token = heldToken{Token: token, obtained: t.asked}
-	if !token.Expiry.IsZero() {
-		// The library computes Expiry from the real clock, not from t.now.
-		t.token.lifetime = max(time.Until(token.Expiry), 1)
-	}
+	t.token = heldToken{Token: token, obtained: t.asked, lifetime: lifetimeOf(token, t.asked)}
 	return token, nil
+}
+
+// lifetimeOf returns how long a new token lasts, or zero if nothing says so.
+func lifetimeOf(token *oauth2.Token, now time.Time) time.Duration {
+	if !token.Expiry.IsZero() {
+		// The library computes Expiry from the real clock, not from the given time.
+		return max(time.Until(token.Expiry), 1)
+	}
+	// A server may omit expires_in. The gateway's 401 at each expiry would then count as a refusal, and make the
+	// wait for a new token grow. The gateway takes only JWTs, so read the expiry there.
+	var claims struct{ Iat, Exp float64 }
+	_, rest, _ := strings.Cut(token.AccessToken, ".")
+	encoded, _, _ := strings.Cut(rest, ".")
+	payload, err := base64.RawURLEncoding.DecodeString(encoded)
+	if err != nil || json.Unmarshal(payload, &claims) != nil {
+		return 0
+	}
+	return time.Duration(max(claims.Exp-cmp.Or(claims.Iat, float64(now.Unix())), 0)) * time.Second
 }
 
 // admit is breaker.enter, after a Retry-After has passed. A requested retry ends only the back-off.

@@ -18,6 +18,7 @@ package connection
 
 import (
 	"context"
+	"encoding/base64"
 	"fmt"
 	"io"
 	"net/http"
@@ -137,6 +138,30 @@ func TestTokensInADayOfRefusals(t *testing.T) {
 				t.Errorf("%d tokens, want %d to %d", n, tc.min, tc.max)
 			}
 		})
+	}
+}
+
+// contract: C8
+func TestExpiryIsNoRefusal(t *testing.T) {
+	l := newLogin(t)
+	var expiry atomic.Int64
+	l.serverAnswer.Store(new(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		expiry.Store(l.clock.now().Add(5 * time.Minute).Unix())
+		claims := base64.RawURLEncoding.EncodeToString(fmt.Appendf(nil, `{"exp":%d}`, expiry.Load()))
+		answerJSON(http.StatusOK, fmt.Sprintf(`{"access_token":"header.%s.signature"}`, claims))(w, r)
+	})))
+	l.gatewayAnswer.Store(new(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if l.clock.now().Unix() >= expiry.Load() {
+			gatewayRefusal(http.StatusUnauthorized)(w, r)
+			return
+		}
+		ok(w, r)
+	})))
+	for minute := range 120 {
+		if err := l.gw.Probe(t.Context()); err != nil {
+			t.Fatalf("without expires_in, the call after %d minutes fails: %v", minute, err)
+		}
+		l.clock.advance(time.Minute)
 	}
 }
 
