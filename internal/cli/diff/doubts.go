@@ -91,7 +91,7 @@ func (p *preview) retractUnproven() {
 	}
 }
 
-// namesNothing reports whether an item is refused for a reference that no value can mend, such as a mistyped name.
+// namesNothing reports whether an item is refused for naming an object that does not exist, whatever the variables are.
 func (p *preview) namesNothing(it *item, targets []target) bool {
 	reason := xpv2.ConditionReason(it.reason)
 	if slices.Contains(valueMissing, reason) {

@@ -18,7 +18,8 @@ package diff
 
 import "slices"
 
-// findings are what the passes have found out about one resource. No pass chooses the outcome: action does.
+// findings are what the passes have found out about one resource. A later pass may revise a finding, and may ask
+// for the outcome so far. Only action turns the findings into an outcome.
 type findings struct {
 	subject
 

@@ -108,7 +108,7 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 			// The new artifact may take the pruned artifact's calls, as after a rename.
 			continue
 		}
-		own, n := noteOnHandover(h, s.specsBefore[h.From.Of], after[h.To.Of])
+		own, n := noteOnHandover(h, s.specsBefore, after[h.To.Of])
 		operations[n][own.Of] = append(operations[n][own.Of], routing.NameOf(own.ServedOperation))
 	}
 	for _, it := range changed {
@@ -121,7 +121,7 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 		return
 	}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(g.Specs), invoked) {
-		if _, n := noteOnHandover(h, s.specsBefore[h.From.Of], g.Specs[h.To.Of]); n == takesChecked && doubtful[h.To.Of] != nil {
+		if _, n := noteOnHandover(h, s.specsBefore, g.Specs[h.To.Of]); n == takesChecked && doubtful[h.To.Of] != nil {
 			doubtful[h.To.Of].mayOpen()
 			delete(doubtful, h.To.Of)
 		}
@@ -136,9 +136,9 @@ var (
 )
 
 // noteOnHandover returns the route whose change has caused a handover, and the note for it.
-func noteOnHandover(h routing.Handover, from, to gateway.AnySpec) (*routing.Route, note) {
+func noteOnHandover(h routing.Handover, before map[routing.ID]gateway.AnySpec, to gateway.AnySpec) (*routing.Route, note) {
 	host := routing.BackendHost(to)
-	switch sameBackend := host == routing.BackendHost(from); {
+	switch sameBackend := routing.ReachesHost(before[h.From.Of], before, host); {
 	case h.Taken && h.From.IsCatchAll() && host != "" && !sameBackend:
 		// Every new route takes calls from a catch-all, and these calls cannot reach the backend that it protects.
 		return h.To, takesFromCatchAll

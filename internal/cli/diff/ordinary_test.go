@@ -55,6 +55,8 @@ func TestBesideCatchAll(t *testing.T) {
 	at := func(backend, line string) string { return strings.Replace(line, "http://b", backend, 1) }
 	api := apiAt("root", "/", checkedGet("/*"))
 	provider := strings.Replace(artifactLine("LlmProvider", "root", vendor+"accessControl: {mode: allow_all}, globalPolicies: "+checksKey), "context: /root, ", "", 1)
+	model := artifactLine("LlmProvider", "model", "template: openai, upstream: {url: 'http://vendor'}, accessControl: {mode: allow_all}")
+	proxy := strings.Replace(artifactLine("LlmProxy", "root", "provider: {id: model}, globalPolicies: "+checksKey), "context: /root, ", "", 1)
 	health, wide, admin := apiAt("own", "/own", openGet("/health")), apiAt("own", "/own", openGet("/*")), apiAt("admin", "/own/admin", checkedGet("/*"))
 	for name, tc := range map[string]struct {
 		before, after lines
@@ -62,6 +64,8 @@ func TestBesideCatchAll(t *testing.T) {
 	}{
 		"API":               {lines{api}, lines{api, at("http://c", health)}, false},
 		"LlmProvider":       {lines{provider}, lines{provider, at("http://c", health)}, false},
+		"LlmProxy":          {lines{model, proxy}, lines{model, proxy, at("http://c", health)}, false},
+		"VendorOfLlmProxy":  {lines{model, proxy}, lines{model, proxy, at("http://vendor", health)}, true},
 		"UnknownContext":    {lines{api}, lines{api, strings.Replace(at("http://c", health), "/own", "/${ENV}", 1)}, false},
 		"SameBackend":       {lines{api}, lines{api, health}, true},
 		"BelowTheRoot":      {lines{apiAt("root", "/", checkedGet("/own/*"))}, lines{apiAt("root", "/", checkedGet("/own/*")), at("http://c", health)}, true},

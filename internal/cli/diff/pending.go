@@ -233,7 +233,8 @@ var errOpaque = errors.New("to compare it, replace the values first and pipe the
 // Other refusals wait for retractUnproven, because a later write may end them.
 func (it *item) admitUnknowns() {
 	u, action := it.unknowns, it.action()
-	if it.unknownValues = u.notes; len(u.notes) == 0 {
+	it.unknownValues = u.notes
+	if len(u.notes) == 0 {
 		return
 	}
 	if u.madeUp.showLeftOut(it.Changes); u.standIn {

@@ -86,7 +86,8 @@ func (c *composite) sumUp(parts []*findings) {
 		if len(names) == 0 {
 			continue
 		}
-		if c.note("see " + firstOf(names)); action == Unknown {
+		c.note("see " + firstOf(names))
+		if action == Unknown {
 			c.doubt.write = true
 		} else {
 			c.problem = action

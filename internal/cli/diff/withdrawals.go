@@ -49,7 +49,7 @@ func (it *item) findWithdrawalWithoutEffect(now time.Time) {
 	doesNothing := it.inert || it.retracted && policiesOf(it.mg).ShouldOnlyObserve()
 	// A made-up value would look like the removal of a client CA. It can cause no other withdrawal.
 	mayKeepCA := it.unknowns.hasField("params.accept") || it.unknowns.has(nameOfPolicy.MatchString)
-	if !doesNothing || mayKeepCA || it.isRefusedOrConflict() || it.stored == nil {
+	if !doesNothing || it.isRefusedOrConflict() || it.stored == nil || mayKeepCA && !it.mg.CommonStatus().UndeployPending {
 		return
 	}
 	wasPending := withdrawal.Judge(it.stored, now).Pending != ""

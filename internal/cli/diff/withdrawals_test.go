@@ -99,7 +99,7 @@ func TestWithdrawalWithoutEffect(t *testing.T) {
 func TestVariableIsNoRemovedCA(t *testing.T) {
 	accepting := func(ca string) *v1alpha1.RestApi {
 		api := &v1alpha1.RestApi{}
-		framework.Must(t, yaml.Unmarshal([]byte("{status: {deployed: true, atProvider: {id: a, acceptedCAs: [partners]}}, "+
+		framework.Must(t, yaml.Unmarshal([]byte("{status: {deployed: true, atProvider: {id: a, state: deployed, acceptedCAs: [partners]}}, "+
 			"spec: {forProvider: {policies: [{name: mtls-auth, version: v1, params: {accept: [{ca: '"+ca+"'}]}}]}}}"), api))
 		return api
 	}
@@ -107,6 +107,11 @@ func TestVariableIsNoRemovedCA(t *testing.T) {
 		it := &item{findings: findings{write: Unchanged, inert: true}, stored: accepting("partners"), mg: accepting(ca), unknowns: unknowns{paths: paths}}
 		if it.findWithdrawalWithoutEffect(time.Now()); (it.action() == Refused) != (paths == nil) {
 			t.Errorf("a paused API that accepts %s is %s", ca, it.action())
+		}
+		undeployed := accepting(ca)
+		undeployed.Spec.ForProvider.DeploymentState, it.mg = new(v1alpha1.DeploymentStateUndeployed), undeployed
+		if it.findWithdrawalWithoutEffect(time.Now()); it.action() != Refused {
+			t.Errorf("a paused API that accepts %s, and is undeployed, is %s", ca, it.action())
 		}
 	}
 }

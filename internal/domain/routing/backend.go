@@ -18,6 +18,7 @@ package routing
 
 import (
 	"net/url"
+	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -32,6 +33,15 @@ func Backend(s gateway.Summary, u gateway.Upstream) (address string, definition 
 		}
 	}
 	return strings.TrimSpace(u.URL), definition
+}
+
+// ReachesHost reports whether an artifact's calls go to a host. Those of an LLM proxy go to its providers' backends.
+func ReachesHost(spec gateway.AnySpec, all map[ID]gateway.AnySpec, host string) bool {
+	proxy, _ := spec.(gateway.LLMProxySpec)
+	return BackendHost(spec) == host || slices.ContainsFunc(proxy.NeededProviders(), func(handle string) bool {
+		provider := all[ID{gateway.KindLLMProvider, handle}]
+		return provider != nil && BackendHost(provider) == host
+	})
 }
 
 // BackendHost returns the host and port of an artifact's main backend. It is empty for an LLM proxy, which has none.
