@@ -54,9 +54,13 @@ func (e *ConfigError) Remedy() string {
 		return "correct spec.providerConfigRef"
 	case ProblemNotAllowed:
 		return "have the namespace allowed, or name another provider config in spec.providerConfigRef"
-	case ProblemReferenceMissing, ProblemReferenceDenied, ProblemInvalid:
+	case ProblemReferenceMissing:
+		return "add that key, or name another key in the provider config"
+	case ProblemReferenceDenied:
+		return "allow the provider to read that object, or name another in the provider config"
+	case ProblemInvalid:
 	}
-	return "correct that, or the provider config"
+	return "correct that value"
 }
 
 // ProblemOf returns the Problem of a ConfigError, or "" for any other error.

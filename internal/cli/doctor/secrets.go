@@ -57,7 +57,7 @@ func checkUnusedSecrets(out findings, f *facts) {
 		out.skip(subject, f.clusterErr.Error(), unused)
 	default:
 		out.group(Note, "secrets that the provider wrote, which no object at the gateway and no resource in this cluster uses",
-			"They may hold a backend's credential. Unless another cluster has the resource that they were written for, delete them: "+deleteSecrets(f, unused), unused)
+			"They may hold a backend's credential. Unless another cluster has the resource that they were written for, delete them (with a token, write --oauth2-bearer TOKEN for -u USER): "+deleteSecrets(f, unused), unused)
 	}
 }
 

@@ -130,7 +130,7 @@ func TestCommandDeletesOnlyUnusedSecrets(t *testing.T) {
 	f.addSecretOf("former/shop/billing")
 	f.addSecretOf("former/shop/gone")
 	got := clitest.Run[Command](t, f.Options, "--endpoint", f.gw.URL(), "--skip", notOfSecrets)
-	_, command, found := strings.Cut(got.Stdout, "delete them: ")
+	_, command, found := strings.Cut(got.Stdout, "-u USER): ")
 	if !found || !strings.Contains(got.Stdout, "written for RestApi shop/gone") {
 		t.Fatalf("got %+v", got)
 	}

@@ -345,7 +345,8 @@ func (e *external) compare(ctx context.Context, s step) (step, error) {
 	if s.keys.unpublished && len(s.keys.old) > 0 {
 		e.Options.Metrics.Rotated()
 		overlap := ptr.Deref(e.cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap
-		e.Recorder.Event(e.cr, events.Rotated("value", overlap != nil && overlap.Duration > 0))
+		// An LLM provider's old value stays for as long as a proxy sends it, also without spec.rotation.overlap.
+		e.Recorder.Event(e.cr, events.Rotated("value", overlap != nil && overlap.Duration > 0 || s.id.Parent.Kind == gateway.KindLLMProvider))
 		return e.planFor(ctx, s.location, v)
 	}
 	return e.settle(ctx, s)

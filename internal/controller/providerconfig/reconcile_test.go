@@ -76,7 +76,7 @@ func TestConditions(t *testing.T) {
 		},
 		"Misconfigured": {
 			connection.Health{Reachable: good, Authenticated: good, Authorized: good}, &connection.ConfigError{Ref: connection.Ref{Kind: "ProviderConfig", Name: "a"}, Problem: connection.ProblemInvalid, Message: "no such Secret"},
-			xpv2.Condition{Status: "False", Reason: "Misconfigured", Message: `ProviderConfig "a": no such Secret; correct that, or the provider config`},
+			xpv2.Condition{Status: "False", Reason: "Misconfigured", Message: `ProviderConfig "a": no such Secret; correct that value`},
 		},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -88,6 +88,11 @@ func TestRefusedPlanChangeOnALegacyGateway(t *testing.T) {
 		t.Errorf("the problem is: %s", problem)
 	}
 
+	w.setToken("tok", otherToken)
+	if problem := w.wantAdvice(t, "subscriptionPlans"); !strings.Contains(problem, "the new token is not in force") || w.LetThrough("films", otherToken) {
+		t.Errorf("the token is new too, and the problem is: %s", problem)
+	}
+
 	w.edit("s", status(v1alpha1.SubscriptionInactive))
 	w.h.ReconcileTimes(2, w.stored("s"))
 	if problem := w.wantAdvice(t, "subscriptionPlans"); strings.Contains(problem, "token works") || w.LetThrough("films", secretToken) {

@@ -73,12 +73,9 @@ func (r Resolver) desiredStatus(b *record.Baseline) string {
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)
 }
 
-// A reference does not leave its namespace. This advice comes first, because a second RestApi or SubscriptionPlan
-// for another namespace's object would only report a Conflict.
-const (
-	apiElsewhere  = "for an API of another namespace, replace this field by apiId with the API's handle (by default its RestApi's name), and name any plan in subscriptionPlanName"
-	planElsewhere = "for a plan of another namespace, replace this field by subscriptionPlanName with the plan's planName"
-)
+// apiElsewhere comes first in its messages. A reference does not leave its namespace, and a second RestApi for
+// another namespace's API would only report a Conflict.
+const apiElsewhere = "for an API of another namespace, replace the reference by apiId with the API's handle (by default its RestApi's name), and name any plan in subscriptionPlanName"
 
 // ResolveAPI returns the handle of the API that a spec names.
 func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
@@ -161,9 +158,9 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 	}
 	switch {
 	case plan == nil && ref != nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; %s. Otherwise correct or remove the reference, or create the SubscriptionPlan", ref.Name, cr.GetNamespace(), planElsewhere)
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; correct or remove the reference, or create the SubscriptionPlan. For a plan of another namespace, use subscriptionPlanName", ref.Name, cr.GetNamespace())
 	case plan == nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; %s. Otherwise correct or remove the selector, or create a matching SubscriptionPlan", cr.GetNamespace(), planElsewhere)
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; correct or remove the selector, or create a matching SubscriptionPlan. For a plan of another namespace, use subscriptionPlanName", cr.GetNamespace())
 	case plan.Status.AtProvider.ID == "":
 		d.Pending = true
 		scheduling.RetryAtEachPoll(ctx)

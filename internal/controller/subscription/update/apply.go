@@ -118,16 +118,19 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	return nil
 }
 
-// Unchanged returns the problem of a change that the gateway has refused. For a plan, the message begins with the
-// effect on callers, because a refused create of a replacement would otherwise read like a lost subscription.
+// Unchanged returns the problem of a change that the gateway has refused. If the plan is the cause, the message begins
+// with the effect on callers, because the refused create of a replacement would otherwise read like a lost subscription.
 func (u *Updater) Unchanged(c Change, refusal error) *rules.Problem {
 	p := u.ProblemOf(refusal)
-	switch staysActive := c.Live.Status == gateway.SubscriptionActive && !c.Desired.Revokes(); {
-	case p.Reason != v1alpha1.ReasonPlanMissing:
-	case staysActive:
-		p.Message = "the plan is unchanged and the token works as before; " + p.Message
-	default:
-		p.Message = "the plan is unchanged; " + p.Message
+	effect, works := "the plan is unchanged", " and the token works as before"
+	if c.Token.State == token.Changed {
+		effect, works = "the new token is not in force", ", and the old token works on the same plan as before"
+	}
+	if c.Live.Status == gateway.SubscriptionActive && !c.Desired.Revokes() {
+		effect += works
+	}
+	if p.Reason == v1alpha1.ReasonPlanMissing {
+		p.Message = effect + "; " + p.Message
 	}
 	return p
 }
