@@ -40,7 +40,7 @@ limitations under the License.
 // and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
 // named.go writes accessCheck.
 //
-// A Subscription's state is in four places, because each survives another loss:
+// A Subscription's state is in four places, because each survives a different loss:
 //
 //	place                    holds                                                    survives
 //	annotations              external-name, baseline, create-attempt, token-memory,   a restart, and a restore without status
@@ -50,7 +50,7 @@ limitations under the License.
 //	the connection Secret's  token-issued-at, rotate-token, api-seen-at,              a rebuild from Git, if the Secret is restored;
 //	annotations              second-subscription                                      the Secret has the only copy of a generated token
 //	memory                   the token's MAC, an unpublished token, the last          a lost write of status or a stale cache, but
-//	                         updatedAt and status sent, answers to token checks       no restart
+//	                         updatedAt and status sent, answers to token checks       not a restart
 //
 // secrets/ledger.go says which of them record the gateway's token, and kubestore/doc.go in which order they are written.
 //

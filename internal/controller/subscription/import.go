@@ -122,7 +122,8 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	}
 
 	// The records of an earlier create say nothing about an imported subscription.
-	if err := e.records.StoreImport(ctx, in.Baseline, v1alpha1.AnnotationCreateAttempt, e.tokens.Ledger.NotSent()); err != nil {
+	tokenMemory := e.tokens.Ledger.NotSent()
+	if err := e.records.StoreImport(ctx, in.Baseline, v1alpha1.AnnotationCreateAttempt, tokenMemory); err != nil {
 		return nil, err
 	}
 

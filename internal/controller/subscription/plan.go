@@ -92,7 +92,8 @@ func (o *observation) choice() (phase, why string) {
 func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 	o, at := e.observation, cr.Status.AtProvider
 	p := writeplan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &writeplan.Subscription{API: at.APIID}}
-	if p.Phase, p.Cause = o.choice(); o.adopted != "" {
+	p.Phase, p.Cause = o.choice()
+	if o.adopted != "" {
 		p.Steps = []writeplan.Step{{Action: writeplan.Adopt, Reason: o.adopted}}
 	}
 	switch {

@@ -29,13 +29,15 @@ import (
 
 // A Ledger records which token the gateway has, because the gateway never returns a token. It has four stores:
 //
-//   - The annotation token-memory has the version of the Secret whose token a create has sent. It survives a restore.
-//   - status.atProvider.token has the version of the Secret whose token the gateway accepted last. It goes before the
-//     annotation. A restore loses it, and package kubestore empties status.atProvider for each new subscription.
+//   - The annotation token-memory has the version of the Secret whose token a create has sent. It survives a
+//     restore, and counts only until the gateway shows a later update of the subscription.
+//   - status.atProvider.token has the version of the Secret whose token the gateway accepted last. It wins over the
+//     annotation. A restore loses it.
 //   - The MAC of that token tells a new token from another edit of the Secret. A restart loses it.
 //   - Trusted is true once this process has applied or verified the token. A restart loses it.
 //
-// Only these events write the stores, and only in memory. Their callers then store the resource.
+// Only these events set the stores, and only in memory. Their callers then store the resource. Status is also cleared
+// with all of status.atProvider, by package kubestore: after a create, at a takeover, and when the resource loses its subscription.
 //
 //	event              annotation  status   MAC      trusted
 //	Sending            set
@@ -58,9 +60,10 @@ import (
 // subscription, so Replaced comes first, and all four stores have the new token. On an in-place gateway the
 // subscription stays, and the annotation keeps the token of its create. A new plan under the same token is only Replaced.
 //
-// A takeover empties the ledger, by NotSent and OtherSubscription. If a restored connection Secret names the
-// subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. Without such a
-// Secret, only a token check or an update leads to Accepted, and SentByProvider stays false.
+// A takeover starts with four empty stores, after NotSent and OtherSubscription. If a restored connection Secret names
+// the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. Nothing is
+// inherited by an import, or if the token is younger than an in-place subscription's last update. Only a token check or
+// an update then leads to Accepted, and SentByProvider stays false.
 type Ledger struct {
 	cr     *v1alpha1.Subscription
 	key    token.Key

@@ -31,7 +31,7 @@ func Differs(d Desired, s gateway.Subscription) []string {
 	if d.Status != "" && d.Status != s.Status {
 		fields = append(fields, FieldStatus)
 	}
-	if d.Plan.Problem == nil && !d.Plan.Has(s) {
+	if d.Plan.Problem == nil && d.Plan.ID != s.SubscriptionPlanID {
 		fields = append(fields, FieldSubscriptionPlanID)
 	}
 	return fields
