@@ -113,6 +113,11 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	}
 	for _, it := range changed {
 		id, _ := it.servedAs()
+		if len(operations[takesFromCatchAll][id]) > 0 && it.unknowns.has(urlOfBackend.MatchString) {
+			// The true URL may be that of the catch-all's backend.
+			delete(operations[takesFromCatchAll], id)
+			it.mayOpen()
+		}
 		for _, n := range []note{takesChecked, takesFromCatchAll, leavesBackendOpen, leavesCalls} {
 			it.noteOperations(n, operations[n][id])
 		}
@@ -130,7 +135,7 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 
 var (
 	takesChecked      = opening("calls that another API protects now would go to these operations, which check fewer credentials; protect them, or choose another context or host")
-	takesFromCatchAll = note{text: "calls that another API protects now with /* at the root would go to these operations, which have a different backend and check fewer credentials"}
+	takesFromCatchAll = note{text: "these operations take their calls from another API's /* at the root; they lead to a different backend, so they open nothing that the other API protects"}
 	leavesBackendOpen = opening("calls of these operations would reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
 	leavesCalls       = note{text: "calls of these operations would go, with their tokens and keys, to another API that checks fewer credentials; move their callers first"}
 )
