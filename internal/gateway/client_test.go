@@ -607,6 +607,9 @@ func TestNoAnswer(t *testing.T) {
 			if diff := cmp.Diff(`cannot create the subscription at `+e.String()+": "+tc.why, fmt.Sprint(got)); diff != "" {
 				t.Errorf("\n%s\n%v: -want, +got:\n%s", tc.reason, errors.Unwrap(got), diff)
 			}
+			if remedy := AsError(got).Remedy(); strings.Contains(remedy, "spec.tls") != strings.HasPrefix(tc.why, "TLS") {
+				t.Errorf("the remedy for %q is %q", tc.why, remedy)
+			}
 		})
 	}
 }

@@ -72,6 +72,9 @@ func (e *Error) Remedy() string {
 	case ReasonRateLimited:
 		return "if this lasts, raise the limit at the gateway or its proxy, or lower the provider config's spec.maxConcurrentRequests"
 	case ReasonUnanswered, ReasonSkipped:
+		if strings.Contains(e.Message, "TLS: ") {
+			return "check the provider config's spec.tls, and the scheme and host of its spec.endpoint"
+		}
 		return "if this lasts, check that the gateway runs, and that the provider can reach the provider config's spec.endpoint"
 	case ReasonBadAnswer:
 		return "check that the provider config's spec.endpoint leads to the gateway's management API"
@@ -79,7 +82,7 @@ func (e *Error) Remedy() string {
 		return "upgrade the gateway"
 	case ReasonInvalid, ReasonUnsafeID, ReasonMissingDependency:
 		if len(e.missingPolicies) > 0 {
-			return "name a policy version that the gateway's image has, or run an image that has this version"
+			return "correct the policy's name or version, or run a gateway image that has that policy"
 		}
 		return "correct the spec"
 	case ReasonInUse:

@@ -158,9 +158,9 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 	}
 	switch {
 	case plan == nil && ref != nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; correct or remove the reference, or create the SubscriptionPlan. For a plan of another namespace, use subscriptionPlanName", ref.Name, cr.GetNamespace())
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; correct or remove the reference, use subscriptionPlanName for a plan of another namespace, or create the SubscriptionPlan", ref.Name, cr.GetNamespace())
 	case plan == nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; correct or remove the selector, or create a matching SubscriptionPlan. For a plan of another namespace, use subscriptionPlanName", cr.GetNamespace())
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; correct or remove the selector, use subscriptionPlanName for a plan of another namespace, or create a matching SubscriptionPlan", cr.GetNamespace())
 	case plan.Status.AtProvider.ID == "":
 		d.Pending = true
 		scheduling.RetryAtEachPoll(ctx)
@@ -180,7 +180,7 @@ func (r Resolver) PlanNamed(ctx context.Context, opts connection.ReadOptions, na
 	case err != nil:
 		return spec.Plan{Problem: r.ProblemOf(err)}
 	case id == "":
-		return spec.Plan{Problem: rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; correct or remove the field, or create the plan, and add it to the API's subscriptionPlans if the API lists plans", name)}
+		return spec.Plan{Problem: rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanName is %q, but the gateway has no plan of that name; set the field to the plan's exact planName, which can differ from its SubscriptionPlan's name, or create the plan, and add it to the API's subscriptionPlans if the API lists plans", name)}
 	}
 	return spec.Plan{ID: id}
 }

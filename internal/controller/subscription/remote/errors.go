@@ -40,7 +40,7 @@ func (e *Env) ProblemOf(err error) *rules.Problem {
 	case gateway.IsPlanNotOffered(err):
 		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; add the plan's name to spec.forProvider.subscriptionPlans of %s, or choose a plan of that list", failure.Refusal("plan"), e.describeAPI())
 	case failure.Reason == gateway.ReasonMissingDependency && failure.Subject == gateway.SubjectPlan:
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; choose a plan that exists at the gateway and is ACTIVE", failure.Refusal("plan"))
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; choose a plan that exists at the gateway and is ACTIVE (subscriptionPlanId takes its ID, and subscriptionPlanName its name)", failure.Refusal("plan"))
 	case Rejected(err), failure.Reason == gateway.ReasonInUse:
 		return rules.Problemf(v1alpha1.ReasonRefused, "%v", remedy.Complete(err))
 	}
