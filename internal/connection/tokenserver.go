@@ -185,17 +185,17 @@ func (s *tokenServer) describe(err error) *gateway.Error {
 }
 
 const (
-	tokenURLAdvice    = "set " + oauth2Field + ".tokenURL to the server's token endpoint"
-	tokenLimitAdvice  = "wait, or raise the client's limit on tokens at the authorization server"
-	tokenOutageAdvice = "wait, or check the authorization server's log"
+	tokenURLAdvice  = "set " + oauth2Field + ".tokenURL to the server's token endpoint"
+	rateLimitAdvice = "wait, or raise the client's limit on tokens at the authorization server"
+	outageAdvice    = "wait, or check the authorization server's log"
 )
 
 func (s *tokenServer) adviceOn(a tokenAnswer) string {
 	switch advice, _ := codeAdvice(a.code); {
 	case a.status == http.StatusTooManyRequests:
-		return tokenLimitAdvice
+		return rateLimitAdvice
 	case a.status >= http.StatusInternalServerError:
-		return tokenOutageAdvice
+		return outageAdvice
 	case a.refusesClient():
 		return s.clientAdvice
 	case advice != "":
@@ -222,9 +222,9 @@ func codeAdvice(code string) (advice string, known bool) {
 	case "access_denied":
 		return "set " + oauth2Field + ".audience to the name by which the authorization server knows the gateway, and allow the client that audience there", true
 	case "too_many_requests":
-		return tokenLimitAdvice, true
+		return rateLimitAdvice, true
 	case "server_error", "temporarily_unavailable":
-		return tokenOutageAdvice, true
+		return outageAdvice, true
 	default:
 		return "", false
 	}

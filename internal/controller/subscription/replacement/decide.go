@@ -48,7 +48,7 @@ const (
 
 	// stepMoveToken deletes the second subscription too, and moves its token to the owned subscription.
 	stepDeleteSecond stepKind = "the overlap is over, or the replacement is abandoned"
-	stepMoveToken    stepKind = "the in-place overlap is over"
+	stepMoveToken    stepKind = "the in-place overlap is over" //nolint:gosec // The text is a reason, not a token.
 
 	// These steps refuse a replacement.
 	stepNotAllowed       stepKind = "the management policies lack Create or Delete"
