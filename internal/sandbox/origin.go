@@ -85,11 +85,16 @@ type history struct {
 	// orphans describes the created objects whose resources were deleted without them.
 	orphans map[types.UID]string
 	// secrets has the resource of each gateway secret that the provider has written.
-	secrets map[string]string
+	secrets map[string]writer
+}
+
+type writer struct {
+	uid  types.UID
+	name string
 }
 
 func newHistory() *history {
-	return &history{takeovers: map[types.UID]bool{}, createdKeys: map[ownKey]bool{}, orphans: map[types.UID]string{}, secrets: map[string]string{}}
+	return &history{takeovers: map[types.UID]bool{}, createdKeys: map[ownKey]bool{}, orphans: map[types.UID]string{}, secrets: map[string]writer{}}
 }
 
 func (h *history) record(mg *unstructured.Unstructured) {
@@ -122,16 +127,23 @@ func (h *history) recordSecrets(before, after *unstructured.Unstructured) {
 	had := strings.Split(before.GetAnnotations()[v1alpha1.AnnotationSecrets], ",")
 	for handle := range strings.SplitSeq(after.GetAnnotations()[v1alpha1.AnnotationSecrets], ",") {
 		if handle != "" && !slices.Contains(had, handle) {
-			h.secrets[handle] = after.GetKind() + " " + after.GetNamespace() + "/" + after.GetName()
+			h.secrets[handle] = writer{after.GetUID(), after.GetKind() + " " + after.GetNamespace() + "/" + after.GetName()}
 		}
 	}
 }
 
-// leftovers returns copies of orphans and secrets.
+// leftovers returns a copy of orphans, and the resource's name for each secret.
 func (h *history) leftovers() (orphans map[types.UID]string, secrets map[string]string) {
 	h.mu.Lock()
 	defer h.mu.Unlock()
-	return maps.Clone(h.orphans), maps.Clone(h.secrets)
+	secrets = map[string]string{}
+	for handle, w := range h.secrets {
+		// An object that was taken over stays, and needs its secrets. Nobody must be led to delete them.
+		if !h.takeovers[w.uid] {
+			secrets[handle] = w.name
+		}
+	}
+	return maps.Clone(h.orphans), secrets
 }
 
 // A fate is what the cleanup does with the object of a resource.
