@@ -84,11 +84,12 @@ func (it *item) hasUnknownRoutes() bool {
 }
 
 // noteHandovers reports the checked calls that pass from one artifact to another. Each note names only its own
-// item's operations, because the other artifact may be another tenant's.
-func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
+// item's operations, because the other artifact may be another tenant's. It returns the items that take calls
+// from a catch-all, and whose unknown backend may be the one that the catch-all protects.
+func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) (unsure []*item) {
 	changed := slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return !it.Pruned && it.routes() == nil })
 	if len(changed) == 0 {
-		return
+		return nil
 	}
 	after, hasUnknownSuccessor := maps.Clone(g.Specs), false
 	doubtful := map[routing.ID]*item{}
@@ -114,16 +115,15 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	for _, it := range changed {
 		id, _ := it.servedAs()
 		if len(operations[takesFromCatchAll][id]) > 0 && it.unknowns.has(urlOfBackend.MatchString) {
-			// The true URL may be that of the catch-all's backend.
 			delete(operations[takesFromCatchAll], id)
-			it.mayOpen()
+			unsure = append(unsure, it)
 		}
 		for _, n := range []note{takesChecked, takesFromCatchAll, leavesBackendOpen, leavesCalls} {
 			it.noteOperations(n, operations[n][id])
 		}
 	}
 	if len(doubtful) == 0 {
-		return
+		return unsure
 	}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(g.Specs), invoked) {
 		if _, n := noteOnHandover(h, s.specsBefore, g.Specs[h.To.Of]); n == takesChecked && doubtful[h.To.Of] != nil {
@@ -131,6 +131,7 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 			delete(doubtful, h.To.Of)
 		}
 	}
+	return unsure
 }
 
 var (
