@@ -95,9 +95,8 @@ spec:
   forProvider: {parent: {kind: LlmProvider, id: model}}
 `
 
-// withCredential has an API with a backend's key, which the sandbox must delete, a key that a test suspends, and a
-// plan that outlives its resource.
-const withCredential = `
+// withBackendKey has an API whose backend's key the provider stores as a secret at the gateway.
+const withBackendKey = `
 apiVersion: v1
 kind: Secret
 metadata: {namespace: default, name: vendor}
@@ -115,7 +114,10 @@ spec:
     operations: [{method: GET, path: /}]
     policies:
     - {name: set-headers, version: v1, params: {request: {headers: [{name: X-Key, value: {valueFrom: {secretKeyRef: {name: vendor, key: key}}}}]}}}
----
+`
+
+// withCredential adds a key that a test suspends, and a plan that outlives its resource.
+const withCredential = withBackendKey + `---
 apiVersion: v1
 kind: Secret
 metadata: {namespace: default, name: resumed}
@@ -332,7 +334,7 @@ func TestCleanUpAfterTakeover(t *testing.T) {
 	v := startVisit(t)
 	v.gw.AddLLMProxy("chat", "model")
 	v.gw.AddAPIKey("/rest-apis/theirs", "partner", partnerKey)
-	objects := v.play(adopted)
+	objects := v.play(adopted + "---" + withBackendKey)
 	proxy, secret, key := objects[1], objects[2], objects[3]
 
 	const rotated = partnerKey + "-rotated"
@@ -351,7 +353,11 @@ func TestCleanUpAfterTakeover(t *testing.T) {
 		return nil
 	})
 
-	v.end("default/sent", "of LlmProxy default/chat")
+	// The adopted proxy's secret is not listed: a user who deleted it would keep the gateway from starting.
+	v.end("default/sent", "(default/forecast)", "of RestApi default/forecast")
+	if _, secrets := v.gw.Do(http.MethodGet, "/secrets", nil); strings.Count(fmt.Sprint(secrets), "xp-secret-") < 2 || !v.gw.DeleteAPI("forecast") {
+		t.Errorf("want the API that was listed, its secret and the proxy's secret, got %v and %v", v.gw.APIs(), secrets)
+	}
 	_, hasRotated := v.gw.APIKeyWithValue(rotated)
 	if keys := v.gw.APIKeys(); !hasRotated || !slices.ContainsFunc(keys, func(k emulator.APIKey) bool { return k.Name == "sent" }) {
 		t.Errorf("want the proxy's key and the imported key, got %v", keys)
