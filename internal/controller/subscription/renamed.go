@@ -37,6 +37,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -114,6 +115,8 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 		// The Secret is from a backup. The successor could not tell that a rotation has withdrawn its token.
 		return nil
 	}
+	// The successor may have a problem, and be renamed again or reverted. It then has to pass the Secret on too.
+	_ = persist.AddFinalizer(ctx, kube, &successors[0]) // A conflict with its own reconcile must not fail the deletion.
 	return kubestore.GiveSecret(ctx, kube, s, &successors[0])
 }
 

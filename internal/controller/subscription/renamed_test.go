@@ -71,6 +71,27 @@ func TestARenamedSubscriptionKeepsItsGeneratedToken(t *testing.T) {
 	}
 }
 
+// The first commit renames the Subscription and mistypes its plan. The second commit reverts the first.
+//
+// contract: A14
+func TestARevertedRenameKeepsTheGeneratedToken(t *testing.T) {
+	w, token := settled(t, emulator.Legacy, generated)
+	first := w.stored("s")
+	w.rename(planName("Mistyped"))
+	mistyped, err := w.reconcile("renamed")
+	if err == nil {
+		t.Fatal("the mistyped plan is no problem")
+	}
+
+	w.add(subscription("s", func(cr *v1alpha1.Subscription) { cr.UID, cr.Spec = "again", first.Spec }))
+	w.remove("renamed")
+	if w.awaitGone("renamed"); metav1.IsControlledBy(w.secret("conn"), mistyped) {
+		w.deleteSecret("conn")
+	}
+	wantApplied(t, w.settle("s"))
+	w.wantCalls(true, token)
+}
+
 // contract: A14
 func TestAnotherSubscriptionDoesNotInheritAToken(t *testing.T) {
 	for name, tc := range sorted(map[string]struct{ old, renamed change }{

@@ -61,3 +61,16 @@ func (c uidChecked) Patch(ctx context.Context, o client.Object, p client.Patch, 
 	}
 	return c.Client.Patch(ctx, o, p, opts...)
 }
+
+// A finalizer that stayed in memory would keep the runtime from storing it.
+func TestFinalizerThatIsNotStored(t *testing.T) {
+	s := fakeapi.New(t, fakeapi.Subscription())
+	stale, edited := fakeapi.Stored(t, s), fakeapi.Stored(t, s)
+	edited.Labels = map[string]string{"edited": "true"}
+	if err := s.Update(t.Context(), edited); err != nil {
+		t.Fatal(err)
+	}
+	if err := AddFinalizer(t.Context(), s, stale); !kerrors.IsConflict(err) || len(stale.Finalizers) > 0 {
+		t.Errorf("want a conflict and no finalizer in memory, got %v and %v", err, stale.Finalizers)
+	}
+}

@@ -21,9 +21,11 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
@@ -51,5 +53,14 @@ func (c *Connector[T]) recordLeaks(ctx context.Context, mg T) {
 	if _, invalid := leak.Parse(mg.GetAnnotations()[v1alpha1.AnnotationLeaked]); invalid > 0 {
 		c.recorder.Event(mg, event.Warning("LeakIgnored", errors.Errorf(
 			"the annotation %s has an entry that is not a SHA-256 in hex, and that entry ends nothing; remove it, and use kubectl apiplatform leaked", v1alpha1.AnnotationLeaked)))
+	}
+}
+
+// protectLeaks gives a resource with leaks its finalizer, so that its deletion passes the leaks to its successors.
+// A new resource whose own value has leaked never gets past Observe.
+func (c *Connector[T]) protectLeaks(ctx context.Context, mg T) {
+	if c.kind.Leaks != nil && len(*c.kind.Leaks(mg)) > 0 && !meta.WasDeleted(mg) {
+		// A failed write must not delay the end of a leaked value. The next reconcile tries again.
+		_ = persist.AddFinalizer(ctx, c.kube, mg)
 	}
 }

@@ -40,14 +40,11 @@ type finalizer struct {
 // AddFinalizer adds the finalizer if it is missing. Before a create it saves a request: the write
 // that marks the create as pending stores the finalizer too, before the create is sent.
 func (f *finalizer) AddFinalizer(ctx context.Context, o resource.Object) error {
-	if meta.FinalizerExists(o, managed.FinalizerName) {
-		return nil
-	}
-	meta.AddFinalizer(o, managed.FinalizerName)
 	if stateFrom(ctx).Creating {
+		meta.AddFinalizer(o, managed.FinalizerName)
 		return nil
 	}
-	return errors.Wrap(f.patch(ctx, o), "cannot add finalizer")
+	return persist.AddFinalizer(ctx, f.client, o)
 }
 
 // RemoveFinalizer removes the finalizer if it is present.
@@ -57,7 +54,7 @@ func (f *finalizer) RemoveFinalizer(ctx context.Context, o resource.Object) erro
 		return nil
 	}
 	meta.RemoveFinalizer(o, managed.FinalizerName)
-	return errors.Wrap(resource.IgnoreNotFound(f.patch(ctx, o)), "cannot remove finalizer")
+	return errors.Wrap(resource.IgnoreNotFound(persist.StoreFinalizers(ctx, f.client, o, o.GetFinalizers())), "cannot remove finalizer")
 }
 
 // BeforeRemoval calls a function before the finalizer is removed. The runtime calls no external client
@@ -76,14 +73,5 @@ func BeforeRemoval[T resource.Object](kube client.Client, call func(context.Cont
 			}
 			return f.RemoveFinalizer(ctx, o)
 		},
-	})
-}
-
-// patch writes the list of finalizers. The resource version prevents dropping a finalizer that
-// another controller added meanwhile.
-func (f *finalizer) patch(ctx context.Context, o resource.Object) error {
-	return persist.PatchMetadata(ctx, f.client, o, map[string]any{
-		"finalizers":      o.GetFinalizers(),
-		"resourceVersion": o.GetResourceVersion(),
 	})
 }

@@ -24,6 +24,8 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
 
 // A backgroundClient turns the foreground deletion of a resource with a connection Secret into one
@@ -46,5 +48,5 @@ func (c backgroundClient) Get(ctx context.Context, key client.ObjectKey, o clien
 		return nil
 	}
 	meta.RemoveFinalizer(mg, metav1.FinalizerDeleteDependents)
-	return errors.Wrap((&finalizer{client: c.Client}).patch(ctx, mg), "cannot remove the finalizer of a foreground deletion")
+	return errors.Wrap(persist.StoreFinalizers(ctx, c.Client, mg, mg.GetFinalizers()), "cannot remove the finalizer of a foreground deletion")
 }
