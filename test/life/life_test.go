@@ -78,7 +78,7 @@ func live(t *rapid.T) {
 //
 // contract: A3, R17, S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
-	const stalled = "withdraw while Crossplane is stalled"
+	const stalled, suspend = "withdraw while Crossplane is stalled", "suspend or resume"
 	const report, unrelated, recreate = "report the latest value", "report an unrelated value", "delete and create again in an outage"
 	editOfAPI := []string{"edit the API in vain", "rotate", "lose the API's status", "rebuild from Git", "apply the API's edit"}
 	for name, life := range map[string]struct {
@@ -142,6 +142,10 @@ func TestShortLives(t *testing.T) {
 		"DeletedWithAnOpenLeak":               {setup{}, []string{recreate}},
 		"DeletedWithALeakedOwnToken":          {setup{Own: true}, []string{recreate}},
 		"DeletedWithALeakedOwnKey":            {setup{Keys: true, Own: true}, []string{recreate}},
+		"SuccessorIsRenamed":                  {setup{Own: true}, []string{recreate, "rename"}},
+		"SuccessorOfKeyIsRenamed":             {setup{Keys: true, Own: true}, []string{recreate, "rename"}},
+		"PredecessorComesBack":                {setup{Own: true, Shared: true, Exclusive: true, Imported: true}, []string{recreate, "wait", "restore the gateway"}},
+		"LeakInARestoredSuspension":           {setup{Own: true}, []string{suspend, "back up", suspend, suspend, report, "restore the gateway", "idle"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {
 		t.Run(name, func(t *testing.T) {

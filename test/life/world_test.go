@@ -330,17 +330,18 @@ const round = scenario.Poll
 
 // catchUp runs the provider until it is done. It fails if a resource that is left alone goes on writing.
 func (w *world) catchUp() {
-	before, quiet := w.fingerprint(), 0
+	earlier, before, quiet := "", w.fingerprint(), 0
 	for range 24 {
 		w.Run(round)
 		after := w.fingerprint()
 		if quiet++; after != before {
-			before, quiet = after, 0
+			earlier, before, quiet = before, after, 0
 		}
 		if quiet == 2 {
 			return
 		}
 	}
+	w.t.Logf("the last change was from\n%s\nto\n%s", earlier, before)
 	w.fail(w.consumers[0], "the provider does not stop writing")
 }
 

@@ -38,6 +38,7 @@ package leakguard
 import (
 	"cmp"
 	"context"
+	"slices"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -123,6 +124,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 	if len(g.CR.Status.Leaks) == 0 {
 		return in, nil
 	}
+	before := slices.Clone(g.CR.Status.Leaks)
 	if !in.Desired.Revokes() || o.Owned.Status == in.Desired.Status {
 		g.FindRevived(ctx, in)
 	}
@@ -164,6 +166,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 		// Do not activate the subscription yet: it may have been suspended for this leak.
 		in.Desired.Status = spec.Suspended(o.Owned.Status)
 	}
+	g.locate(ctx, f, before)
 	g.setStates(ctx, in, f)
 	return in, nil
 }

@@ -34,18 +34,30 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
+
+// locate marks the open leaks whose tokens the resource's subscriptions have. before are the same leaks as Observe
+// has found them.
+func (g *Guard) locate(ctx context.Context, f facts, before leak.Record) {
+	isNews := false
+	for i, l := range f.Leaks {
+		if l.State != v1alpha1.LeakRemoved && !l.Located && f.holdersOf(l).Ours() {
+			f.Leaks[i].Located = true
+			// After a restore of the gateway, each Observe clears the mark until a good token is sent. Storing it
+			// each time would also store the state Reported for a subscription that is suspended.
+			isNews = isNews || !before[i].Located
+		}
+	}
+	if isNews {
+		// Store this at once: after the token is replaced, nothing shows that this subscription had it.
+		_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
+	}
+}
 
 // setStates gives the open leaks the states that follow from the decision.
 func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
-	for i, l := range f.Leaks {
-		if l.State != v1alpha1.LeakRemoved && !l.Located && f.holdersOf(l).Ours() {
-			// Store this at once: after the token is replaced, nothing shows that this subscription had it.
-			f.Leaks[i].Located = true
-			_ = g.records.StoreLeaks(ctx) // If this write fails, the token is closed all the same.
-		}
-	}
 	closes, state := s.ClosesOwned || s.ClosesSecond, v1alpha1.LeakRemoved
 	switch {
 	case s.Undecided, s.Closing, len(s.Revived) > 0, closes && !g.Policies.ShouldUpdate():
@@ -75,10 +87,12 @@ func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
 		return
 	}
 	g.setOpen(ctx, in, f, v1alpha1.LeakRemoved)
+	// A restore of the gateway can bring a subscription back, so the next reconcile must check again. No event
+	// announces a subscription that the resource has never owned, such as a deleted predecessor's.
 	for i := range g.CR.Status.Leaks {
-		// A restore of the gateway can bring a subscription back, so the next reconcile must check again.
 		g.CR.Status.Leaks[i].Confirmed = false
 	}
+	scheduling.KeepPolling(ctx)
 }
 
 // setOpen gives the open leaks the state that the resource's own subscriptions justify. A leak stays Reported
