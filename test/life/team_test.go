@@ -81,6 +81,10 @@ func (w *world) withdrawByTeam() bool {
 		w.patch(c, func(o object) {
 			scenario.ComposeFor(o, "v1", "bronze")
 			scenario.ControlByAccess(o)
+			if !w.Keys && asSubscription(o).Spec.ForProvider.Status == nil {
+				// The function always sets a status. An import without one would stay suspended after the withdrawal.
+				w.kind.Suspend(o, false)
+			}
 		})
 		if !w.down {
 			// The provider has to learn of the withdrawal from the APIAccess, and not from this edit.
