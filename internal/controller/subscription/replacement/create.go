@@ -113,7 +113,7 @@ func (r *Replacer) prepareSecond(ctx context.Context, step Step) (Step, error) {
 }
 
 // newSecondID returns an ID that no other client can guess or have taken. The ID stays the same while a create
-// keeps failing: errors quote it, so a new ID would change the conditions at every retry.
+// keeps failing, because a gateway's error may quote the ID, and the conditions must not change at every retry.
 func (r *Replacer) newSecondID() string {
 	at := r.CR.Status.AtProvider
 	sum := r.key.MAC(gateway.Secret(fmt.Sprint(r.CR.GetUID(), at.ID, at.Token, kubestore.SecondID(r.CR))))
