@@ -33,6 +33,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
@@ -390,6 +391,20 @@ func TestLeakStaysOpenBesideAnUnownedSubscription(t *testing.T) {
 	}
 	w.deleteByHand(twin)
 	wantLeaks(t, w.endLeak(otherToken), v1alpha1.LeakRemoved)
+}
+
+// contract: S50
+func TestLeakStaysOpenIfTheListFails(t *testing.T) {
+	w := leakWorld(t, emulator.InPlace, tokenKinds()["Generated"])
+	w.twin(otherToken)
+	w.Inject(emulator.Always(emulator.Match{Lists: true}, emulator.Status(http.StatusInternalServerError, "no").Before()))
+	w.report(otherToken)
+	cr, _ := w.reconcile("s")
+	wantLeaks(t, cr, v1alpha1.LeakReported)
+	message := cr.GetCondition(v1alpha1.TypeApplied).Message
+	if _, advice := remedy.Split(message); !strings.Contains(message, "did not list") || advice == "" {
+		t.Errorf("want the failed list and a way out, got %q", message)
+	}
 }
 
 // An open leak that waits for another subscription is no reason to end this resource's tokens.

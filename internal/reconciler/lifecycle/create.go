@@ -184,7 +184,7 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 	case create:
 		p := e.diagnose(ctx, mg, nil, conflict)
 		if p == nil {
-			return errors.Errorf("the gateway refused to create the %s because it already exists, but does not list it; the provider retries", e.def.Noun)
+			return errors.Errorf("the gateway refused to create the %s because it already exists, but does not list it; the provider retries; if this lasts, read the gateway's log", e.def.Noun)
 		}
 		e.closeUnlessKept(mg, s)
 		return p.WhileCreating(true)

@@ -135,7 +135,7 @@ func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alph
 	g.unproven = cmp.Or(g.unproven, atFormer)
 }
 
-const listFailed = "the gateway did not list the API's subscriptions; the provider retries"
+const listFailed = "the gateway did not list the API's subscriptions; the provider retries; if this lasts, read the gateway's log"
 
 // describeUnowned describes the application's active subscriptions without an owner, or returns "".
 func (g *Guard) describeUnowned(ctx context.Context, in spec.Inputs) string {
