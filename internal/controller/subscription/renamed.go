@@ -108,16 +108,21 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 		return nil
 	}
 	s, err := connectionsecret.Read(ctx, kube, cr)
-	if s == nil || !metav1.IsControlledBy(s, cr) {
+	if s == nil {
 		return err
 	}
 	if secrets.OlderThanStatus(cr, kubestore.IssuedAtOf(s)) {
 		// The Secret is from a backup. The successor could not tell that a rotation has withdrawn its token.
 		return nil
 	}
-	// The successor may have a problem, and be renamed again or reverted. It then has to pass the Secret on too.
-	_ = persist.AddFinalizer(ctx, kube, &successors[0]) // A conflict with its own reconcile must not fail the deletion.
-	return kubestore.GiveSecret(ctx, kube, s, &successors[0])
+	// A successor with a problem needs its finalizer to pass the Secret on, if the rename is reverted.
+	next := &successors[0]
+	err = errors.Wrapf(persist.AddFinalizer(ctx, kube, next), "cannot hand over to Subscription %q", next.Name)
+	if !metav1.IsControlledBy(s, cr) {
+		return err
+	}
+	// Calls are refused until the successor has the Secret, so the Secret does not wait for a retry of the finalizer.
+	return cmp.Or(kubestore.GiveSecret(ctx, kube, s, next), err)
 }
 
 // renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same

@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"context"
 	"net/http"
 	"testing"
 	"time"
@@ -26,6 +27,8 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
@@ -71,12 +74,45 @@ func TestARenamedSubscriptionKeepsItsGeneratedToken(t *testing.T) {
 	}
 }
 
+// raceWithHandOver writes Subscription renamed just before the provider first patches it, which then conflicts.
+func (w *world) raceWithHandOver() {
+	raced := false
+	w.h.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+		if o.GetName() == "renamed" && !raced {
+			raced = true
+			w.edit("renamed", func(cr *v1alpha1.Subscription) { cr.Labels = map[string]string{"written": "true"} })
+		}
+		return c.Patch(ctx, o, p, opts...)
+	}})
+}
+
+// The retry of the old Subscription can repeat its DELETE, with an ID that the successor asks for too.
+//
+// contract: A14
+func TestARetriedHandOverSparesTheSuccessor(t *testing.T) {
+	w, token := settled(t, emulator.InPlace, generated, func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.ExternalRefID = new("fixed") })
+	old := w.stored("s")
+	w.add(subscription("renamed", func(cr *v1alpha1.Subscription) { cr.Spec = old.Spec }))
+	w.raceWithHandOver()
+	w.remove("s")
+	if cr, _ := w.reconcile("s"); cr == nil || metav1.IsControlledBy(w.secret("conn"), old) {
+		t.Fatal("want the old Subscription to stay for a retry, and its Secret to have passed already")
+	}
+	if _, err := w.reconcile("renamed"); err == nil {
+		t.Error("the successor has taken an ID that the old Subscription may still delete")
+	}
+	w.awaitGone("s")
+	wantApplied(t, w.settle("renamed"))
+	w.wantCalls(true, token)
+}
+
 // The first commit renames the Subscription and mistypes its plan. The second commit reverts the first.
 //
 // contract: A14
 func TestARevertedRenameKeepsTheGeneratedToken(t *testing.T) {
 	w, token := settled(t, emulator.Legacy, generated)
 	first := w.stored("s")
+	w.raceWithHandOver()
 	w.rename(planName("Mistyped"))
 	mistyped, err := w.reconcile("renamed")
 	if err == nil {
