@@ -143,14 +143,15 @@ var (
 
 // noteOnHandover returns the route whose change has caused a handover, and the note for it.
 func noteOnHandover(h routing.Handover, before map[routing.ID]gateway.AnySpec, to gateway.AnySpec) (*routing.Route, note) {
-	host := routing.BackendHost(to)
-	switch sameBackend := routing.ReachesHost(before[h.From.Of], before, host); {
-	case h.Taken && h.From.IsCatchAll() && host != "" && !sameBackend:
+	protected, reached := routing.BackendHosts(before[h.From.Of], before), routing.BackendHosts(to, nil)
+	sameBackend := slices.ContainsFunc(reached, func(host string) bool { return slices.Contains(protected, host) })
+	switch {
+	case h.Taken && h.From.IsCatchAll() && len(reached) > 0 && !sameBackend:
 		// Every new route takes calls from a catch-all, and these calls cannot reach the backend that it protects.
 		return h.To, takesFromCatchAll
 	case h.Taken:
 		return h.To, takesChecked
-	case host != "" && sameBackend:
+	case sameBackend:
 		return h.From, leavesBackendOpen
 	}
 	return h.From, leavesCalls

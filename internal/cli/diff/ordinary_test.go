@@ -53,6 +53,9 @@ func TestVariableInSecret(t *testing.T) {
 func TestBesideCatchAll(t *testing.T) {
 	type lines = []string
 	at := func(backend, line string) string { return strings.Replace(line, "http://b", backend, 1) }
+	sandbox := func(backend, line string) string {
+		return strings.Replace(line, "{main:", "{sandbox: {url: '"+backend+"'}, main:", 1)
+	}
 	api := apiAt("root", "/", checkedGet("/*"))
 	provider := strings.Replace(artifactLine("LlmProvider", "root", vendor+"accessControl: {mode: allow_all}, globalPolicies: "+checksKey), "context: /root, ", "", 1)
 	model := artifactLine("LlmProvider", "model", "template: openai, upstream: {url: 'http://vendor'}, accessControl: {mode: allow_all}")
@@ -68,6 +71,9 @@ func TestBesideCatchAll(t *testing.T) {
 		"VendorOfLlmProxy":  {lines{model, proxy}, lines{model, proxy, at("http://vendor", health)}, true},
 		"UnknownContext":    {lines{api}, lines{api, strings.Replace(at("http://c", health), "/own", "/${ENV}", 1)}, false},
 		"SameBackend":       {lines{api}, lines{api, health}, true},
+		"OwnSandbox":        {lines{api}, lines{api, sandbox("http://d", at("http://c", health))}, false},
+		"BackendAsSandbox":  {lines{api}, lines{api, sandbox("http://b", at("http://c", health))}, true},
+		"SandboxAsBackend":  {lines{sandbox("http://c", api)}, lines{sandbox("http://c", api), at("http://c", health)}, true},
 		"BelowTheRoot":      {lines{apiAt("root", "/", checkedGet("/own/*"))}, lines{apiAt("root", "/", checkedGet("/own/*")), at("http://c", health)}, true},
 		"AlsoFromPrunedAPI": {lines{api, at("http://c", admin)}, lines{api, at("http://c", wide)}, true},
 	} {

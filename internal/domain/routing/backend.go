@@ -18,7 +18,6 @@ package routing
 
 import (
 	"net/url"
-	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -35,20 +34,27 @@ func Backend(s gateway.Summary, u gateway.Upstream) (address string, definition 
 	return strings.TrimSpace(u.URL), definition
 }
 
-// ReachesHost reports whether an artifact's calls go to a host. Those of an LLM proxy go to its providers' backends.
-func ReachesHost(spec gateway.AnySpec, all map[ID]gateway.AnySpec, host string) bool {
-	proxy, _ := spec.(gateway.LLMProxySpec)
-	return BackendHost(spec) == host || slices.ContainsFunc(proxy.NeededProviders(), func(handle string) bool {
-		provider := all[ID{gateway.KindLLMProvider, handle}]
-		return provider != nil && BackendHost(provider) == host
-	})
-}
-
-// BackendHost returns the host and port of an artifact's main backend. It is empty for an LLM proxy, which has none.
-func BackendHost(spec gateway.AnySpec) string {
-	address, _ := Backend(spec.Summary(), spec.Summary().Upstream.Upstream)
-	if u, err := url.Parse(address); err == nil {
-		return HostOf(u)
+// BackendHosts returns the host and port of an artifact's main and sandbox backends. An LLM proxy has the
+// backends of those of its providers that are in all.
+func BackendHosts(spec gateway.AnySpec, all map[ID]gateway.AnySpec) (hosts []string) {
+	s := spec.Summary()
+	for _, upstream := range []*gateway.Upstream{&s.Upstream.Upstream, s.Sandbox} {
+		if upstream == nil {
+			continue
+		}
+		host, _ := Backend(s, *upstream)
+		if u, err := url.Parse(host); err == nil {
+			host = HostOf(u)
+		}
+		if host != "" {
+			hosts = append(hosts, host)
+		}
 	}
-	return address
+	proxy, _ := spec.(gateway.LLMProxySpec)
+	for _, handle := range proxy.NeededProviders() {
+		if provider := all[ID{gateway.KindLLMProvider, handle}]; provider != nil {
+			hosts = append(hosts, BackendHosts(provider, nil)...)
+		}
+	}
+	return hosts
 }
