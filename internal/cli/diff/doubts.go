@@ -76,7 +76,7 @@ func (p *preview) retractUnproven() {
 	for again := true; again; {
 		again = false
 		for _, it := range p.items {
-			if it.doubt.problem || !it.isRefusedOrConflict() && !it.partlyRefused || p.namesNothing(it, targets) {
+			if it.doubt.problem || !it.isRefusedOrConflict() && !it.partlyRefused || p.refersToMissingObject(it, targets) {
 				continue
 			}
 			if it.mayFailByOwnValue() {
@@ -91,8 +91,8 @@ func (p *preview) retractUnproven() {
 	}
 }
 
-// namesNothing reports whether an item is refused for naming an object that does not exist, whatever the variables are.
-func (p *preview) namesNothing(it *item, targets []target) bool {
+// refersToMissingObject reports whether an item is refused for naming an object that does not exist, whatever the variables are.
+func (p *preview) refersToMissingObject(it *item, targets []target) bool {
 	reason := xpv2.ConditionReason(it.reason)
 	if slices.Contains(valueMissing, reason) {
 		refs := valueReferences(it.mg)

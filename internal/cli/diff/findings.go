@@ -34,7 +34,7 @@ type findings struct {
 	write Action
 	// problem is Conflict or Refused if the write would not happen.
 	problem Action
-	// reason is that of a condition. Without a problem, it says why the resource is not Ready after the write.
+	// reason is the condition's reason that the provider would report. Without a problem, it says why the resource is not Ready after the write.
 	reason string
 	// partlyRefused is true for a write after which the resource is not Ready.
 	partlyRefused bool

@@ -45,7 +45,8 @@ func (f *findings) noteNoEffect(why string) {
 
 // findWithdrawalWithoutEffect finds a new withdrawal in a resource that is paused, or may not write.
 func (it *item) findWithdrawalWithoutEffect(now time.Time) {
-	// The controller reports no drift beside a problem, so go by the policies if that problem is in doubt.
+	// The controller reports no drift while it reports a problem. If a variable may have caused that problem, the
+	// management policies show whether the controller would write.
 	doesNothing := it.inert || it.retracted && policiesOf(it.mg).ShouldOnlyObserve()
 	// A made-up value would look like the removal of a client CA. It can cause no other withdrawal.
 	mayKeepCA := it.unknowns.hasField("params.accept") || it.unknowns.has(nameOfPolicy.MatchString)

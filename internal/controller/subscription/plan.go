@@ -77,7 +77,7 @@ func (o *observation) choice() (phase, why string) {
 	case o.change != nil:
 		return "update", "the gateway may differ in " + cmp.Or(strings.Join(o.change.Differences(), ", "), "a field that cannot be applied")
 	case o.check != nil:
-		return "token check", "the records do not show which subscription has a token"
+		return "token check", "it is unknown which subscription has the token"
 	case o.strays != nil:
 		return "clean-up", "the gateway has a subscription that this resource has made, and does not own"
 	case o.replace != nil && !o.replace.Waits():

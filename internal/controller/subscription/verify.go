@@ -223,7 +223,7 @@ func (e *external) checkTokens(ctx context.Context, o *observation) (_ *observat
 		c := *o.check
 		failed := e.ask(ctx, c)
 		if failed != nil && c.ofSpec != nil && c.ofSpec.MayBeWithdrawn {
-			e.Found.Unready = "the gateway may have another token than the connection Secret, and checking that has failed; the provider retries; if this lasts, read the gateway's log"
+			e.Found.Unready = "cannot check whether the gateway has the connection Secret's token; the provider retries; if this lasts, read the gateway's log"
 		}
 		if failed != nil && (c.Owned == nil || c.ofSpec != nil) {
 			return nil, failed

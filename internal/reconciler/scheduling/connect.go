@@ -56,7 +56,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		return noopClient[T]{}, nil
 	}
 	c.prepare(ctx, mg)
-	c.protectLeaks(ctx, mg)
+	c.addFinalizerIfLeaked(ctx, mg)
 	external, policies, err := c.connect(ctx, mg)
 	if end := c.endingDespite(ctx, mg, err); end != nil {
 		return nil, reportUnlessHeld(ctx, mg, c.closeExcluded(ctx, mg, *end, err))

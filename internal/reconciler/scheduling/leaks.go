@@ -56,9 +56,9 @@ func (c *Connector[T]) recordLeaks(ctx context.Context, mg T) {
 	}
 }
 
-// protectLeaks gives a resource with leaks its finalizer, so that its deletion passes the leaks to its successors.
-// A new resource whose own value has leaked never gets past Observe.
-func (c *Connector[T]) protectLeaks(ctx context.Context, mg T) {
+// addFinalizerIfLeaked lets the deletion of a resource pass its leaks to its successors. The runtime adds the finalizer
+// only after a successful Observe, which a new resource with a leaked value never has.
+func (c *Connector[T]) addFinalizerIfLeaked(ctx context.Context, mg T) {
 	if c.kind.Leaks != nil && len(*c.kind.Leaks(mg)) > 0 && !meta.WasDeleted(mg) {
 		// A failed write must not delay the end of a leaked value. The next reconcile tries again.
 		_ = persist.AddFinalizer(ctx, c.kube, mg)

@@ -37,15 +37,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// locate marks the open leaks whose tokens the resource's subscriptions have. before are the same leaks as Observe
-// has found them.
+// locate marks the open leaks whose tokens the resource's subscriptions have. before is status.leaks at the start of Observe.
 func (g *Guard) locate(ctx context.Context, f facts, before leak.Record) {
 	isNews := false
 	for i, l := range f.Leaks {
 		if l.State != v1alpha1.LeakRemoved && !l.Located && f.holdersOf(l).Ours() {
 			f.Leaks[i].Located = true
-			// After a restore of the gateway, each Observe clears the mark until a good token is sent. Storing it
-			// each time would also store the state Reported for a subscription that is suspended.
+			// After a restore of the gateway, each Observe resets Located and the state. Store only a newly
+			// located leak, or status would alternate between Reported and Suspended.
 			isNews = isNews || !before[i].Located
 		}
 	}

@@ -67,7 +67,7 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 
 func (r *Replacer) sendStatusAlone(ctx context.Context, step Step, cause error) error {
 	if remote.Rejected(cause) {
-		cause = r.updater.Unchanged(step.Change, cause)
+		cause = r.updater.ExplainRefusal(step.Change, cause)
 	}
 	if step.Token.State == token.Applied {
 		// Restoring the old plan gave the subscription a new ID. Publish that ID here, because Updater.Compare does not

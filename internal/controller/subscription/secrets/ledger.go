@@ -30,7 +30,7 @@ import (
 // A Ledger records which token the gateway has, because the gateway never returns a token. It has four stores:
 //
 //   - The annotation token-memory has the version of the Secret whose token a create has sent. It survives a
-//     restore, and counts only until the gateway shows a later update of the subscription.
+//     restore. On an in-place gateway, a later update of the subscription may have replaced that token.
 //   - status.atProvider.token has the version of the Secret whose token the gateway accepted last. It wins over the
 //     annotation. A restore loses it.
 //   - The MAC of that token tells a new token from another edit of the Secret. A restart loses it.
@@ -52,18 +52,18 @@ import (
 //	OtherSubscription                       cleared  no
 //	Unknown                        cleared  cleared  no
 //
-// A lost create leaves only the annotation of Sending. Once its subscription is found, OtherSubscription follows. A
+// A lost first create leaves only the annotation of Sending. Once its subscription is found, OtherSubscription follows. A
 // legacy gateway got no other token meanwhile, so the annotation stays. An in-place gateway may have got a repeated
 // create with another token, so NotSent follows too, and the ledger is empty until an update sends the token.
 //
-// A replacement is Accepted when its token is published. On a legacy gateway the resource then owns a new
-// subscription, so Replaced comes first, and all four stores have the new token. On an in-place gateway the
-// subscription stays, and the annotation keeps the token of its create. A new plan under the same token is only Replaced.
+// A replacement's create, lost or not, is no event. Its token is Accepted when it is published. If the resource then owns
+// the new subscription, as on a legacy gateway, Replaced comes first, and all four stores have the new token. Otherwise
+// the annotation keeps the token of the first create. A new plan under the same token is only Replaced.
 //
 // A takeover starts with four empty stores, after NotSent and OtherSubscription. If a restored connection Secret names
 // the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. Nothing is
-// inherited by an import, or if the token is younger than an in-place subscription's last update. Only a token check or
-// an update then leads to Accepted, and SentByProvider stays false.
+// inherited by an import, or if the token is younger than an in-place subscription's last update. If nothing is
+// inherited, SentByProvider stays false, and only a token check or an update leads to Accepted.
 type Ledger struct {
 	cr     *v1alpha1.Subscription
 	key    token.Key
@@ -116,7 +116,7 @@ func (l Ledger) Inherited(version *v1alpha1.TokenVersion) { l.Sending(version) }
 // Learnt is for the value of the gateway's token, if this process has only read it, or could not publish it.
 func (l Ledger) Learnt(value gateway.Secret) { l.memory.mac = l.key.MAC(value) }
 
-// Verified is for a Secret whose token the gateway cannot have replaced since.
+// Verified records that the gateway still has the Secret's token.
 func (l Ledger) Verified() { l.memory.trusted = true }
 
 // OtherSubscription is for a resource that has got another subscription by a create, an adoption or a takeover.
@@ -135,7 +135,7 @@ func (l Ledger) SentVersion() *v1alpha1.TokenVersion {
 }
 
 // SentByProvider reports whether this resource or its predecessor has given the subscription its token. Otherwise
-// the record of a user's token may rest on a 409 that another subscription caused.
+// the only evidence for a user's token may be a token check's 409, which another subscription may have caused.
 func (l Ledger) SentByProvider() bool { return l.SentVersion() != nil }
 
 func (l Ledger) hasMAC() bool    { return l.memory.mac != nil }

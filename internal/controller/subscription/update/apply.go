@@ -83,7 +83,7 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 			u.tokens.NoteInDoubt(err)
 		}
 		if retryStatusAlone(err, c.Desired) {
-			return u.PutStatus(ctx, c, u.Unchanged(c, err))
+			return u.PutStatus(ctx, c, u.ExplainRefusal(c, err))
 		}
 		return c.Live, err
 	}
@@ -118,9 +118,9 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	return nil
 }
 
-// Unchanged returns the problem of a change that the gateway has refused. If the plan is the cause, the message begins
+// ExplainRefusal returns the problem of a change that the gateway has refused. If the plan is the cause, the message begins
 // with the effect on callers, because the refused create of a replacement would otherwise read like a lost subscription.
-func (u *Updater) Unchanged(c Change, refusal error) *rules.Problem {
+func (u *Updater) ExplainRefusal(c Change, refusal error) *rules.Problem {
 	p := u.ProblemOf(refusal)
 	effect, works := "the plan is unchanged", " and the token works as before"
 	if c.Token.State == token.Changed {
