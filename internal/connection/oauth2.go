@@ -47,7 +47,8 @@ const (
 
 // The ways out of the gateway's refusal of a token. The gateway does not say why it refuses.
 const (
-	invalidTokenAdvice = "check that the token is a JWT, and that the gateway's auth.idp is enabled, with the token's issuer and audience" + forNewToken
+	opaqueTokenAdvice  = "the token is not a signed JWT, which the gateway's auth.idp needs; set " + oauth2Field + ".resource or audience, or have the authorization server issue JWTs" + forNewToken
+	invalidTokenAdvice = "check that the gateway's auth.idp is enabled, with the token's issuer and audience" + forNewToken
 	missingRoleAdvice  = "give the OAuth2 client a scope or role that the gateway's auth.idp.role_mapping maps to admin" + forNewToken
 	forNewToken        = ", then wait up to an hour for a new token, or set the provider config's annotation " + meta.AnnotationKeyReconcileRequestedAt + " to a new value"
 )
@@ -119,6 +120,9 @@ func (t *tokenSource) Authorize(r *http.Request) error {
 // Refused implements gateway.Renewer.
 func (t *tokenSource) Refused(r *http.Request, e *gateway.Error) (advice string) {
 	switch {
+	case e.HTTPStatus == http.StatusUnauthorized && strings.Count(r.Header.Get("Authorization"), ".") != 2:
+		// Some servers issue an opaque token unless the request names a resource.
+		advice = opaqueTokenAdvice
 	case e.HTTPStatus == http.StatusUnauthorized:
 		advice = invalidTokenAdvice
 	case gateway.LacksRole(e) && !isCensus(r.Context()):

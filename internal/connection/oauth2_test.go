@@ -165,6 +165,21 @@ func TestExpiryIsNoRefusal(t *testing.T) {
 	}
 }
 
+// Users never see the token, so only the message can tell them that it is opaque.
+//
+// contract: C8
+func TestOpaqueTokenIsNamed(t *testing.T) {
+	for token, isOpaque := range map[string]bool{"f00ba7": true, "five.parts.of.a.jwe": true, "header.claims.signature": false} {
+		l := newLogin(t)
+		l.serverAnswer.Store(new(answerJSON(http.StatusOK, fmt.Sprintf(`{"access_token":%q}`, token))))
+		l.gatewayAnswer.Store(new(gatewayRefusal(http.StatusUnauthorized)))
+		message := fmt.Sprint(l.gw.Probe(t.Context()))
+		if strings.Contains(message, "oauth2.resource") != isOpaque || !strings.Contains(message, "auth.idp") || strings.Contains(message, token) {
+			t.Errorf("%s: %s", token, message)
+		}
+	}
+}
+
 // contract: C8
 func TestDeveloperKeepsWorking(t *testing.T) {
 	t.Run("TheCensusCostsNoToken", func(t *testing.T) {
