@@ -19,6 +19,7 @@ package subscription
 import (
 	"context"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -33,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
@@ -71,6 +73,16 @@ func TestARenamedSubscriptionKeepsItsGeneratedToken(t *testing.T) {
 				w.wantCalls(false, token)
 			})
 		}
+	}
+}
+
+// Another Secret would mean another token, so that advice must not come first.
+func TestAdviceDuringARename(t *testing.T) {
+	w, _ := settled(t, emulator.Legacy, generated)
+	w.add(subscription("renamed", generated))
+	cr, _ := w.reconcile("renamed")
+	if _, advice := remedy.Split(cr.GetCondition(v1alpha1.TypeApplied).Message); !strings.HasPrefix(advice, "if you have renamed") {
+		t.Errorf("got %q", advice)
 	}
 }
 

@@ -18,6 +18,7 @@ package kubestore
 
 import (
 	"context"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -186,7 +187,9 @@ func ForeignSecret(cr *v1alpha1.Subscription, name string) *rules.Problem {
 	cr.Status.ConnectionSecretName = ""
 	p := connectionsecret.Foreign(name)
 	if !cr.Status.Deployed && metav1.GetControllerOf(cr) == nil {
-		p.Message += ". If you have renamed a Subscription, delete the old one, which then passes the Secret on"
+		// After a rename, the usual advice would cost the generated token.
+		problem, usual, _ := strings.Cut(p.Message, "; ")
+		p.Message = problem + "; if you have renamed a Subscription, delete the old one, which then passes the Secret on. Otherwise " + usual
 	}
 	return p
 }

@@ -75,7 +75,7 @@ func (r Resolver) desiredStatus(b *record.Baseline) string {
 
 // apiElsewhere comes first in its messages. A reference does not leave its namespace, and a second RestApi for
 // another namespace's API would only report a Conflict.
-const apiElsewhere = "for an API of another namespace, replace the reference by apiId with the API's handle (by default its RestApi's name), and name any plan in subscriptionPlanName"
+const apiElsewhere = "for an API of another namespace, replace the reference by apiId with the API's handle (by default its RestApi's name), and any reference to a plan by subscriptionPlanName"
 
 // ResolveAPI returns the handle of the API that a spec names.
 func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
