@@ -145,6 +145,7 @@ func TestShortLives(t *testing.T) {
 		"SuccessorIsRenamed":                  {setup{Own: true}, []string{recreate, "rename"}},
 		"SuccessorOfKeyIsRenamed":             {setup{Keys: true, Own: true}, []string{recreate, "rename"}},
 		"PredecessorComesBack":                {setup{Own: true, Shared: true, Exclusive: true, Imported: true}, []string{recreate, "wait", "restore the gateway"}},
+		"PredecessorComesBackAfterACheck":     {setup{Own: true}, []string{"add a rival", recreate, "restore the gateway"}},
 		"LeakInARestoredSuspension":           {setup{Own: true}, []string{suspend, "back up", suspend, suspend, report, "restore the gateway", "idle"}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {

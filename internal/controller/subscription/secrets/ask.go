@@ -58,7 +58,7 @@ type askMemory struct {
 	// answers are keyed by the token's MAC.
 	answers map[string]answer
 	// own has the last change of each of the resource's subscriptions, by ID. rivals is the result of Rivals at the
-	// last 409, and allRivals its argument. The answers hold until own or rivals changes.
+	// last answer that depends on it, and allRivals its argument. The answers hold until own or rivals changes.
 	own       map[string]time.Time
 	rivals    string
 	allRivals bool
@@ -129,6 +129,15 @@ func (k *Keeper) Ask(ctx context.Context, q Question, rivals Rivals) error {
 		if a.Answer != verdict.Here {
 			k.memory.asked.rivals, k.memory.asked.allRivals = others, k.needsProof()
 		}
+	}
+	if found == verdict.Nowhere && q.Owned == nil && k.needsProof() {
+		// A restore of the gateway can bring the leaked token back. The resource has no subscription whose change
+		// would show the restore, so the answer holds only until the API's other subscriptions change.
+		others, err := rivals(ctx, true)
+		if err != nil {
+			return err
+		}
+		k.memory.asked.rivals, k.memory.asked.allRivals = others, true
 	}
 	k.remember(q.Token, a)
 	return nil
