@@ -37,7 +37,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -117,7 +116,7 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 	}
 	// A successor with a problem needs its finalizer to pass the Secret on, if the rename is reverted.
 	next := &successors[0]
-	err = errors.Wrapf(persist.AddFinalizer(ctx, kube, next), "cannot hand over to Subscription %q", next.Name)
+	err = errors.Wrapf(kubestore.AddFinalizer(ctx, kube, next), "cannot hand over to Subscription %q", next.Name)
 	if !metav1.IsControlledBy(s, cr) {
 		return err
 	}

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
 
 // A RestoredSecret is the connection Secret that this Subscription had before its cluster was rebuilt. It is
@@ -114,4 +115,9 @@ func GiveSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, 
 	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
 	_, err := connectionsecret.Write(ctx, kube, to, v1alpha1.SubscriptionGroupVersionKind, s, connectionsecret.Change{})
 	return err
+}
+
+// AddFinalizer gives the successor of a deleted Subscription its finalizer, before the runtime would.
+func AddFinalizer(ctx context.Context, kube client.Client, successor *v1alpha1.Subscription) error {
+	return persist.AddFinalizer(ctx, kube, successor)
 }
