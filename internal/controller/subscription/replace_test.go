@@ -173,11 +173,11 @@ func TestReplaceWithSameToken(t *testing.T) {
 	}
 }
 
-// afterDelete calls a function when the gateway gets the next delete.
-func (w *world) afterDelete(do func()) {
+// duringNext calls a function when the gateway gets the next request with a method.
+func (w *world) duringNext(method string, do func()) {
 	var once sync.Once
 	w.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
-		if r.Method == http.MethodDelete {
+		if r.Method == method {
 			once.Do(do)
 		}
 		return nil
@@ -190,7 +190,7 @@ func TestPlanRestored(t *testing.T) {
 	bronze, gold := w.addPlan("bronze"), w.addPlan("gold")
 	w.add(subscription("s", writesTo("conn"), allowDowntime, planID(bronze.ID)))
 	w.settle("s")
-	w.afterDelete(func() { w.SetPlanStatus(gold.ID, "INACTIVE") })
+	w.duringNext(http.MethodDelete, func() { w.SetPlanStatus(gold.ID, "INACTIVE") })
 	w.edit("s", planID(gold.ID))
 	_, _ = w.reconcile("s")
 	if s := w.only(); s.SubscriptionPlanID != bronze.ID || !w.HoldsToken(s.ID, secretToken) {
@@ -248,7 +248,7 @@ func TestPlanRestoredAfterServerErrors(t *testing.T) {
 	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", allowDowntime))
 	w.settle("s")
 	var failures atomic.Int32
-	w.afterDelete(func() { failures.Store(2) })
+	w.duringNext(http.MethodDelete, func() { failures.Store(2) })
 	w.Inject(emulator.While(func() bool { return true }, emulator.Match{Method: http.MethodPost, Where: func(emulator.Request) bool { return failures.Add(-1) >= 0 }}, emulator.Status(http.StatusInternalServerError, "oops")))
 	w.edit("s", planID(w.addPlan("gold").ID))
 	if cr, _ := w.reconcile("s"); cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {

@@ -296,6 +296,29 @@ func TestConnectionSecretDeleted(t *testing.T) {
 	})
 }
 
+// Each full update repeats the generated token. The write that follows must not undo a change to the Secret.
+//
+// contract: S27
+func TestConnectionSecretChangedDuringAnUpdate(t *testing.T) {
+	for name, change := range sorted(map[string]func(*world){
+		"Deleted": func(w *world) { w.deleteSecret("conn") },
+		"Emptied": func(w *world) { w.editSecret("conn", func(s *corev1.Secret) { delete(s.Data, "token") }) },
+		"Edited":  func(w *world) { w.setToken("conn", secretToken) },
+	}) {
+		t.Run(name, func(t *testing.T) {
+			w, first := settled(t, emulator.InPlace, generated)
+			w.duringNext(http.MethodPut, func() { change(w) })
+			w.edit("s", planID(w.addPlan("gold").ID))
+			if cr, _ := w.reconcile("s"); cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
+				t.Error("the Subscription is Ready before it has acted on the Secret's change")
+			}
+			wantApplied(t, w.settle("s"))
+			w.wantCalls(false, first)
+			w.wantCalls(true, w.published())
+		})
+	}
+}
+
 // An edited token is applied by one PUT. An edit of the Secret that leaves the token as it is sends
 // nothing.
 //

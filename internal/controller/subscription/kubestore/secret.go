@@ -62,6 +62,23 @@ func (w Writer) CreateSecret(ctx context.Context, details map[string][]byte, iss
 	return w.storeOver(ctx, nil, details, issuedAt)
 }
 
+// ErrTokenGone means that the connection Secret has been deleted or edited since its token was read.
+var ErrTokenGone = errors.New("the connection Secret lost its token during an update")
+
+// RewriteSecret is StoreSecret for a token that was read from the connection Secret. It returns ErrTokenGone rather
+// than undo a user's change of that token.
+func (w Writer) RewriteSecret(ctx context.Context, details map[string][]byte, read token.Token) (after *v1alpha1.TokenVersion, err error) {
+	was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
+	if err != nil {
+		return nil, err
+	}
+	if was == nil || strings.TrimSpace(string(was.Data[KeyToken])) != read.Uncleaned.Reveal() {
+		return nil, ErrTokenGone
+	}
+	_, after, err = w.storeOver(ctx, was, details, time.Time{})
+	return after, err
+}
+
 // storeOver is StoreSecret for the Secret as just read, which is nil if it was missing.
 func (w Writer) storeOver(ctx context.Context, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
 	w.addInvocation(ctx, was, details)

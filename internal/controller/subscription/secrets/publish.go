@@ -117,12 +117,13 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	issuedAt := t.Issued(k.Now())
-	if !spec.GeneratesToken(k.CR) {
-		issuedAt = k.Now() // Inherit needs to know that the token is not the create's token.
-	}
-	_, version, err := k.publish(ctx, k.detailsWithToken(b, t), issuedAt)
+	version, err := k.publishUpdated(ctx, b, t)
 	switch {
+	case errors.Is(err, kubestore.ErrTokenGone):
+		// The Secret's event starts the reconcile that replaces the token.
+		k.Ledger.Accepted(t.Value, t.Version)
+		k.Found.Unready = err.Error() + ", so the provider replaces the token"
+		return nil
 	case !spec.GeneratesToken(k.CR) && err != nil && t.State != token.Applied:
 		k.Found.Unready = "the gateway has the spec's token, but that token could not be written to the connection Secret; see the condition Synced"
 	case !spec.GeneratesToken(k.CR):
@@ -137,6 +138,15 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 		k.CR.Status.AtProvider.HandledRotation = k.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	}
 	return err
+}
+
+func (k *Keeper) publishUpdated(ctx context.Context, b *record.Baseline, t token.Token) (*v1alpha1.TokenVersion, error) {
+	if spec.GeneratesToken(k.CR) && !t.Rotate {
+		return k.records.RewriteSecret(ctx, k.detailsWithToken(b, t), t)
+	}
+	// A user's token gets a time too, because Inherit needs to know that it is not the create's token.
+	_, version, err := k.publish(ctx, k.detailsWithToken(b, t), k.Now())
+	return version, err
 }
 
 // PublishReplacement publishes the token of a replacement, once the router has had time to learn it. It returns
