@@ -136,7 +136,7 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) (uns
 
 var (
 	takesChecked      = opening("calls that another API protects now would go to these operations, which check fewer credentials; protect them, or choose another context or host")
-	takesFromCatchAll = note{text: "these operations take their calls from another API's /* at the root; they lead to a different backend, so they open nothing that the other API protects"}
+	takesFromCatchAll = note{text: "calls that go to another API's /* now would go to these operations; their backend is another host, so that API's backend stays protected"}
 	leavesBackendOpen = opening("calls of these operations would reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
 	leavesCalls       = note{text: "calls of these operations would go, with their tokens and keys, to another API that checks fewer credentials; move their callers first"}
 )
