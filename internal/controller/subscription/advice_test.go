@@ -17,12 +17,15 @@ limitations under the License.
 package subscription
 
 import (
+	"context"
 	"strings"
+	"sync"
 	"testing"
 	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
@@ -85,6 +88,36 @@ func TestEndedAccessToAnUnprotectedAPI(t *testing.T) {
 					t.Errorf("the warning stays: %s", m)
 				}
 			}
+		})
+	}
+}
+
+// After a restore, a RestApi and its Subscriptions get their status at the same time.
+func TestWarningFromAnAPIThatChangesDuringAReconcile(t *testing.T) {
+	for want, s := range map[string]v1alpha1.SubscriptionStatusValue{
+		"GET /health":          v1alpha1.SubscriptionRevoked,
+		"move to another plan": v1alpha1.SubscriptionActive,
+	} {
+		t.Run(string(s), func(t *testing.T) {
+			api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "other-tenant", Name: "their-name"}}
+			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken), api)
+			w.add(subscription("s", status(s), planName(w.addPlan("gold").PlanName)))
+			w.settle("s")
+			w.loseStatus("s")
+			m := w.h.Schedule(scenario.Scheduled(Kind))
+			report := sync.OnceFunc(func() {
+				api.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: w.Endpoint(), PublicOperations: []string{"GET /health"}, SubscriptionPlans: []string{"bronze"}}
+				if err := w.kube.Status().Update(t.Context(), api); err != nil {
+					t.Error(err)
+				}
+				m.Step(v1alpha1.RestApiKind) // This only delivers the event.
+			})
+			w.h.Intercept(interceptor.Funcs{SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, opts ...client.SubResourceUpdateOption) error {
+				report()
+				return c.Status().Update(ctx, o, opts...)
+			}})
+			m.RunOnePoll()
+			wantNote(t, w.stored("s"), want)
 		})
 	}
 }

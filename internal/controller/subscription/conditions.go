@@ -30,6 +30,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
@@ -63,7 +64,7 @@ func (e *external) finish(ctx context.Context, err error, creating bool) error {
 	}
 	err = e.setError(ctx, err, creating)
 	e.setLeak(ctx)
-	e.CR.Status.AtProvider.UnprotectedAPI = e.references.IsAPIUnprotected(ctx)
+	e.CR.Status.AtProvider.UnprotectedAPI = references.IsAPIUnprotected(ctx, e.Kube, e.CR)
 	return err
 }
 
@@ -162,7 +163,7 @@ func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 	case f.Outcome == spec.Replacing:
 		conditions.Set(e.CR, xpv2.Available(), conditions.NotApplied(v1alpha1.ReasonReplacing, "the new token or plan is being applied; the old token works meanwhile"))
 	case f.Outcome == spec.Observed && f.Drift == "":
-		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(conditions.JoinNotes(e.references.ExplainUnprotectedAPI(ctx), e.tokens.Note())))
+		conditions.Set(e.CR, xpv2.Available(), conditions.Drifted(nil), conditions.Applied(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), e.tokens.Note())))
 	case f.Outcome == spec.Observed:
 		conditions.Set(e.CR, xpv2.Available(), conditions.New(v1alpha1.TypeDrifted, corev1.ConditionTrue, "Drifted", f.Drift))
 		e.drop(v1alpha1.TypeApplied)
@@ -199,10 +200,10 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 		fallthrough
 	default:
 		// Closing a plan is an ordinary commit, and the token keeps working, so this is only a warning.
-		c.Message = conditions.JoinNotes(c.Message, e.references.ExplainClosedPlan(ctx), e.tokens.Note())
+		c.Message = conditions.JoinNotes(c.Message, references.ExplainClosedPlan(ctx, e.Kube, e.CR), e.tokens.Note())
 	}
 	// The warning comes first, because the rest of the message may say that access has ended.
-	c.Message = e.owners.WithUnowned(conditions.JoinNotes(e.references.ExplainUnprotectedAPI(ctx), c.Message))
+	c.Message = e.owners.WithUnowned(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), c.Message))
 	return c
 }
 

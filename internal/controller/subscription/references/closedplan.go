@@ -121,11 +121,11 @@ func whyPlanIsClosed(ctx context.Context, kube client.Reader, cr *v1alpha1.Subsc
 }
 
 // ExplainClosedPlan returns a warning if an active subscription's plan takes no new subscriptions.
-func (r Resolver) ExplainClosedPlan(ctx context.Context) string {
-	if r.CR.Status.AtProvider.Status != string(v1alpha1.SubscriptionActive) {
+func ExplainClosedPlan(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
+	if cr.Status.AtProvider.Status != string(v1alpha1.SubscriptionActive) {
 		return ""
 	}
-	why := whyPlanIsClosed(ctx, r.Kube, r.CR)
+	why := whyPlanIsClosed(ctx, kube, cr)
 	if why == "" {
 		return ""
 	}

@@ -102,29 +102,29 @@ func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube clien
 
 // ExplainUnprotectedAPI returns a warning if the subscription denies access, but its API lets calls pass without
 // a subscription. It does not name the RestApi, which may be another tenant's.
-func (r Resolver) ExplainUnprotectedAPI(ctx context.Context) string {
-	api := r.findUnprotectedAPI(ctx)
+func ExplainUnprotectedAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
+	api := findUnprotectedAPI(ctx, kube, cr)
 	if api == nil {
 		return ""
 	}
-	return fmt.Sprintf("the subscription is %s, but %s", r.CR.Status.AtProvider.Status, openCalls(api))
+	return fmt.Sprintf("the subscription is %s, but %s", cr.Status.AtProvider.Status, openCalls(api))
 }
 
 // IsAPIUnprotected reports whether that warning is about more than the API's public operations.
-func (r Resolver) IsAPIUnprotected(ctx context.Context) bool {
-	api := r.findUnprotectedAPI(ctx)
+func IsAPIUnprotected(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) bool {
+	api := findUnprotectedAPI(ctx, kube, cr)
 	return api != nil && len(api.Status.AtProvider.PublicOperations) == 0
 }
 
 // findUnprotectedAPI reads the cached status of RestApis, so it costs no request, and knows nothing of an API that has
 // no RestApi.
-func (r Resolver) findUnprotectedAPI(ctx context.Context) *v1alpha1.RestApi {
-	if !deniesAccess(r.CR) {
+func findUnprotectedAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) *v1alpha1.RestApi {
+	if !deniesAccess(cr) {
 		return nil
 	}
-	at, open := &r.CR.Status.AtProvider, &v1alpha1.RestApiList{}
+	at, open := &cr.Status.AtProvider, &v1alpha1.RestApiList{}
 	// A failed read must not hold up a revocation.
-	if err := r.Kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: offerKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
+	if err := kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: offerKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
 		return nil
 	}
 	return &open.Items[0]

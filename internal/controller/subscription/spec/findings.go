@@ -85,9 +85,10 @@ const TokenOverwritten = "the subscription was updated on the gateway after its 
 // read conditions only through Previous. They use it to save requests and to time retries and events, never as
 // proof that a token works or has ended.
 type Previous struct {
-	// Reason is that of Applied, which last changed at Since.
-	Reason xpv2.ConditionReason
-	Since  time.Time
+	// Reason and Message are those of Applied, which last changed at Since.
+	Reason  xpv2.ConditionReason
+	Message string
+	Since   time.Time
 	// Status is the subscription's status as that reconcile read it.
 	Status string
 
@@ -103,7 +104,7 @@ func PreviousOf(cr *v1alpha1.Subscription) Previous {
 	isTrue := func(t xpv2.ConditionType) bool { return cr.GetCondition(t).Status == corev1.ConditionTrue }
 	applied := cr.GetCondition(v1alpha1.TypeApplied)
 	return Previous{
-		Reason: applied.Reason, Since: applied.LastTransitionTime.Time, Status: cr.Status.AtProvider.Status,
+		Reason: applied.Reason, Message: applied.Message, Since: applied.LastTransitionTime.Time, Status: cr.Status.AtProvider.Status,
 		Applied: isTrue(v1alpha1.TypeApplied), Ready: isTrue(xpv2.TypeReady), Synced: isTrue(xpv2.TypeSynced),
 		SawSpec: conditions.GenerationObserved(cr), ReadSinceEdit: cr.GetCondition(xpv2.TypeReady).ObservedGeneration == cr.GetGeneration(),
 	}
