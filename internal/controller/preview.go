@@ -19,6 +19,7 @@ package controller
 import (
 	"context"
 	"fmt"
+	"time"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -36,6 +37,9 @@ type Preview struct {
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
 	// Plan runs the controller's Observe, which changes the resource in memory but never writes to a gateway.
 	Plan func(ctx context.Context, mg v1alpha1.Managed, in scheduling.PreviewInput, before Before) (Planned, error)
+	// Withdrawal describes a pending withdrawal that the resource alone does not show, such as a CA that has
+	// left a Certificate's source, or returns "".
+	Withdrawal func(ctx context.Context, mg v1alpha1.Managed, now time.Time) string
 }
 
 // Before is the state of the cluster before the previewed edit. Resource is nil if the edit creates the resource.
@@ -63,6 +67,12 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 		Kind:  k.GroupVersionKind.Kind,
 		New:   func() v1alpha1.Managed { return k.New() },
 		Index: k.AddIndexes,
+		Withdrawal: func(ctx context.Context, mg v1alpha1.Managed, now time.Time) string {
+			if typed, ok := mg.(T); ok && k.Withdrawal != nil {
+				return k.Withdrawal(ctx, typed, now)
+			}
+			return ""
+		},
 		Plan: func(ctx context.Context, mg v1alpha1.Managed, in scheduling.PreviewInput, before Before) (Planned, error) {
 			typed, _ := mg.(T)
 			e, err := k.Preview(ctx, typed, in)

@@ -40,8 +40,6 @@ type findings struct {
 	partlyRefused bool
 	// failed is true if an error kept the resource from being compared.
 	failed bool
-	// inert is true if the provider would do nothing, because the resource is paused or may not update.
-	inert bool
 	// noEffect is true if the change is meant to end access, and would not.
 	noEffect bool
 	// suspends, resumes and endsLeak say what happens to a token or key.

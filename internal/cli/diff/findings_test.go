@@ -40,7 +40,7 @@ func TestPrecedence(t *testing.T) {
 		"WriteBesideVariable":      {findings{write: Update, unknownValues: variable}, Update},
 		"OnlyResumes":              {findings{write: Unchanged, resumes: true}, Update},
 		"CreateResumes":            {findings{write: Create, resumes: true}, Create},
-		"Inert":                    {findings{write: Unchanged, inert: true}, Unchanged},
+		"Unchanged":                {findings{write: Unchanged}, Unchanged},
 	} {
 		if got := tc.conclude().Action; got != tc.want {
 			t.Errorf("%s: got %s, want %s", name, got, tc.want)

@@ -110,7 +110,6 @@ func (it *item) readConditions(mg managedResource) error {
 		return &rules.Problem{Reason: applied.Reason, Message: applied.Message}
 	}
 	if drifted.Status == corev1.ConditionTrue {
-		it.inert = true
 		it.note("spec.managementPolicies lacks Update, so this stays: " + drifted.Message)
 	}
 	return nil

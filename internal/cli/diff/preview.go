@@ -118,6 +118,8 @@ type item struct {
 	// unique are the values that the predicted write takes, and that only one object may have. It
 	// gives up those in frees.
 	unique, frees []uniqueValue
+	// observed is a copy of mg with the status that the gateway's answers give it. It is nil unless Observe has succeeded.
+	observed managedResource
 	// plan is the controller's, and result its result for as long as the write is expected to succeed.
 	plan   writeplan.Plan
 	result *writeplan.Result
@@ -189,7 +191,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	p.warnOfGuesses()
 	for _, it := range p.items {
 		p.noteResumption(it)
-		it.findWithdrawalWithoutEffect(p.options.Clock.Now())
+		p.findWithdrawalWithoutEffect(ctx, it)
 	}
 	p.noteSpecs(ctx, deletions.pruned)
 
@@ -271,7 +273,7 @@ var errBeingDeleted = errors.New("the resource is being deleted; compare again w
 func (p *preview) observe(ctx context.Context, it *item) error {
 	it.findings = findings{subject: it.subject, ComposedBy: it.ComposedBy}
 	it.plan, it.handle, it.unique, it.frees, it.result, it.rivals = writeplan.Plan{}, "", nil, nil, nil, nil
-	if it.unknowns.opaque {
+	if it.observed = nil; it.unknowns.opaque {
 		return errOpaque
 	}
 	if err := p.resolveAssumed(it); err != nil {
@@ -284,7 +286,7 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	case meta.WasDeleted(mg):
 		return errBeingDeleted
 	case isPaused(mg):
-		it.write, it.inert = Unchanged, true
+		it.write = Unchanged
 		it.note("it is paused, so the provider would do nothing")
 		return nil
 	}
@@ -301,7 +303,7 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	if err != nil {
 		return err
 	}
-	if observed {
+	if it.observed = mg; observed {
 		p.overlay.put(mg) // Its status now resolves the references to it.
 	}
 	return p.readPlan(ctx, it, mg)

@@ -17,9 +17,11 @@ limitations under the License.
 package diff
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 	"time"
@@ -43,34 +45,85 @@ func (f *findings) noteNoEffect(why string) {
 	f.note(noEffect + why)
 }
 
-// findWithdrawalWithoutEffect finds a new withdrawal in a resource that is paused, or may not write.
-func (it *item) findWithdrawalWithoutEffect(now time.Time) {
-	// The controller reports no drift while it reports a problem. If a variable may have caused that problem, the
-	// management policies show whether the controller would write.
-	doesNothing := it.inert || it.retracted && policiesOf(it.mg).ShouldOnlyObserve()
-	// A made-up value would look like the removal of a client CA. It can cause no other withdrawal.
-	mayKeepCA := it.unknowns.hasField("params.accept") || it.unknowns.has(nameOfPolicy.MatchString)
-	if !doesNothing || it.isRefusedOrConflict() || it.stored == nil || mayKeepCA && !it.mg.CommonStatus().UndeployPending {
+// findWithdrawalWithoutEffect finds a withdrawal that a pause or the management policies keep from the gateway.
+func (p *preview) findWithdrawalWithoutEffect(ctx context.Context, it *item) {
+	now := p.options.Clock.Now()
+	remedy := unblock(it.mg, now)
+	// Even without the policy Delete, a leak can delete a key. A token or key that is created has the spec's state.
+	arrivesAnyway := it.write == Delete || it.write == Create && it.routes() == nil
+	if remedy == "" || arrivesAnyway || it.unknowns.opaque || it.isRefusedOrConflict() {
 		return
 	}
-	wasPending := withdrawal.Judge(it.stored, now).Pending != ""
-	if pending := withdrawal.Judge(it.mg, now).Pending; pending != "" && !wasPending {
-		it.noteNoEffect(": " + pending)
+	switch pending := p.pendingWithdrawal(ctx, it); {
+	case pending == "":
+	case p.isHeldAlready(it, pending):
+		// Otherwise one forgotten resource would fail every pull request.
+		it.note("an earlier withdrawal has had no effect: " + pending + "; " + remedy)
+	default:
+		it.noteNoEffect(": " + pending + "; " + remedy)
 	}
 }
 
+// unblock says how to let the provider send a resource's withdrawals. It returns "" if the provider may do so.
+func unblock(mg managedResource, now time.Time) string {
+	_, isKey := mg.(*v1alpha1.ApiKey)
+	switch may := policiesOf(mg); {
+	case isPaused(mg):
+		return "end the pause"
+	case isKey && !(may.ShouldUpdate() && may.ShouldDelete()) && withdrawal.Judge(mg, now).End.Reason != "":
+		// The gateway can neither suspend a key nor give it an expiry in the past.
+		return "allow Update and Delete in spec.managementPolicies, or first delete the key at the gateway"
+	case !may.ShouldUpdate():
+		return "allow Update in spec.managementPolicies, or first make the change at the gateway"
+	}
+	return ""
+}
+
+// pendingWithdrawal describes the access that an item ends and the gateway may still allow, or returns "".
+func (p *preview) pendingWithdrawal(ctx context.Context, it *item) string {
+	now, mg := p.options.Clock.Now(), it.observed
+	if mg == nil {
+		mg = it.mg
+	}
+	var (
+		// A made-up value would look like the removal of a CA. It can cause no other withdrawal.
+		mayKeepCA = it.unknowns.hasField("params.accept") || it.unknowns.hasField("forProvider.certificate") || it.unknowns.has(nameOfPolicy.MatchString)
+		// With neither a status nor an answer of the gateway, a withdrawal that arrived long ago would look pending.
+		isNewAndPaused = p.stored != nil && isPaused(it.mg)
+		hasNoFacts     = it.stored == nil && it.observed == nil && !isNewAndPaused
+	)
+	if hasNoFacts || mayKeepCA && !it.mg.CommonStatus().UndeployPending {
+		return ""
+	}
+	return cmp.Or(withdrawal.Judge(mg, now).Pending, it.controller.Withdrawal(ctx, it.mg, now))
+}
+
+// isHeldAlready reports whether a pending withdrawal is older than the change, and could not arrive before it either.
+func (p *preview) isHeldAlready(it *item, pending string) bool {
+	now := p.options.Clock.Now()
+	switch {
+	case it.stored == nil:
+		return it.unknowns.asInBase
+	case unblock(it.stored, now) == "", reportsNewLeak(it.mg.GetAnnotations(), it.stored.GetAnnotations()):
+		return false
+	case pending == withdrawal.RemovedCA:
+		// Only the source shows this withdrawal, and not the resource.
+		return !p.readsEdited(it.mg) && reflect.DeepEqual(parametersOf(it.mg), parametersOf(it.stored))
+	}
+	return pending == withdrawal.Judge(it.stored, now).Pending
+}
+
 // findWithdrawalWithoutEffect finds a grant that stays, a new denial that matches nothing or has expired,
-// and the suspension or leak of a paused access.
+// and the suspension, expiry or leak of a paused access.
 func (c *composite) findWithdrawalWithoutEffect(now time.Time) {
 	existsBeforeAndAfter := c.stored != nil && !c.Pruned
 	wouldPass := !c.failed && !c.suspends && !c.isRefusedOrConflict()
 	if !existsBeforeAndAfter || !wouldPass {
 		return
 	}
-	isSuspended, _ := fieldsAt(c.object, "spec")["suspended"].(bool)
-	wasSuspended, _ := fieldsAt(c.stored, "spec")["suspended"].(bool)
 	after, before := &unstructured.Unstructured{Object: c.object}, &unstructured.Unstructured{Object: c.stored}
-	withdraws := isSuspended && !wasSuspended || reportsNewLeak(after.GetAnnotations(), before.GetAnnotations())
+	end := grant.TeamWithdrawalOf(after).Reason(now)
+	withdraws := end != "" && end != grant.TeamWithdrawalOf(before).Reason(now) || reportsNewLeak(after.GetAnnotations(), before.GetAnnotations())
 	if withdraws && c.isPaused() || c.keepsGrant && !c.unknowns.opaque {
 		c.noteNoEffect("")
 	}
