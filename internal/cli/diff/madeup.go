@@ -150,12 +150,18 @@ func (m madeUpValues) showLeftOut(changes []Change) {
 	}
 }
 
-// withoutMadeUpValues puts the manifests' texts back. Any result can quote the value of another resource.
-func (p *preview) withoutMadeUpValues(results []Result) []Result {
+// madeUpTexts returns the manifests' texts by the values that stand in for them.
+func (p *preview) madeUpTexts() map[string]string {
 	texts := map[string]string{}
 	for _, it := range p.items {
 		maps.Copy(texts, it.unknowns.madeUp.texts)
 	}
+	return texts
+}
+
+// withoutMadeUpValues puts the manifests' texts back. Any result can quote the value of another resource.
+func (p *preview) withoutMadeUpValues(results []Result) []Result {
+	texts := p.madeUpTexts()
 	if len(texts) == 0 {
 		return results
 	}

@@ -17,6 +17,7 @@ limitations under the License.
 package diff
 
 import (
+	"cmp"
 	"maps"
 	"net/url"
 	"slices"
@@ -84,12 +85,11 @@ func (it *item) hasUnknownRoutes() bool {
 }
 
 // noteHandovers reports the checked calls that pass from one artifact to another. Each note names only its own
-// item's operations, because the other artifact may be another tenant's. It returns the items that take calls
-// from a catch-all, and whose unknown backend may be the one that the catch-all protects.
-func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) (unsure []*item) {
+// item's operations, because the other artifact may be another tenant's.
+func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	changed := slices.DeleteFunc(slices.Clone(items), func(it *item) bool { return !it.Pruned && it.routes() == nil })
 	if len(changed) == 0 {
-		return nil
+		return
 	}
 	after, hasUnknownSuccessor := maps.Clone(g.Specs), false
 	doubtful := map[routing.ID]*item{}
@@ -103,56 +103,72 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) (uns
 	if u, err := url.Parse(g.InvocationURL); err == nil {
 		invoked = routing.HostOf(u)
 	}
-	operations := map[note]map[routing.ID][]string{takesChecked: {}, takesFromCatchAll: {}, leavesBackendOpen: {}, leavesCalls: {}}
+	backends := p.backendsAround(s.specsBefore, g.Specs)
+	operations := map[note]map[routing.ID][]string{takesChecked: {}, mayBypassCatchAll: {}, takesFromCatchAll: {}, leavesBackendOpen: {}, leavesCalls: {}}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(after), invoked) {
 		if !h.Taken && hasUnknownSuccessor && after[h.From.Of] == nil {
 			// The new artifact may take the pruned artifact's calls, as after a rename.
 			continue
 		}
-		own, n := noteOnHandover(h, s.specsBefore, after[h.To.Of])
+		own, n := noteOnHandover(h, backends)
 		operations[n][own.Of] = append(operations[n][own.Of], routing.NameOf(own.ServedOperation))
 	}
 	for _, it := range changed {
 		id, _ := it.servedAs()
-		if len(operations[takesFromCatchAll][id]) > 0 && it.unknowns.has(urlOfBackend.MatchString) {
-			delete(operations[takesFromCatchAll], id)
-			unsure = append(unsure, it)
-		}
-		for _, n := range []note{takesChecked, takesFromCatchAll, leavesBackendOpen, leavesCalls} {
+		for _, n := range []note{takesChecked, mayBypassCatchAll, takesFromCatchAll, leavesBackendOpen, leavesCalls} {
 			it.noteOperations(n, operations[n][id])
 		}
 	}
 	if len(doubtful) == 0 {
-		return unsure
+		return
 	}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(g.Specs), invoked) {
-		if _, n := noteOnHandover(h, s.specsBefore, g.Specs[h.To.Of]); n == takesChecked && doubtful[h.To.Of] != nil {
+		if _, n := noteOnHandover(h, backends); h.Taken && n.opens && doubtful[h.To.Of] != nil {
 			doubtful[h.To.Of].mayOpen()
 			delete(doubtful, h.To.Of)
 		}
 	}
-	return unsure
 }
 
 var (
 	takesChecked      = opening("calls that another API protects now would go to these operations, which check fewer credentials; protect them, or choose another context or host")
+	mayBypassCatchAll = opening("calls that another API's /* protects now would go to these operations, which check fewer credentials and may have the same backend; " +
+		"protect them, choose another context or host, or replace any variable or template in the backends' hosts")
 	takesFromCatchAll = note{text: "calls that go to another API's /* now would go to these operations; their backend is another host, so that API's backend stays protected"}
-	leavesBackendOpen = opening("calls of these operations would reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
+	leavesBackendOpen = opening("calls of these operations may reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
 	leavesCalls       = note{text: "calls of these operations would go, with their tokens and keys, to another API that checks fewer credentials; move their callers first"}
 )
 
+// backendsAround returns the lookup of an artifact's backends before and after a change. Both count, because two
+// artifacts may move to one new backend, and the provider may write either of them first.
+func (p *preview) backendsAround(before, after map[routing.ID]gateway.AnySpec) func(routing.ID) []string {
+	texts := p.madeUpTexts()
+	return func(id routing.ID) (urls []string) {
+		for _, specs := range []map[routing.ID]gateway.AnySpec{before, after} {
+			if specs[id] != nil {
+				urls = append(urls, routing.BackendURLs(specs[id], specs)...)
+			}
+		}
+		for i, address := range urls {
+			urls[i] = cmp.Or(texts[maskURL(address)], address) // A made-up host would differ from every other.
+		}
+		return urls
+	}
+}
+
 // noteOnHandover returns the route whose change has caused a handover, and the note for it.
-func noteOnHandover(h routing.Handover, before map[routing.ID]gateway.AnySpec, to gateway.AnySpec) (*routing.Route, note) {
-	protected, reached := routing.BackendHosts(before[h.From.Of], before), routing.BackendHosts(to, nil)
-	sameBackend := slices.ContainsFunc(reached, func(host string) bool { return slices.Contains(protected, host) })
+func noteOnHandover(h routing.Handover, backends func(routing.ID) []string) (*routing.Route, note) {
+	differ := routing.BackendsDiffer(backends(h.From.Of), backends(h.To.Of))
 	switch {
-	case h.Taken && h.From.IsCatchAll() && len(reached) > 0 && !sameBackend:
+	case h.Taken && !h.From.IsCatchAll():
+		return h.To, takesChecked
+	case h.Taken && differ:
 		// Every new route takes calls from a catch-all, and these calls cannot reach the backend that it protects.
 		return h.To, takesFromCatchAll
 	case h.Taken:
-		return h.To, takesChecked
-	case sameBackend:
-		return h.From, leavesBackendOpen
+		return h.To, mayBypassCatchAll
+	case differ:
+		return h.From, leavesCalls
 	}
-	return h.From, leavesCalls
+	return h.From, leavesBackendOpen
 }

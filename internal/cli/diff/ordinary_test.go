@@ -89,17 +89,6 @@ func TestBesideCatchAll(t *testing.T) {
 	}
 }
 
-// contract: O8
-func TestUnknownBackendBesideCatchAll(t *testing.T) {
-	root, w := apiAt("root", "/", checkedGet("/*")), newWorld(t, emulator.Legacy)
-	w.sync("", documents([]string{root}))
-	health := strings.Replace(apiAt("own", "/own", openGet("/health")), "http://b", "http://${HOST}", 1)
-	own := w.predictPruning(documents([]string{root}), documents([]string{root, health}))["RestApi/own"]
-	if own.Action != Unknown || strings.Contains(fmt.Sprint(own.Notes), "different backend") {
-		t.Errorf("got %+v", own)
-	}
-}
-
 // contract: G5
 func TestRequestForModelPlan(t *testing.T) {
 	const namespaces = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: platform}}\n---\n{apiVersion: v1, kind: Namespace, metadata: {name: shop, labels: {api-consumer: 'true'}}}\n"

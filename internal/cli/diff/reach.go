@@ -37,7 +37,6 @@ var (
 	fieldOfRoute = regexp.MustCompile(`\.forProvider\.(context|version|vhost|deploymentState)|\.(path|pathPrefix|method)$|\.match\.`)
 	// choiceOfRoute are the choices that decide which routes an artifact holds. An undeployed one has a private host.
 	choiceOfRoute = regexp.MustCompile(`\.forProvider\.deploymentState$|\.match\..*\.type$`)
-	urlOfBackend  = regexp.MustCompile(`\.upstream.*\.(url|ref)$`)
 	nameOfPolicy  = regexp.MustCompile(`[pP]olicies\[\d+\]\.name$`)
 )
 

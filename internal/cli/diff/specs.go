@@ -53,18 +53,12 @@ func (p *preview) noteSpecs(ctx context.Context, pruned []*item) {
 			Specs: p.specsAfter(ctx, v.site, at.Client), InvocationURL: v.invocationURL,
 			OtherVersion: noAgents == nil || at.ServesMixedSchemes() || at.Generation() == connection.GenerationInPlace,
 		}
-		unsure := p.noteHandovers(v.site, items, g)
+		p.noteHandovers(v.site, items, g)
 		notes := p.provenNotes(v.site, g)
 		for _, it := range items {
 			if id, _ := it.servedAs(); g.Specs[id] != nil && !it.Pruned && (!it.retracted || it.writes()) {
 				it.noteBypasses(v.site.specsBefore[id], g.Specs[id])
 				it.noteSpec(g.Specs[id], slices.DeleteFunc(slices.Clone(notes[id]), func(n specnote.Note) bool { return p.restsOnUnknown(it, n) }))
-			}
-		}
-		for _, it := range unsure {
-			// A change that is proven to open calls keeps its outcome.
-			if !it.conclude().Opens {
-				it.mayOpen()
 			}
 		}
 	}
