@@ -15,8 +15,8 @@ limitations under the License.
 */
 
 // Package doctor is the command that checks the cluster's resources and a gateway. command.go, failures.go,
-// grants.go and installations.go gather the facts, report.go prints, and the other files turn facts into findings
-// without any I/O.
+// deleted.go, grants.go and installations.go gather the facts, report.go prints, and the other files turn facts into
+// findings without any I/O.
 package doctor
 
 import (

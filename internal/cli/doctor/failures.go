@@ -27,6 +27,7 @@ import (
 	"k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -50,6 +51,8 @@ type clusterState struct {
 	unreadable []string
 	// unreadGrants has the objects that decide about accesses, and could not be read.
 	unreadGrants unread
+	// teamGaps say which deletions a user cannot see who may not list Subscriptions and ApiKeys.
+	teamGaps []Gap
 }
 
 // A scope limits the check to the resources of the gateway that the flags name.
@@ -70,8 +73,10 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 	granted := newGrants(reader, state.unreadGrants)
 	ask := func(mg gatewayv1alpha1.Managed) selfservice.Veto { return granted.veto(ctx, mg) }
 	var withdrawn []*unstructured.Unstructured
+	accesses := sets.New[credential.Ref]()
 	note := func(o *unstructured.Unstructured) {
 		if o.GetKind() == grant.KindAccess {
+			accesses.Insert(credential.NewRef(o.GroupVersionKind(), o.GetNamespace(), o.GetName()))
 			if granted.cache.SetAccess(o); in.includes(o) && hasWithdrawal(o, now) {
 				withdrawn = append(withdrawn, o.DeepCopy())
 			}
@@ -104,12 +109,15 @@ func readFailures(ctx context.Context, env *command.Env, in scope, now time.Time
 		return state, err
 	}
 
-	if slices.Contains(state.unreadable, gatewayv1alpha1.SubscriptionKind) {
+	if state.listed && slices.Contains(state.unreadable, gatewayv1alpha1.SubscriptionKind) {
+		team := teamView{reader: reader, in: in, ask: ask, now: now, accesses: accesses, judged: sets.New[client.ObjectKey]()}
 		for _, access := range withdrawn {
+			team.judged.Insert(client.ObjectKey{Namespace: access.GetNamespace(), Name: credential.Describe(access).ConnectionSecret})
 			if f, failing := judgeForTeam(ctx, reader, access, ask, now); failing {
 				state.failures = append(state.failures, f)
 			}
 		}
+		team.followSecrets(ctx, connect.Namespace(env), &state)
 	}
 	return state, nil
 }
@@ -127,15 +135,20 @@ func (s *clusterState) list(ctx context.Context, env *command.Env, reader client
 		switch {
 		case err == nil:
 			s.listed = true
-		case kerrors.IsForbidden(err) && kind == credential.ClaimKind:
-			s.unreadable = append(s.unreadable, kind.Kind+" (claim)")
 		case kerrors.IsForbidden(err):
-			s.unreadable = append(s.unreadable, kind.Kind)
+			s.unreadable = append(s.unreadable, labelOf(kind))
 		case !meta.IsNoMatchError(err):
 			return fmt.Errorf("cannot list the cluster's resources of kind %s: %w", kind.Kind, err)
 		}
 	}
 	return nil
+}
+
+func labelOf(kind schema.GroupVersionKind) string {
+	if kind == credential.ClaimKind {
+		return kind.Kind + " (claim)"
+	}
+	return kind.Kind
 }
 
 // addUnsyncedClaim adds a claim whose composite resource Crossplane cannot reconcile. Crossplane does not

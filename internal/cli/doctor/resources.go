@@ -234,6 +234,9 @@ func checkResources(out findings, s clusterState) {
 		report(out, groups[key], users)
 	}
 	s.unreadGrants.report(out)
+	for _, gap := range s.teamGaps {
+		out.skip(gap.Subject, gap.Cause, gap.Objects)
+	}
 	if s.onlyNamespace != "" {
 		out.skip(fmt.Sprintf("the resources outside the namespace %q", s.onlyNamespace), "you may not list them", nil)
 	}
