@@ -21,6 +21,7 @@ import (
 	"slices"
 	"strings"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -43,6 +44,8 @@ type report struct {
 	access credential.Owner
 	// composed is the owner's Subscription or ApiKey, if the owner is an access whose status lacked the answer.
 	composed client.Object
+	// applied is the last condition Applied of the Subscription or ApiKey that was not about the leak itself.
+	applied xpv2.Condition
 	// accessErr and err are those of the last attempt to annotate the owner's access, and the owner.
 	accessErr, err error
 	// idleRounds counts the rounds in which the provider had the report, but was not allowed to act on it.

@@ -22,6 +22,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -34,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/credential"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
 // fieldManager must not start with kubectl: Flux takes over the fields of such managers, and removes them.
@@ -58,9 +60,22 @@ func (r *report) deliver(ctx context.Context, cluster client.Client) {
 			r.owner.Leaks = slices.Concat(credential.Describe(mg).Leaks, r.owner.Leaks)
 		}
 	}
+	if mg, ok := r.managed(); ok {
+		// The provider records the end of a leak before it tries a new value. Until then, these two reasons hide
+		// the problem that keeps that value away.
+		if c := mg.GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonReplacing && c.Reason != v1alpha1.ReasonCredentialLeaked {
+			r.applied = c
+		}
+	}
 	if r.isRecorded() && lacksUpdate(r.owner.Object) {
 		r.idleRounds++
 	}
+}
+
+// managed returns the owner's Subscription or ApiKey, if that was read.
+func (r *report) managed() (v1alpha1.Managed, bool) {
+	mg, ok := cmp.Or(r.composed, r.owner.Object).(v1alpha1.Managed)
+	return mg, ok
 }
 
 // annotate reads an owner again, and adds the fingerprints that it lacks to its annotation.
@@ -108,13 +123,15 @@ func (r *report) isWorthWaiting() bool {
 	return !r.isEnded() && !refused && !meta.IsPaused(r.owner.Object) && r.idleRounds < maxIdleRounds
 }
 
-func lacksUpdate(object client.Object) bool {
+func lacksUpdate(object client.Object) bool { return lacks(object, xpv2.ManagementActionUpdate) }
+
+func lacks(object client.Object, action xpv2.ManagementAction) bool {
 	mg, ok := object.(v1alpha1.Managed)
 	if !ok {
 		return false
 	}
 	policies := mg.GetManagementPolicies()
-	return len(policies) > 0 && !slices.Contains(policies, xpv2.ManagementActionAll) && !slices.Contains(policies, xpv2.ManagementActionUpdate)
+	return len(policies) > 0 && !slices.Contains(policies, xpv2.ManagementActionAll) && !slices.Contains(policies, action)
 }
 
 // obstacle says why the values are not ended.
@@ -195,7 +212,7 @@ func (r *report) annotation() string {
 
 // allGaps adds to the gaps of an ended report what only the provider's answer shows.
 func (r *report) allGaps() []string {
-	mg, ok := cmp.Or(r.composed, r.owner.Object).(v1alpha1.Managed)
+	mg, ok := r.managed()
 	if !ok || !r.isEnded() {
 		return r.gaps
 	}
@@ -227,15 +244,41 @@ func (in incident) outcome(r *report) []string {
 
 // nextSteps says how the owner gets a new value. The command does not wait for that value, so it promises none.
 func (r *report) nextSteps() []string {
-	if _, isKey := r.owner.Object.(*v1alpha1.ApiKey); isKey || !r.needsSuccessor {
+	if !r.needsSuccessor {
 		return []string{"  " + r.next}
 	}
-	if s, ok := r.owner.Object.(*v1alpha1.Subscription); ok {
-		if applied := s.GetCondition(v1alpha1.TypeApplied); applied.Reason == v1alpha1.ReasonPlanMissing {
-			return []string{"  The Subscription gets no new token until you open its plan or choose another: " + applied.Message, "  After that: " + r.next}
-		}
+	if why := r.whyNoSuccessor(); why != "" {
+		return []string{"  " + why, "  After that: " + r.next}
 	}
-	return []string{"  " + r.next, "  Check that the " + r.owner.Kind + " becomes Ready. Before gateway 2026.10.0, a new token needs a plan that takes new subscriptions."}
+	check := "  Check that the " + r.owner.Kind + " becomes Ready."
+	if r.owner.Kind != v1alpha1.ApiKeyKind {
+		check += " Before gateway 2026.10.0, a new token needs a plan that takes new subscriptions."
+	}
+	return []string{"  " + r.next, check}
+}
+
+// whyNoSuccessor says what keeps the owner from getting a new value that works, or returns "".
+func (r *report) whyNoSuccessor() string {
+	mg, ok := r.managed()
+	if !ok {
+		return ""
+	}
+	_, isKey := mg.(*v1alpha1.ApiKey)
+	noun := "token"
+	if isKey {
+		noun = "key"
+	}
+	switch end := withdrawal.Judge(mg, time.Now()).End; {
+	case end.Reason != "":
+		return fmt.Sprintf("No new %s works until the %s grants access again: %s.", noun, r.owner.Kind, end.Cause)
+	case isKey && lacks(mg, xpv2.ManagementActionCreate):
+		return "The ApiKey gets no new key until you add Create to spec.managementPolicies."
+	case r.applied.Status != corev1.ConditionFalse:
+		return ""
+	case r.applied.Reason == v1alpha1.ReasonPlanMissing:
+		return "The Subscription gets no new token until you open its plan or choose another: " + r.applied.Message
+	}
+	return fmt.Sprintf("Expect no new %s until this problem is resolved: %s", noun, r.applied.Message)
 }
 
 // verdict calls a value ended only if every resource with that value refuses it.
