@@ -91,7 +91,16 @@ func companyCommits(t *testing.T) map[string]commit {
 	t.Helper()
 	books, inCompany := estate(t).around(t, "the-partner"), newCompany(t)
 	revocation := books.patch(t, "the-partner", revoked).patch(t, "the-partner", noPolicies)
+	bot, hello := estate(t).around(t, "the-bot"), defaultConfig(t).with(example(t, "restapi/simple.yaml"))
 	return map[string]commit{
+		"Company-open-route-to-the-vendor": {
+			company: inCompany, history: after(defaultConfig(t)), gate: "open",
+			content: hello.replace(t, "http://hello.example.org:8080", "https://models.${DOMAIN}"), variables: []string{"${DOMAIN}", "example.net"},
+		},
+		"Company-orphaning-suspension": {
+			company: inCompany, history: after(bot), gate: "refused", fails: "the-bot",
+			content: bot.patch(t, "the-bot", `spec: {suspended: true, managementPolicies: [Observe, Create, Update, LateInitialize]}`),
+		},
 		"Company-public-operation": {
 			company: inCompany, history: after(defaultConfig(t)), passesGate: true, notes: []string{"policies"},
 			content: books.patch(t, "the-api", publicHealth),

@@ -44,6 +44,8 @@ func corrections() map[string][]correction {
 	const deploys = "kstatus: Failed -> Current"
 	pausedRevocation := correction{"diff refuses a withdrawal without effect beside a variable", "Company-paused-revocation", "diff --fail-on refused: 0 -> 1|diff of Subscription/the-partner: unknown -> refused"}
 	modelRequest := correction{"a request for a model plan is not refused", ".*", "diff of APIAccess/company-assistant: refused -> create|example gate: 1 -> 0"}
+	heldSuspension := correction{"diff refuses a suspension that the management policies hold back", "Company-orphaning-suspension", "diff --fail-on refused: 0 -> 1|diff of ApiKey/the-bot: unchanged -> refused"}
+	sharedBackend := correction{"an open route that may reach a catch-all's backend opens it", "Company-open-route-to-the-vendor", "diff --fail-on open: 0 -> 1|diff of RestApi/hello: (create|unknown) -> create, open"}
 	return map[string][]correction{
 		"v0.5.0": {
 			keptToken, variables, notes, resumes,
@@ -69,14 +71,15 @@ func corrections() map[string][]correction {
 			{"an observe-only resource that needs an edit fails", "Wrong-observed-subscription", "kstatus: InProgress -> Failed"},
 		},
 		"v0.8.0": {
-			pausedRevocation, modelRequest,
+			pausedRevocation, modelRequest, heldSuspension, sharedBackend,
 			{"a variable in a Secret is no new credential", ".*", "diff of LlmProvider/company-vendor: update -> unknown"},
 		},
 		"v0.9.0": {
-			pausedRevocation, modelRequest,
+			pausedRevocation, modelRequest, heldSuspension,
 			{"a variable in a Secret is not refused", ".*", "diff of LlmProvider/company-vendor: refused -> (unknown|update)"},
 			{"a public route beside a catch-all opens nothing", "(Company|Example|Import|ServerError)-.*", "diff of .*: (create, open -> create|update, open -> update)"},
 		},
+		"v0.10.0": {heldSuspension, sharedBackend},
 	}
 }
 
