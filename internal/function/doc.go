@@ -44,7 +44,8 @@ limitations under the License.
 // therefore stays desired even if its product or plan is gone, or the APIAccess requests
 // something impossible. It keeps its API and plan, and conditions say what was refused and who
 // can fix it. Suspension still works in all these cases. Likewise, an API or plan that is
-// removed from its product is kept while an access uses it.
+// removed from its product is kept while an access uses it. The provider keeps an API with an
+// externalName for the callers that only the gateway knows (producthandover.go).
 //
 // The function drops only the second Subscription that a restore can cause: see accessrestore.go.
 //

@@ -103,6 +103,8 @@ func TestRunFunction(t *testing.T) {
 			// Nearly every access has these two. TestMembersAreLookedUp checks them.
 			delete(got.GetRequirements().GetResources(), requireOwnSubscriptions)
 			delete(got.GetRequirements().GetResources(), requireOwnKeys)
+			// TestKeptAPI checks this one.
+			delete(got.GetRequirements().GetResources(), requireAPIs)
 			// TestTakenNames checks the lookups of names.
 			maps.DeleteFunc(got.GetRequirements().GetResources(), func(name string, _ *fnv1.ResourceSelector) bool { return looksUpName(name) })
 			// Every product has this one. TestTermsDigest checks it.

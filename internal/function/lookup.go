@@ -44,6 +44,7 @@ const (
 	requireProxy          = "llm-proxy"
 	requireRequests       = "requests"
 	requireDeployedAPI    = "held-api"
+	requireAPIs           = "apis"
 	requirePlans          = "plans"
 	requirePlanPrefix     = "plan-"
 )
@@ -136,6 +137,10 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		Observed:      observed(l.req),
 		Plans:         map[string]*resource{},
 		PlansLookedUp: map[string]bool{},
+	}
+	if c.needsAPILookup() {
+		c.APIs, _ = l.byLabels(requireAPIs, gatewayAPIVersion, v1alpha1.RestApiKind, c.Namespace, nil)
+		c.observeDroppedAPIs()
 	}
 	kind := v1alpha1.SubscriptionKind
 	if c.Spec.LLM != nil {

@@ -26,6 +26,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -67,8 +68,10 @@ type productFacts struct {
 	Spec            productSpec
 	Status          productStatus
 	Now             time.Time
-	// Observed holds the composed resources by composition name.
+	// Observed holds the composed resources by composition name, and the dropped RestApis whose deletion waits.
 	Observed map[string]*resource
+	// APIs are all RestApis of the namespace, while an API is withdrawn.
+	APIs []*unstructured.Unstructured
 	// Accesses are the Subscriptions or ApiKeys with the product's label. While an API or plan is withdrawn, the
 	// list is wider: all Subscriptions in the product's namespace, and those in other namespaces that belong to any
 	// product of this namespace. LookedUp is true once Crossplane has looked up Accesses and Requests.
@@ -158,6 +161,11 @@ func (c productFacts) restAPI(a productAPI, planRefs []any) map[string]any {
 		annotate(object, AnnotationDeprecatedAt, string(since))
 		a.ForProvider = c.withDeprecationHeaders(a, since)
 	}
+	if r := c.Observed[prefixAPI+a.Name]; waitsForCallers(r) && ownedHandle(r) == cmp.Or(a.ExternalName, name) {
+		// The entry is back, but Kubernetes cannot undo a deletion. So let the RestApi go without its API. Crossplane
+		// then creates it again under the same name, which the API's owner annotation still has.
+		spec["managementPolicies"] = []any{string(xpv2.ManagementActionObserve)}
+	}
 	spec["forProvider"] = with(a.ForProvider, "subscriptionPlanRefs", planRefs)
 	return object
 }
@@ -181,8 +189,12 @@ func (c productFacts) decideAPIs() decision {
 		}
 		entry = checkHandle(a.ExternalName, explainDeprecation(a.Deprecation, c.compose(&v, name, c.restAPI(a, refs), entry)))
 		apis, v.NotReady = append(apis, entry), v.NotReady || entry.failsProduct
-		if c.Taken[name] == nil {
-			c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
+		if c.Taken[name] != nil {
+			continue
+		}
+		c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
+		if r := c.Observed[name]; a.ExternalName != "" || hasOtherHandle(r) || waitsForCallers(r) {
+			keepWhileUsed(v.Composed[name].Object)
 		}
 	}
 	for _, p := range c.Spec.Plans {
@@ -207,18 +219,7 @@ func (c productFacts) decideAPIs() decision {
 		plans = append(plans, c.compose(&v, name, c.object(v1alpha1.SubscriptionPlanKind, object, spec), part{name: p.Name, object: object}))
 	}
 	for _, name := range slices.Sorted(maps.Keys(withdrawn.apis)) {
-		r := c.Observed[name]
-		spec := c.observedSpec(r)
-		spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", refs)
-		kept := c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec)
-		if handle := meta.GetExternalName(r.Object); handle != r.Object.GetName() {
-			setHandle(kept, handle, r)
-		}
-		apis = append(apis, c.compose(&v, name, kept, part{
-			name: strings.TrimPrefix(name, prefixAPI), object: r.Object.GetName(), withdrawn: withdrawn.apis[name].why}))
-		if !withdrawn.apis[name].deleting {
-			c.protect(&v, prefixAPIUsage+strings.TrimPrefix(name, prefixAPI), v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, r.Object.GetName(), apiReason(c.Name))
-		}
+		apis = append(apis, c.keepAPI(&v, name, withdrawn.apis[name], refs))
 	}
 	for _, object := range slices.Sorted(maps.Keys(withdrawn.plans)) {
 		entry := part{name: afterLastDot(object), object: object, withdrawn: withdrawn.plans[object], ready: true}
@@ -249,6 +250,29 @@ func (c productFacts) decideAPIs() decision {
 	}
 	v.Waiting = readyOf(apis) < len(apis) || readyOf(plans) < len(plans) || withdrawn.any()
 	return v
+}
+
+// keepAPI composes a removed API as it is, unless the API is left to the provider, and returns its part.
+func (c productFacts) keepAPI(v *decision, name string, w withdrawnAPI, planRefs []any) part {
+	r := c.Observed[name]
+	entry := part{name: strings.TrimPrefix(name, prefixAPI), object: r.Object.GetName(), withdrawn: w.why}
+	if w.stage == dropped {
+		entry.ready, entry.observed = true, r
+		return entry
+	}
+	spec := c.observedSpec(r)
+	spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", planRefs)
+	kept := c.object(v1alpha1.RestApiKind, entry.object, spec)
+	if handle := meta.GetExternalName(r.Object); handle != entry.object {
+		setHandle(kept, handle, r)
+	}
+	if entry = c.compose(v, name, kept, entry); w.keepsWhileUsed {
+		keepWhileUsed(kept)
+	}
+	if w.stage == used {
+		c.protect(v, prefixAPIUsage+entry.name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, entry.object, apiReason(c.Name))
+	}
+	return entry
 }
 
 // compose adds a desired resource, and returns p with the resource's readiness and message.

@@ -33,12 +33,25 @@ type withdrawals struct {
 	plans map[string]string
 }
 
-// A withdrawnAPI is an API that is kept. If deleting is set, it is kept only until its Usage
-// is gone.
+// A withdrawnAPI is an API that is kept.
 type withdrawnAPI struct {
-	why      string
-	deleting bool
+	why   string
+	stage removalStage
+	// keepsWhileUsed is true if the RestApi must not be dropped without grant.AnnotationKeepWhileUsed.
+	keepsWhileUsed bool
 }
+
+// A removalStage says how far the removal of an API has come.
+type removalStage int
+
+const (
+	// used means that Subscriptions use the API, or may use it.
+	used removalStage = iota
+	// unused means that the RestApi stays only until its Usage is gone, and it has the annotation that it needs.
+	unused
+	// dropped means that the RestApi is no longer composed, and the provider decides about the API.
+	dropped
+)
 
 func (w withdrawals) any() bool { return len(w.apis)+len(w.plans) > 0 }
 
@@ -102,14 +115,8 @@ func (c productFacts) withdrawn() withdrawals {
 	w := withdrawals{apis: map[string]withdrawnAPI{}, plans: map[string]string{}}
 	apis, plans := c.removed()
 	for _, name := range apis {
-		n := c.users(usesAPI(c.Observed[name]))
-		switch {
-		case n > 0:
-			w.apis[name] = withdrawnAPI{why: fmt.Sprintf("%s: ask their owners to delete them, or put the API back into spec.apis", count(n, "access uses it", "accesses use it"))}
-		case !c.LookedUp:
-			w.apis[name] = withdrawnAPI{why: "it is not known yet whether an access uses it"}
-		case c.Observed[prefixAPIUsage+strings.TrimPrefix(name, prefixAPI)] != nil:
-			w.apis[name] = withdrawnAPI{why: "no access uses it, so it is about to be deleted", deleting: true}
+		if api, kept := c.withdrawAPI(name); kept {
+			w.apis[name] = api
 		}
 	}
 	for _, object := range plans {
@@ -126,6 +133,38 @@ func (c productFacts) withdrawn() withdrawals {
 		}
 	}
 	return w
+}
+
+// withdrawAPI says whether, and why, a removed API is kept.
+func (c productFacts) withdrawAPI(name string) (w withdrawnAPI, kept bool) {
+	r := c.Observed[name]
+	if waitsForCallers(r) {
+		return withdrawnAPI{why: explainWait(r), stage: dropped}, true
+	}
+	uses, successor := usesAPI(r), c.successorOf(r)
+	if successor != "" {
+		uses = blocksHandOver(r)
+	}
+	annotated := grant.KeepsWhileUsed(r.Object)
+	w.keepsWhileUsed = annotated || successor != "" || hasOtherHandle(r)
+	hasUsage := c.Observed[prefixAPIUsage+strings.TrimPrefix(name, prefixAPI)] != nil
+	switch n := c.users(uses); {
+	case n > 0 && successor != "":
+		w.why = fmt.Sprintf("%s, so it cannot pass to RestApi %q yet: ask their owners to delete them, refer to that RestApi in each plain Subscription, or put the API back into spec.apis",
+			count(n, "access uses it", "accesses use it"), successor)
+	case n > 0:
+		w.why = fmt.Sprintf("%s: ask their owners to delete them, or put the API back into spec.apis", count(n, "access uses it", "accesses use it"))
+	case !c.LookedUp:
+		w.why = "it is not known yet whether an access uses it"
+	case !w.keepsWhileUsed:
+		w.why, w.stage = "no access uses it, so it is about to be deleted", unused
+		return w, hasUsage
+	case hasUsage || !annotated:
+		w.why, w.stage = leftToProvider, unused
+	default:
+		w.why, w.stage = leftToProvider, dropped
+	}
+	return w, true
 }
 
 // users counts the Subscriptions that match uses.

@@ -197,6 +197,8 @@ type partStatus struct {
 	Name    string `json:"name"`
 	Ready   bool   `json:"ready"`
 	Message string `json:"message,omitempty"`
+	// Withdrawn is true for an API or plan that is kept after its removal from the spec.
+	Withdrawn bool `json:"withdrawn,omitempty"`
 	// Accesses is how many accesses have the API or plan.
 	Accesses int `json:"accesses,omitempty"`
 	// UnownedSubscriptions is how many ACTIVE subscriptions to an API no Subscription owns.

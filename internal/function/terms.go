@@ -64,7 +64,7 @@ func termsDigest(spec productSpec, status productStatus) string {
 		terms.Plans[p.Name] = p
 	}
 	for _, p := range slices.Concat(status.APIs, status.Plans) {
-		p.Accesses, p.UnownedSubscriptions = 0, 0
+		p.Accesses, p.UnownedSubscriptions, p.Withdrawn = 0, 0, false // The spec already says what is withdrawn.
 		terms.Parts[p.Name+"/"+p.RestAPI+"/"+p.SubscriptionPlan] = p
 	}
 	encoded, _ := json.Marshal(terms) //nolint:errchkjson // The values came from JSON.

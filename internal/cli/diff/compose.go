@@ -34,6 +34,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/function"
 )
 
@@ -253,6 +254,11 @@ func (s *simulation) reconcile(ctx context.Context, c *composite) {
 }
 
 func (s *simulation) drop(c *composite, part *part) {
+	if part.mg != nil && part.stored != nil && grant.KeepsWhileUsed(part.mg) {
+		// The function may have added the annotation in an earlier round, and it decides what the deletion does.
+		part.stored = deepCopy(part.stored)
+		meta.AddAnnotations(part.stored, map[string]string{grant.AnnotationKeepWhileUsed: "true"})
+	}
 	part.desired, part.seen, part.mg, c.saw = nil, nil, nil, nil
 	s.set(part.name, nil)
 }

@@ -132,7 +132,8 @@ func (p *preview) chooseComposites(ctx context.Context) {
 	for name := range p.change.removed {
 		concerned[name] = true
 	}
-	if maps.DeleteFunc(concerned, func(name fullName, _ bool) bool { return !name.isComposite() }); len(concerned)+len(relabelled) == 0 {
+	neighbours := p.productsBeside(concerned)
+	if maps.DeleteFunc(concerned, func(name fullName, _ bool) bool { return !name.isComposite() }); len(concerned)+len(relabelled)+len(neighbours) == 0 {
 		return
 	}
 	stored, chosen := p.storedComposites(ctx), map[fullName]*composite{}
@@ -162,9 +163,34 @@ func (p *preview) chooseComposites(ctx context.Context) {
 			addStored(name)
 		}
 	}
+	for name := range neighbours {
+		if storedCondition(stored[name], typeWithdrawn).status == "True" {
+			addStored(name)
+		}
+	}
 	for _, name := range sortedNames(chosen) {
 		p.composites = append(p.composites, chosen[name])
 	}
+}
+
+// productsBeside returns the products that have a RestApi in the namespace of a changed RestApi or Subscription. Such a
+// change can make a product give up an API that it has kept since its removal.
+func (p *preview) productsBeside(changed map[fullName]bool) sets.Set[fullName] {
+	namespaces, products := sets.New[string](), sets.New[fullName]()
+	for name := range changed {
+		if name.group == v1alpha1.Group && (name.kind == v1alpha1.RestApiKind || name.kind == v1alpha1.SubscriptionKind) {
+			namespaces.Insert(name.key.Namespace)
+		}
+	}
+	if p.stored == nil {
+		return products
+	}
+	for _, r := range p.stored.Resources {
+		if product, composed := composerOf(r); composed && string(r.Kind) == v1alpha1.RestApiKind && namespaces.Has(r.GetNamespace()) {
+			products.Insert(product)
+		}
+	}
+	return products
 }
 
 func productOf(access fields, namespace string) fullName {

@@ -133,7 +133,7 @@ func (w *world) composeOnce(c *composite) {
 	observed := map[string]*encodable{}
 	for _, k := range controllers(nil) {
 		for _, o := range w.list(v1alpha1.SchemeGroupVersion.String(), k.Kind) {
-			if composer, _ := composerOf(&o); composer == c.composer() {
+			if composer, _ := composerOf(&o); composer == c.composer() && !w.dropped[managedName(k.Kind, &o)] {
 				observed[o.GetAnnotations()[xcrd.AnnotationKeyCompositionResourceName]] = &encodable{fields: o.Object}
 			}
 		}
@@ -158,10 +158,12 @@ func (w *world) composeOnce(c *composite) {
 		ensure(desired, "metadata", "annotations")[xcrd.AnnotationKeyCompositionResourceName] = role
 		o.SetOwnerReferences([]metav1.OwnerReference{{APIVersion: c.name.group + "/v1alpha1", Kind: c.composer().kind, Name: c.composer().key.Name, UID: "uid", Controller: new(true)}})
 		w.put(o)
+		delete(w.dropped, managedName(o.GetKind(), o))
 	}
-	for role, o := range observed {
-		if r.composed[role] == nil {
-			framework.Must(w.t, w.Kube.Delete(w.t.Context(), &unstructured.Unstructured{Object: o.fields}))
+	for role, seen := range observed {
+		if o := (&unstructured.Unstructured{Object: seen.fields}); r.composed[role] == nil {
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), o))
+			w.dropped[managedName(o.GetKind(), o)] = true
 		}
 	}
 	c.stored["status"] = r.statusFields()

@@ -35,6 +35,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
@@ -214,6 +216,8 @@ func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObjec
 				users = append(users, it.object(v1alpha1.SubscriptionKind, id))
 			}
 		}
+	case kind == gateway.KindRestAPI && grant.KeepsWhileUsed(it.mg):
+		return d.callersOf(ctx, it)
 	case translate.Needs(kind) != nil:
 		documents, err := d.documentsAt(ctx, it)
 		if err != nil {
@@ -228,12 +232,38 @@ func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObjec
 	return users, nil
 }
 
+// callersOf returns the subscriptions and keys of a RestApi's API that are not deleted themselves.
+func (d *deletions) callersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
+	subscriptions, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})
+	if err != nil {
+		return nil, err
+	}
+	for _, s := range subscriptions {
+		if !d.gone[it.collection(gateway.KindSubscription)].Has(s.ID) {
+			users = append(users, it.object(v1alpha1.SubscriptionKind, s.ID))
+		}
+	}
+	parent := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: it.handle}
+	keys, err := it.connection.ListAPIKeys(ctx, parent)
+	for _, k := range translate.WithoutPlaceholders(keys) {
+		if !d.gone[it.keysOf(parent)].Has(k.Name) {
+			users = append(users, it.object(v1alpha1.ApiKeyKind, inventory.KeyID(parent, k.Name)))
+		}
+	}
+	return users, err
+}
+
+// keysOf returns the URL of a parent's keys at an item's gateway.
+func (it *item) keysOf(parent gateway.APIKeyParent) string {
+	return it.collection(parent.Kind) + "/" + url.PathEscape(parent.Handle) + "/api-keys"
+}
+
 // hide marks an item's object as deleted, with the subscriptions and keys that the gateway deletes with it.
 func (d *deletions) hide(ctx context.Context, it *item) error {
 	kind := gateway.Kind(it.Kind)
 	d.deleted.Insert(it.name())
 	if key := it.plan.Key; key != nil {
-		d.gone.add(it.collection(key.Parent.Kind)+"/"+url.PathEscape(key.Parent.Handle)+"/api-keys", it.handle)
+		d.gone.add(it.keysOf(key.Parent), it.handle)
 		return nil
 	}
 	if kind.IsRouted() {
@@ -303,12 +333,21 @@ func (d *deletions) addAffected() {
 			cause = "it is not in the files, but depends on a resource that is pruned"
 		case onRenamed(r.Managed):
 			cause = "it is not in the files, but depends on a plan that is renamed"
+		case d.asksForKeptAPI(name, r.Managed):
+			cause = "it is not in the files, but has the handle of an API that is pruned"
 		default:
 			continue
 		}
 		it := d.add(name.objectName, r.Managed, r.Managed)
 		it.indirect, it.cause = true, cause
 	}
+}
+
+// asksForKeptAPI reports whether a resource is a RestApi to which a pruned RestApi may pass its API.
+func (d *deletions) asksForKeptAPI(name fullName, mg managedResource) bool {
+	return name.kind == v1alpha1.RestApiKind && policiesOf(mg).ShouldUpdate() && slices.ContainsFunc(d.pruned, func(it *item) bool {
+		return it.Kind == name.kind && len(d.users[it]) > 0 && it.Namespace == name.key.Namespace && it.handle == cmp.Or(meta.GetExternalName(mg), mg.GetName())
+	})
 }
 
 // dependsOn returns the test of whether a resource refers to one of some items, or has its plan by name or
@@ -343,6 +382,9 @@ func (d *deletions) holders() map[gatewayObject]*item {
 		case it.connection == nil, it.action() == Conflict, it.action() == Unknown:
 		case it.Kind == v1alpha1.SubscriptionKind && it.stored != nil:
 			holders[it.object(it.Kind, it.stored.CommonStatus().ID)] = it
+		case it.plan.Key != nil && it.handle != "":
+			// A key's name is unique only among the keys of its parent.
+			holders[it.object(it.Kind, inventory.KeyID(it.plan.Key.Parent, it.handle))] = it
 		case it.handle != "":
 			holders[it.object(it.Kind, it.handle)] = it
 		}
@@ -444,6 +486,8 @@ func (d *deletions) finish() {
 			// The resource is pruned whatever the value, so --fail-on delete must still fail.
 			it.doubt.problem = true
 			it.note("its deletion waits if a resource with an unknown value still uses it")
+		case len(d.users[it]) > 0 && it.Kind == v1alpha1.RestApiKind:
+			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; " + remedy.KeptAPI(it.mg, it.handle))
 		case len(d.users[it]) > 0:
 			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too")
 		case it.action() == Delete && creators[it.object(it.Kind, it.handle)] != nil:
@@ -469,7 +513,7 @@ func (it *item) uses(used *item) bool {
 // leaves reports whether the predicted write makes a user stop using another item's object.
 func (it *item) leaves(used *item) bool {
 	switch {
-	case !it.writes():
+	case !it.writes(), used.Kind == v1alpha1.RestApiKind: // No write moves a subscription or key to another API.
 		return it.action() == Delete
 	case it.result != nil && it.result.Document != nil:
 		return !it.uses(used)

@@ -25,6 +25,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/xcrd"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	utiljson "k8s.io/apimachinery/pkg/util/json"
@@ -33,6 +34,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/schema"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -69,6 +71,11 @@ func (s *simulation) newPart(c *composite, role string, desired fields) *part {
 	case s.change.objects[name] != nil:
 		part.taken = "the manifest at " + s.change.objects[name].Place()
 	case stored == nil || s.change.removes(name):
+	case meta.WasDeleted(stored) && grant.KeepsWhileUsed(stored):
+		// The entry of a kept API is back. The function lets the deleted RestApi go, and a new one finds the API.
+		if _, releases := fieldsAt(desired, "spec")["managementPolicies"]; !releases {
+			part.taken = fmt.Sprintf("a deleted RestApi that keeps the API %q for its callers", meta.GetExternalName(stored))
+		}
 	case metav1.GetControllerOf(stored) != nil:
 		owner := metav1.GetControllerOf(stored)
 		part.taken = fmt.Sprintf("%s %q", owner.Kind, owner.Name)

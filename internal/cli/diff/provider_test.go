@@ -75,6 +75,8 @@ type world struct {
 	added map[string]int
 	// restored is true once the cluster was restored from a backup.
 	restored bool
+	// dropped has the composed resources that Crossplane has deleted, and therefore no longer observes.
+	dropped map[fullName]bool
 }
 
 func newWorld(t *testing.T, generation emulator.Generation) *world {
@@ -94,7 +96,7 @@ func newWorldWith(t *testing.T, o emulator.Options) *world {
 		// A Subscription waits for the router in real time.
 		c.Spec.Gateway = &configs.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: 100 * time.Millisecond}}
 	})
-	return &world{Provider: p, t: t, generation: o.Generation, resources: map[string][]string{}, added: map[string]int{}}
+	return &world{Provider: p, t: t, generation: o.Generation, resources: map[string][]string{}, added: map[string]int{}, dropped: map[fullName]bool{}}
 }
 
 // subscriptionKind does not wait for a poll before it looks for a missing API again. It goes by the real

@@ -33,6 +33,7 @@ import (
 // These are in the configuration's reference.
 const (
 	typeAccepted          = "Accepted"
+	typeWithdrawn         = "Withdrawn"
 	reasonApprovalPending = "ApprovalPending"
 	reasonProductMissing  = "ProductMissing"
 )
@@ -107,7 +108,7 @@ func (c *composite) sumUp(parts []*findings) {
 					c.problem = Refused
 				}
 			}
-		case now.status == "True" && now.message != "" && (isNew || c.isEdited() && was.message != now.message) && slices.Contains([]string{typeAccepted, "Withdrawn", "Deprecated"}, now.kind):
+		case now.status == "True" && now.message != "" && (isNew || c.isEdited() && was.message != now.message) && slices.Contains([]string{typeAccepted, typeWithdrawn, "Deprecated"}, now.kind):
 			c.note(now.message)
 		}
 	}

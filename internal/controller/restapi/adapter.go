@@ -19,9 +19,6 @@ package restapi
 import (
 	"cmp"
 	"context"
-	"fmt"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -41,7 +38,6 @@ var (
 	_ lifecycle.Assessor[*v1alpha1.RestApi, connection.ObservedRestAPI, gateway.RestAPIWrite]  = adapter{}
 	_ lifecycle.Diagnoser[*v1alpha1.RestApi, connection.ObservedRestAPI]                       = adapter{}
 	_ lifecycle.Replacer[*v1alpha1.RestApi, connection.ObservedRestAPI]                        = adapter{}
-	_ lifecycle.DeleteChecker[connection.ObservedRestAPI]                                      = adapter{}
 )
 
 func (a adapter) Desired(ctx context.Context, mg *v1alpha1.RestApi, in lifecycle.Input[connection.ObservedRestAPI]) (lifecycle.Desired[gateway.RestAPIWrite], error) {
@@ -170,15 +166,4 @@ func asObserved(api *gateway.RestAPI, err error) (*connection.ObservedRestAPI, e
 		return nil, err
 	}
 	return &connection.ObservedRestAPI{RestAPI: *api}, nil
-}
-
-// CheckDelete returns a warning if the API has subscriptions, because the gateway deletes them, and the
-// API's keys, together with the API.
-func (a adapter) CheckDelete(ctx context.Context, observed *connection.ObservedRestAPI) (warning *event.Event, _ error) {
-	// A failed list must not block the deletion.
-	if listed, err := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: observed.Metadata.Name}); err == nil && len(listed) > 0 {
-		warning = new(event.Warning("DeletesSubscriptions",
-			fmt.Errorf("the gateway deletes %s, and the API's keys, together with the API", conditions.Count(len(listed), "subscription"))))
-	}
-	return warning, nil
 }

@@ -57,6 +57,16 @@ const (
 	AnnotationSunset        = Group + "/sunset"
 )
 
+// AnnotationKeepWhileUsed is on the RestApi of a product, if the API may have callers of whom the cluster knows nothing.
+// The provider then deletes the API only once the gateway has no subscription or key for it. Until then, another
+// RestApi of the namespace that has the same handle can take the API over.
+const AnnotationKeepWhileUsed = Group + "/keep-while-used"
+
+// KeepsWhileUsed reports whether a RestApi has AnnotationKeepWhileUsed.
+func KeepsWhileUsed(api metav1.Object) bool {
+	return api.GetAnnotations()[AnnotationKeepWhileUsed] == "true"
+}
+
 // Crossplane's labels on a composed resource.
 const (
 	labelClaim     = "crossplane.io/claim-name"

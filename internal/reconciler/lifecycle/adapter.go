@@ -225,6 +225,17 @@ type UseChecker[O any] interface {
 	InUse(ctx context.Context, observed *O) (bool, error)
 }
 
+// A Keeper is the UseChecker of a kind whose objects the gateway deletes even while they are in use. Only the
+// resources that ask for it wait for the users to leave, and pass their objects on.
+type Keeper[M resource.ModernManaged, O any] interface {
+	UseChecker[O]
+
+	// KeepsWhileUsed reports whether the deletion of a resource waits while its object is in use.
+	KeepsWhileUsed(mg M) bool
+	// CheckUnused returns an error to block the deletion of such a resource.
+	CheckUnused(ctx context.Context, mg M, observed *O) error
+}
+
 // A NamesakeFinder lets a renamed resource find its predecessor's object by the unique name in the spec, so
 // that the user need not set the external name.
 type NamesakeFinder[M resource.ModernManaged, O any] interface {

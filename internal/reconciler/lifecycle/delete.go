@@ -40,6 +40,11 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 	}
 	done := e.excludeNewUsers()
 	defer done()
+	if k, ok := e.adapter.(Keeper[M, O]); ok && k.KeepsWhileUsed(mg) {
+		if err := k.CheckUnused(ctx, mg, s.object); err != nil {
+			return err
+		}
+	}
 	if c, ok := e.adapter.(DeleteChecker[O]); ok {
 		warning, err := c.CheckDelete(ctx, s.object)
 		if err != nil {

@@ -48,6 +48,10 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 	if !s.isDeleting(predecessor, mg, id.ID, o.gateway.Endpoint) {
 		return false, nil
 	}
+	if k, ok := s.adapter.(Keeper[M, O]); ok && !k.KeepsWhileUsed(predecessor) {
+		// The predecessor does not wait, so its delete could arrive after the takeover.
+		return false, nil
+	}
 	// If the object is unused, the predecessor is about to delete it, which frees the handle.
 	used, err := checker.InUse(ctx, object)
 	if err != nil {

@@ -1,0 +1,115 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package function
+
+import (
+	"cmp"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+)
+
+// An API from before its product can have subscriptions and keys that only the gateway knows, and whose values nobody
+// can make again. The function cannot see them, so it leaves the last step of such an API's removal to the provider: it
+// drops the RestApi with grant.AnnotationKeepWhileUsed. The annotation is there from the start, because Crossplane does
+// not call the function when the whole product is deleted.
+
+const leftToProvider = "no access uses it, so it is about to be deleted, unless the gateway has other subscriptions or keys for it"
+
+// keepWhileUsed annotates a desired RestApi. Call it after the comparison with the observed resource. A RestApi from
+// an earlier release lacks the annotation, and would otherwise make its product unready.
+func keepWhileUsed(api map[string]any) { annotate(api, grant.AnnotationKeepWhileUsed, "true") }
+
+// hasOtherHandle reports whether a RestApi owns an API under another handle than its name.
+func hasOtherHandle(api *resource) bool {
+	return ownedHandle(api) != "" && ownedHandle(api) != api.Object.GetName()
+}
+
+// waitsForCallers reports whether a RestApi is deleted, and the provider keeps its API while that is in use.
+func waitsForCallers(api *resource) bool {
+	return api != nil && meta.WasDeleted(api.Object) && grant.KeepsWhileUsed(api.Object)
+}
+
+// explainWait returns the provider's account of who uses the API, and of how to end the wait.
+func explainWait(api *resource) string {
+	if synced, _ := conditionOf(api.Object, typeSynced); synced.Status == isFalse {
+		return strings.TrimPrefix(synced.Message, deleteFailed)
+	}
+	return leftToProvider
+}
+
+// needsAPILookup reports whether the decision depends on RestApis that the product does not compose.
+func (c productFacts) needsAPILookup() bool {
+	apis, _ := c.removed()
+	return len(apis) > 0 || slices.ContainsFunc(c.Status.APIs, func(p partStatus) bool { return p.Withdrawn })
+}
+
+// observeDroppedAPIs adds the RestApis whose deletion waits to Observed. Crossplane forgets a resource as soon as it
+// has asked for its deletion, so only the product's status remembers them.
+func (c productFacts) observeDroppedAPIs() {
+	for _, o := range c.APIs {
+		if p := partOf(c.Status.APIs, o.GetName()); p.Withdrawn && grant.KeepsWhileUsed(o) && c.Observed[prefixAPI+p.Name] == nil {
+			c.Observed[prefixAPI+p.Name] = &resource{Object: o}
+		}
+	}
+}
+
+// successorOf returns the name of another RestApi that asks for the handle of a removed API, or "". That may be the
+// RestApi of a new entry, which does not exist yet.
+func (c productFacts) successorOf(api *resource) string {
+	handle := ownedHandle(api)
+	if handle == "" {
+		return ""
+	}
+	var names []string
+	for _, a := range c.Spec.APIs {
+		if object := objectName(c.Name, a.Name); cmp.Or(ownedHandle(c.Observed[prefixAPI+a.Name]), a.ExternalName, object) == handle {
+			names = append(names, object)
+		}
+	}
+	for _, o := range c.APIs {
+		if o.GetName() != api.Object.GetName() && cmp.Or(meta.GetExternalName(o), o.GetName()) == handle && mayTakeOver(o) {
+			names = append(names, o.GetName())
+		}
+	}
+	if len(names) == 0 {
+		return ""
+	}
+	return slices.Min(names) // The order of a list may change, and the message must not.
+}
+
+// mayTakeOver reports whether a RestApi may send the update that makes it the owner of an API.
+func mayTakeOver(api *unstructured.Unstructured) bool {
+	policies, isSet, _ := unstructured.NestedStringSlice(api.Object, "spec", "managementPolicies")
+	mayUpdate := !isSet || slices.Contains(policies, string(xpv2.ManagementActionAll)) || slices.Contains(policies, string(xpv2.ManagementActionUpdate))
+	return mayUpdate && !meta.WasDeleted(api)
+}
+
+// blocksHandOver matches the Subscriptions that cannot follow an API to another RestApi: those of accesses, and those
+// that refer to the present RestApi. The others know the API only by its handle, which stays.
+func blocksHandOver(api *resource) func(s map[string]any) bool {
+	uses := usesAPI(api)
+	return func(s map[string]any) bool {
+		ofAccess := text(s, "metadata", "labels", grant.LabelProduct) != ""
+		return ofAccess && uses(s) || text(s, "spec", "forProvider", "apiIdRef", "name") == api.Object.GetName()
+	}
+}
