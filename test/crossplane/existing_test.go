@@ -94,6 +94,78 @@ func (n *adopter) keepsSubscribers(w *world) {
 	}
 }
 
+// subscribeByHand returns a customer who has no resource in the cluster.
+func (w *world) subscribeByHand(handle string) *tenant {
+	const token = "the-token-of-a-customer-from-before"
+	if _, err := w.management().CreateSubscription(w.t.Context(), gateway.SubscriptionCreate{APIID: handle, ApplicationID: "by-hand", SubscriptionToken: token}); err != nil {
+		w.t.Fatal(err)
+	}
+	n := &tenant{name: "by-hand", handle: handle, tokens: []string{token}}
+	w.eventually("the router has the token", func() error { return w.admits(n) })
+	return n
+}
+
+// takeBack returns the API to the quickstart's RestApi.
+func (n *adopter) takeBack(w *world) {
+	callers := w.subscribeByHand(n.handle)
+	callers.tokens = append(callers.tokens, w.token("web-shop-connection"))
+	stopCalling := w.keepCalling([]*tenant{callers})
+	defer stopCalling()
+	w.play("docs/self-service.md#take-the-api-back")
+	w.tells(n.webShop(), "Applied", "Applied", "")
+	w.gone(w.object("apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\nkind: RestApi\nmetadata: {namespace: default, name: library.v1}"))
+	w.eventually("only the access's subscription is gone", func() error {
+		if ids := n.subscriptionIDs(w); len(ids) != len(callers.tokens) {
+			return fmt.Errorf("the API has the subscriptions %v", ids)
+		}
+		return nil
+	})
+}
+
+// productKeepsItsCustomer renames an entry with externalName, removes it and puts it back, while a customer calls
+// whom only the gateway knows.
+func productKeepsItsCustomer(w *world) {
+	n := &tenant{name: "kept"}
+	w.describe(n)
+	spec := n.product.Object["spec"].(map[string]any)
+	entry := spec["apis"].([]any)[0].(map[string]any)
+	entry["externalName"] = "kept"
+	w.apply(w.namespace(n.name), n.product)
+	w.has(ready, n.product)
+	stopCalling := w.keepCalling([]*tenant{w.subscribeByHand("kept")})
+	defer stopCalling()
+	restAPI := func(entry string) *unstructured.Unstructured {
+		return w.object("apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\nkind: RestApi\nmetadata: {namespace: kept, name: kept." + entry + "}")
+	}
+	manages := func(entry string) {
+		w.tells(restAPI(entry), "Ready", "Available", "")
+		w.tells(n.product, "Withdrawn", "Nothing", "")
+		w.tells(n.product, "ApisReady", "Ready", "")
+	}
+
+	entry["name"] = "v2"
+	w.apply(n.product)
+	w.gone(restAPI("v1"))
+	manages("v2")
+
+	other := &tenant{name: "other"}
+	w.describe(other)
+	spec["apis"] = other.product.Object["spec"].(map[string]any)["apis"]
+	w.apply(n.product)
+	w.tells(n.product, "Withdrawn", "InUse", "the gateway has 1 subscription for it")
+	w.has(ready, n.product)
+
+	spec["apis"] = []any{entry}
+	w.apply(n.product)
+	manages("v2")
+	w.eventually("the new RestApi may write", func() error {
+		if policies, _, _ := unstructured.NestedStringSlice(w.get(restAPI("v2")).Object, "spec", "managementPolicies"); !slices.Equal(policies, []string{"*"}) {
+			return fmt.Errorf("its management policies are %v", policies)
+		}
+		return nil
+	})
+}
+
 // productLeavesTakenNames applies and deletes a product whose API and plan have the names of plain resources.
 func productLeavesTakenNames(w *world) {
 	const in = "apiVersion: gateway.apiplatform.crossplane.io/v1alpha1\nmetadata: {namespace: taken, name: %s}\nkind: %s\nspec: {%s}"

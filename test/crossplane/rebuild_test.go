@@ -93,7 +93,7 @@ func TestRebuild(t *testing.T) {
 		refused.deploy(w)
 	})
 	w.sideBySide("Existing", map[string]func(*world){
-		"Adopted": func(w *world) { existing.deploy(w); existing.adopt(w) }, "Taken": productLeavesTakenNames,
+		"Adopted": func(w *world) { existing.deploy(w); existing.adopt(w) }, "Taken": productLeavesTakenNames, "Kept": productKeepsItsCustomer,
 	})
 	stopCalling := w.keepCalling(slices.Concat(tenants, []*tenant{&existing.tenant}))
 	lose()
@@ -126,6 +126,7 @@ func TestRebuild(t *testing.T) {
 		existing.keepsSubscribers(w)
 	})
 	stopCalling()
+	w.then("TakeBack", existing.takeBack)
 	w.then("Model", func(w *world) {
 		if chat := w.chatFromGit(); os.Getenv(realGateway) == "" {
 			w.answers(chat, http.StatusOK)

@@ -500,6 +500,11 @@ var mutants = []mutant{
 		test: "TestOldKeyStaysForProxy", testPkg: contract,
 	},
 	{
+		name: "product-deletes-api-in-use", promise: "R16",
+		pkg: restAPI, fn: "adapter.CheckUnused", edit: returns("nil"),
+		test: "TestKeptAPIPassesOn",
+	},
+	{
 		name: "deletes-llm-provider-in-use", promise: "L5",
 		pkg: llmProvider, fn: "adapter.CheckDelete", edit: returns("nil", "nil"),
 		test: "TestKeptWhileProxyNamesIt",

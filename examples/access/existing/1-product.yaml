@@ -6,7 +6,7 @@ metadata:
   namespace: default
   name: library
 spec:
-  # Deleting the product deletes the API with all subscriptions. Only APIAccesses would block that.
+  # Without the product, nothing manages the API. Only APIAccesses would block its deletion.
   protected: true
   replacementPolicy: AllowDowntime
   rotation:

@@ -35,7 +35,7 @@ const (
 	atlasSpec = `{displayName: Atlas, version: v1.0, context: /atlas, upstream: {main: {url: "http://atlas.example.org"}}, operations: [{method: GET, path: /}], policies: [{name: subscription-validation, version: v1}]}`
 	// atlasEntry offers an API that the gateway had before the product.
 	atlasEntry = "  - {name: v1, externalName: atlas, forProvider: " + atlasSpec + "}\n"
-	otherEntry = `  - {name: other, forProvider: {displayName: Other, version: v1.0, context: /other, upstream: {main: {url: "http://other.example.org"}}, operations: [{method: GET, path: /}]}}` + "\n"
+	otherEntry = `  - {name: other, forProvider: {displayName: Other, version: v1.0, context: /other, upstream: {main: {url: "http://other.example.org"}}, operations: [{method: GET, path: /}], policies: [{name: subscription-validation, version: v1}]}}` + "\n"
 	plainAtlas = "---\n{apiVersion: gateway.apiplatform.crossplane.io/v1alpha1, kind: RestApi, metadata: {name: atlas}, spec: {forProvider: " + atlasSpec + "}}\n"
 )
 
@@ -147,7 +147,7 @@ func TestAProductPassesAnAPIOn(t *testing.T) {
 		"RestApiLast": {commits: []string{both, removed, removed + plainAtlas}, owner: "atlas", want: want{"RestApi/atlas": Update}},
 		"RestApiLastWithoutTheProductsFile": {
 			commits: []string{both + byHandle, removed + byHandle, ""}, owner: "atlas",
-			want: want{"APIProduct/maps": Update, "RestApi/maps.v1": Unchanged, "RestApi/atlas": Update},
+			want: want{"RestApi/maps.v1": Unchanged, "RestApi/atlas": Update},
 		},
 		"ProductRenamed": {
 			commits: []string{alone, productOffering("charts", atlasEntry)}, owner: "charts.v1",

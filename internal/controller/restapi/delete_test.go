@@ -1,0 +1,102 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package restapi_test
+
+import (
+	"context"
+	"crypto/rand"
+	"net/http"
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+)
+
+func keptWhileUsed(mg restAPI) {
+	meta.AddAnnotations(mg, map[string]string{grant.AnnotationKeepWhileUsed: "true"})
+}
+
+// This runs against the gateway at GATEWAY_URL, or else the emulator. The tests of cli/diff add the product.
+//
+// contract: R16
+func TestKeptAPIPassesOn(t *testing.T) {
+	url := os.Getenv("GATEWAY_URL")
+	if url == "" {
+		url = scenario.NewEnv(t, scenario.Options{}).Gateway.URL()
+	}
+	handle := "test-kept-" + strings.ToLower(rand.Text()[:6])
+	named := func(name string) restAPI {
+		mg := fixture.Resource(withContext("/" + handle))
+		mg.Name, mg.Spec.ForProvider.DisplayName, mg.Spec.ForProvider.Policies = name, handle, nil
+		meta.SetExternalName(mg, handle)
+		return mg
+	}
+	old, successor := named("old"), named("successor")
+	keptWhileUsed(old)
+	s := fixture.StartAt(t, url, old)
+	gw := s.Connection()
+	t.Cleanup(func() { _ = gw.DeleteRestAPI(context.Background(), handle) })
+	s.WantReady(s.Settle(old))
+	parent := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: handle}
+	_, err := gw.CreateSubscription(t.Context(), gateway.SubscriptionCreate{APIID: handle, ApplicationID: "by-hand", SubscriptionToken: gateway.Secret(rand.Text())})
+	framework.Must(t, err)
+	framework.Must(t, gw.PostAPIKey(t.Context(), parent, gateway.APIKeyWrite{Name: "by-hand", Value: gateway.Secret(rand.Text() + rand.Text())}))
+
+	s.Delete(old)
+	if old, _ = s.Reconcile(old); old == nil || !strings.Contains(old.GetCondition(xpv2.TypeSynced).Message, "1 subscription and 1 key") {
+		t.Fatalf("the deletion does not wait for the API's callers: %v", old)
+	}
+	s.Add(successor)
+	s.WantReady(s.Settle(successor))
+	s.ReconcileUntilGone(old)
+
+	api, err := gw.GetRestAPI(t.Context(), handle)
+	framework.Must(t, err)
+	subscriptions, err := gw.ListSubscriptions(t.Context(), gateway.SubscriptionFilter{APIID: handle})
+	framework.Must(t, err)
+	keys, err := gw.ListAPIKeys(t.Context(), parent)
+	framework.Must(t, err)
+	if owner := api.Metadata.Annotations[v1alpha1.AnnotationOwner]; !strings.HasSuffix(owner, "/successor") || len(subscriptions) != 1 || len(keys) != 1 {
+		t.Errorf("the API has the owner %q, %d subscriptions and %d keys", owner, len(subscriptions), len(keys))
+	}
+}
+
+// contract: R16
+func TestKeptAPIStaysWhileItsCallersAreUnknown(t *testing.T) {
+	for _, kind := range []emulator.Kind{emulator.Subscriptions, emulator.APIKeys} {
+		api := libraryAt("shop", "library", "/library")
+		keptWhileUsed(api)
+		h := scenario.New(t, restapi.Kind, scenario.Options{Unrecorded: true}, api)
+		api = h.Settle(api)
+		h.Gateway.Inject(emulator.Always(emulator.Match{Kind: kind, Lists: true}, emulator.Denied(http.StatusForbidden)))
+		h.Delete(api)
+		api, _ = h.Reconcile(api)
+		if _, exists := h.Gateway.API("library"); !exists || !strings.Contains(api.GetCondition(xpv2.TypeSynced).Message, "kubectl annotate gwapi library") {
+			t.Errorf("without the list of %s, the API is deleted, or there is no way out: %v", kind, api)
+		}
+	}
+}
