@@ -17,7 +17,6 @@ limitations under the License.
 package function
 
 import (
-	"fmt"
 	"strings"
 	"testing"
 )
@@ -37,22 +36,6 @@ func TestAProductWarnsOfAnEmptySelector(t *testing.T) {
 	}
 }
 
-// The tests of SubscriptionPlan follow this advice.
-func TestAProductSaysHowToKeepADeletedPlan(t *testing.T) {
-	const inUse = `delete failed: the plan is in use by 1 subscription and is deleted once they are gone or have another plan, even if its manifest is applied again; ` +
-		`to keep the plan, set spec.adoptionPolicy to IfUnique in its manifest or Composition, then patch spec.managementPolicies of SubscriptionPlan "books.gold" to [Observe], ` +
-		`and apply the manifest again once that resource is gone. Or create a SubscriptionPlan with another metadata.name and the same planName in this namespace`
-	deleted := patch(t, `{metadata: {deletionTimestamp: "2020-01-01T00:00:00Z"}, status: {conditions: [{type: Synced, status: "False", message: '`+inUse+`'}]}}`)
-	got := conditionIn(runArgs(t, testArgs{XR: "product", Observed: map[string]testObserved{
-		"plan-bronze": {testObject: testObject{Is: "planBronze"}},
-		"plan-gold":   {testObject: testObject{Is: "planGold", Change: deleted}},
-	}}), TypePlansReady).GetMessage()
-	const want = `to keep the plan, set its adoptionPolicy to IfUnique in the product, then patch spec.managementPolicies of SubscriptionPlan "books.gold" to [Observe], and wait for Crossplane to create that resource again`
-	if !strings.HasSuffix(got, want) {
-		t.Errorf("got %q", got)
-	}
-}
-
 func TestNestedAccessIsToldToCopyItsComposite(t *testing.T) {
 	rsp := teamCase{access: []string{`{metadata: {labels: {crossplane.io/composite: karaoke}}, spec: {api: v2}}`}, subscription: []string{asIs}}.run(t, "access")
 	if got := rsp.GetConditions()[0].GetMessage(); !strings.Contains(got, `composite resource "karaoke", and request the other API with a copy`) {
@@ -65,22 +48,5 @@ func TestAppliedNamesTheApplicationThatHasAccess(t *testing.T) {
 	args.Change = patch(t, `spec: {application: other}`)
 	if got := conditionIn(runArgs(t, args), TypeApplied).GetMessage(); !strings.HasPrefix(got, `application "web-shop" has access`) {
 		t.Errorf("after a refused change, Applied says: %s", got)
-	}
-}
-
-// An annotation on the composed RestApi would work, but is not in Git.
-func TestAProductAdvisesExternalName(t *testing.T) {
-	for _, remedy := range []string{
-		"set the annotation crossplane.io/external-name to that handle to manage it again",
-		"change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it",
-		"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces",
-	} {
-		conflict := fmt.Sprintf(`status: {conditions: [{type: Applied, status: "False", reason: Conflict, message: %[1]q}, {type: Stalled, status: "True", reason: Conflict, message: %[1]q}]}`, remedy)
-		rsp := runArgs(t, testArgs{XR: "product", Observed: map[string]testObserved{"api-v1": {testObject: patched(t, "apiV1", conflict)}}})
-		for _, conditionType := range []string{TypeAPIsReady, typeStalled} {
-			if got := conditionIn(rsp, conditionType).GetMessage(); strings.Contains(got, "annotation") || !strings.Contains(got, "externalName") {
-				t.Errorf("%s says: %s", conditionType, got)
-			}
-		}
 	}
 }

@@ -286,7 +286,7 @@ func (c productFacts) compose(v *decision, name string, desired map[string]any, 
 	v.Composed[name] = desiredResource{Object: desired, Ready: ready}
 	p.observed = r
 	// If the resource is applied, its message is a warning.
-	p.ready, p.message = ready, inProductsTerms.Replace(planOfAPI.ReplaceAllString(applied.Message, ""))
+	p.ready, p.message = ready, inProductsTerms(applied.Message)
 	if !ready || applied.Status != isTrue {
 		p.reason = applied.Reason
 	}
@@ -302,27 +302,11 @@ func (c productFacts) compose(v *decision, name string, desired map[string]any, 
 // all offer every plan.
 var planOfAPI = regexp.MustCompile(`spec\.forProvider\.subscriptionPlanRefs\[\d+\]: `)
 
-// orphanAPI says how an API outlives its RestApi. A plain deletion would delete the API with its subscriptions.
-const orphanAPI = "If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it"
-
-// inProductsTerms translates the remedies in messages of a RestApi or SubscriptionPlan to
-// edits of the APIProduct.
-var inProductsTerms = strings.NewReplacer(
-	"choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces", "give the API another name in spec.apis, or offer the existing API with externalName. "+orphanAPI,
-	"change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it",
-	"for a second API, change the displayName or the version, and use another context. To offer the existing API, set externalName to its handle, and adoptionPolicy to Takeover. "+orphanAPI,
-	"set the annotation crossplane.io/external-name to that handle", "set its externalName to that handle",
-	"another handle with the annotation crossplane.io/external-name", "another handle with its externalName",
-	"spec.adoptionPolicy: Takeover", "adoptionPolicy: Takeover",
-	"choose another spec.forProvider.planName", "give the plan another planName",
-	"the SubscriptionPlan that this object replaces", "the SubscriptionPlan that it replaces",
-	"set spec.adoptionPolicy to IfUnique in its manifest or Composition", "set its adoptionPolicy to IfUnique in the product",
-	"and apply the manifest again once that resource is gone", "and wait for Crossplane to create that resource again",
-	". Or create a SubscriptionPlan with another metadata.name and the same planName in this namespace", "",
-	"set spec.adoptionPolicy to", "set its adoptionPolicy to",
-	"spec.forProvider", "its forProvider",
-	"baseline of this object", "baseline of its RestApi",
-)
+// inProductsTerms translates the field paths in a message of a RestApi or SubscriptionPlan to those of an APIProduct.
+// The provider has already worded the remedy for the product: see remedy.Reader.
+func inProductsTerms(message string) string {
+	return strings.ReplaceAll(planOfAPI.ReplaceAllString(message, ""), "spec.forProvider", "its forProvider")
+}
 
 // object returns a composed resource. Its name must never change, because a RestApi's name is
 // its default handle.

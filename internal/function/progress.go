@@ -112,7 +112,7 @@ func decideProgress(v *decision, xr *unstructured.Unstructured, observed map[str
 		for _, t := range []string{typeStalled, typeReconciling} {
 			if c, _ := conditionOf(r.Object, t); c.Status == isTrue {
 				if xr.GetKind() == grant.KindProduct {
-					c.Message = inProductsTerms.Replace(c.Message)
+					c.Message = inProductsTerms(c.Message)
 				}
 				pending = append(pending, condition{Type: t, Status: isTrue, Reason: c.Reason, Message: r.Object.GetKind() + " " + r.Object.GetName() + ": " + c.Message})
 			}

@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 )
 
 // Crossplane applies a desired resource to whichever object has its name. It overwrites an object that somebody else
@@ -80,17 +81,16 @@ func (l lookup) lookBeforeComposing(members []member, decide func(TakenNames) de
 
 // explainTaken names an object that has the name of a desired resource, and the way out.
 func explainTaken(o *unstructured.Unstructured) string {
-	remedy := "delete that object, or give the product another name"
+	advice := "delete that object, or give the product another name"
 	switch o.GetKind() {
 	case v1alpha1.RestApiKind:
-		remedy = "for another API, choose another name in spec.apis. To offer the existing API, set externalName to its handle and adoptionPolicy to Takeover, " +
-			"set the RestApi's spec.managementPolicies to [Observe], and only then delete the RestApi"
+		advice = "for another API, choose another name in spec.apis. " + remedy.OfferExisting()
 	case v1alpha1.SubscriptionPlanKind:
-		remedy = "give the plan another name in spec.plans, or offer the existing plan with subscriptionPlanRef in place of forProvider"
+		advice = "give the plan another name in spec.plans, or offer the existing plan with subscriptionPlanRef in place of forProvider"
 	case v1alpha1.ApiKeyKind, v1alpha1.LlmProxyKind:
-		remedy = "delete that object, which ends the calls that depend on it"
+		advice = "delete that object, which ends the calls that depend on it"
 	}
-	return fmt.Sprintf("%s %q already exists, and no composition made it, so it is left alone; %s", o.GetKind(), o.GetName(), remedy)
+	return fmt.Sprintf("%s %q already exists, and no composition made it, so it is left alone; %s", o.GetKind(), o.GetName(), advice)
 }
 
 // takenConfigMap returns the conflict of a product's ConfigMap, which has no condition of its own, or "".

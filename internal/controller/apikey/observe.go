@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
@@ -255,7 +256,7 @@ func (e *external) show(ctx context.Context, s step) error {
 		return nil
 	}
 	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != e.cr.Spec.ForProvider.Issuer && !e.suspends() {
-		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or delete this object and create another one", was).Final()
+		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or %s", was, remedy.Recreate(v1alpha1.ApiKeyKind)).Final()
 	}
 	stored := e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
 	if s.action == adopt {

@@ -183,10 +183,11 @@ func (r *reconciler) delete(ctx context.Context, ref connection.Ref, pc config, 
 
 // inUse returns the message for a deletion that managed resources block.
 func inUse(users int, kind string) string {
+	const observe = ". Deleting a resource ends its tokens and keys, unless you first set its spec.managementPolicies to [Observe]"
 	if users == 1 {
-		return fmt.Sprintf("1 managed resource still refers to this %s; to finish the deletion, delete that resource or change its spec.providerConfigRef", kind)
+		return fmt.Sprintf("1 managed resource still refers to this %s; to finish the deletion, delete that resource or change its spec.providerConfigRef", kind) + observe
 	}
-	return fmt.Sprintf("%d managed resources still refer to this %s; to finish the deletion, delete those resources or change their spec.providerConfigRef", users, kind)
+	return fmt.Sprintf("%d managed resources still refer to this %s; to finish the deletion, delete those resources or change their spec.providerConfigRef", users, kind) + observe
 }
 
 // inUsePoll is how often a deleted provider config is checked for remaining users.

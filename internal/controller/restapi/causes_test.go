@@ -76,7 +76,8 @@ func TestConflictWithAProductNamesItsAccesses(t *testing.T) {
 		h.Add(api)
 		api, _ = h.Reconcile(api)
 		c := api.GetCondition(v1alpha1.TypeApplied)
-		if !strings.Contains(c.Message, "kubectl apiplatform access list -n shop --product books --api v1") || strings.Contains(c.Message, "external-name") {
+		if !strings.Contains(c.Message, "kubectl apiplatform access list -n shop --product books --api v1") ||
+			!strings.Contains(c.Message, `external-name to "books.v1", and then take API "v1" out of APIProduct "books". The API moves`) {
 			t.Errorf("%s: Applied is %s: %s", api.Name, c.Reason, c.Message)
 		}
 	}

@@ -128,7 +128,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 		return nil, err
 	}
 	refusedEdit := checkImmutable(e.CR, in.Baseline, in.Desired, &gateway.Subscription{})
-	in.Desired = desiredForRecreate(in.Baseline, in.Desired)
+	in.Desired = desiredForRecreate(e.CR, in.Baseline, in.Desired)
 
 	// The baseline may be from a backup, and a later subscription may have replaced the recorded subscription.
 	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {

@@ -79,11 +79,11 @@ func describeGone(b *record.Baseline, at gatewayidentity.Target) string {
 
 // desiredForRecreate takes the immutable fields from the baseline, so that a recreate applies no refused edit. If the
 // spec resolves to no API or another API, the recreate waits: the recorded handle may be another owner's by now.
-func desiredForRecreate(b *record.Baseline, resolved spec.Desired) spec.Desired {
+func desiredForRecreate(cr *v1alpha1.Subscription, b *record.Baseline, resolved spec.Desired) spec.Desired {
 	d := resolved.WithBaseline(b)
 	d.APIProblem = resolved.APIProblem
 	if resolved.APIProblem == nil && resolved.APIID != d.APIID {
-		d.APIProblem = immutable(spec.FieldAPIID, d.APIID, resolved.APIID)
+		d.APIProblem = immutable(cr, spec.FieldAPIID, d.APIID, resolved.APIID)
 	}
 	return d
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -250,17 +251,17 @@ func checkImmutable(cr *v1alpha1.Subscription, b *record.Baseline, d spec.Desire
 		case was == "" && is == observed[f]:
 		case f == spec.FieldAPIID && cr.Spec.ForProvider.APIID == nil:
 			return rules.Problemf(v1alpha1.ReasonImmutableField,
-				"%s now leads to the API %q, but the subscription exists on the API %q and cannot move; set it back, or delete this object and create another one", spec.APIField(cr), is, was)
+				"%s now leads to the API %q, but the subscription exists on the API %q and cannot move; %s", spec.APIField(cr), is, was, remedy.ReaderOf(cr).RevertSubscription())
 		default:
-			return immutable(f, was, is)
+			return immutable(cr, f, was, is)
 		}
 	}
 	return nil
 }
 
-func immutable(field, was, is string) *rules.Problem {
+func immutable(cr *v1alpha1.Subscription, field, was, is string) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; set it back, or delete this object and create another one", field, was, is).Final()
+		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; %s", field, was, is, remedy.ReaderOf(cr).RevertSubscription()).Final()
 }
 
 // post sends the create, and records its outcome.

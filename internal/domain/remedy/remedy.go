@@ -16,6 +16,8 @@ limitations under the License.
 
 // Package remedy finds the way out in a condition's message. The plugin's doctor prints it apart from the problem,
 // and the scenario tests fail on a problem that has none.
+//
+// It also has the remedies whose words depend on the Reader, and those that could cost callers their tokens.
 package remedy
 
 import (

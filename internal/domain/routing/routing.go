@@ -57,9 +57,9 @@ type Conflict struct {
 func (c Conflict) Remedy() string {
 	const move = "give one of the two another context, host or path"
 	if !c.With.Deployed {
-		return move + ", or delete the other object, which is undeployed but keeps its policies"
+		return move + ", or delete the other object, which is undeployed but keeps its policies. A deletion ends its tokens and keys for good"
 	}
-	return move + ", delete one, or set deploymentState: undeployed in its resource"
+	return move + ", or set deploymentState: undeployed in its resource"
 }
 
 type routeSet map[gateway.Route]bool

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -118,7 +119,7 @@ type scope[M resource.ModernManaged] struct {
 }
 
 func (s scope[M]) words() words {
-	return words{noun: s.def.Noun, kind: s.def.GroupVersionKind.Kind, nameField: s.def.NameField, exclusive: s.Gateway.Exclusive()}
+	return words{noun: s.def.Noun, kind: s.def.GroupVersionKind.Kind, nameField: s.def.NameField, exclusive: s.Gateway.Exclusive(), reader: s.Reader}
 }
 
 // createWindow is how much longer the resource's last create may take effect, if its response
@@ -178,6 +179,7 @@ func newKind[M resource.ModernManaged, O, D any](
 		if err != nil {
 			return nil, err
 		}
+		shared.Reader = remedy.ReaderOf(mg)
 		e := &external[M, O, D]{scope: scope[M]{Env: shared, def: def, memory: m}, orStatus: orStatus}
 		e.adapter, e.scheme = build(e.scope)
 		return e, nil

@@ -107,7 +107,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 		return o, err
 	}
 	if why := checkHandle(o.key); why != "" && !meta.WasDeleted(mg) {
-		return o, rules.Problemf(v1alpha1.ReasonRefused, "%s", why).Final()
+		return o, rules.Problemf(v1alpha1.ReasonRefused, "%s; %s", why, s.Reader.InvalidHandle()).Final()
 	}
 	f := handleFacts{
 		words: s.words(), gatewayFacts: o.gatewayFacts(), handle: o.key, preset: o.preset,

@@ -165,17 +165,16 @@ func (f handleFacts) decideDeleting() decision {
 
 // checkHandle says why a handle cannot be used, or returns "".
 func checkHandle(handle string) string {
-	const remedy = "; set the annotation crossplane.io/external-name to a valid handle"
 	forbidden := func(r rune) bool { return r < 0x20 || strings.ContainsRune("/\\} \x7f\u0085\u00a0\u2028\u2029", r) }
 	switch {
 	case handle == "." || handle == "..":
-		return "the handle \"" + handle + "\" cannot be used in a URL" + remedy
+		return "the handle \"" + handle + "\" cannot be used in a URL"
 	case len(handle) > 255:
-		return "a handle has at most 255 characters" + remedy
+		return "a handle has at most 255 characters"
 	case strings.TrimSpace(handle) == "":
-		return "a handle must not be blank" + remedy
+		return "a handle must not be blank"
 	case strings.ContainsFunc(handle, forbidden):
-		return "the handle must not contain white space, control characters, slashes or closing braces" + remedy
+		return "the handle must not contain white space, control characters, slashes or closing braces"
 	default:
 		return ""
 	}

@@ -17,9 +17,11 @@ limitations under the License.
 package lifecycle
 
 import (
+	"cmp"
 	"fmt"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -28,6 +30,7 @@ type words struct {
 	// noun names the gateway's object, and kind the managed resource.
 	noun, kind string
 	nameField  string
+	reader     remedy.Reader
 	// exclusive is true if the provider config's ownership is Exclusive.
 	exclusive bool
 	// holder is the name of the resource that owns the object, if it is in the same namespace. An owner in
@@ -77,19 +80,10 @@ func (w words) externalNameChanged(from, to string) string {
 }
 
 func (w words) handleTaken(handle string) string {
-	if w.productRemedy != "" {
-		return fmt.Sprintf("the handle %q is taken at the gateway%s; %s", handle, w.byHolder(), w.productRemedy)
-	}
 	if w.otherCluster != "" && w.holder == "" {
-		return fmt.Sprintf("the handle %q is taken at the gateway by the cluster %.80q; to manage the %s from here, stop the provider of that cluster and set spec.adoptionPolicy to Takeover, "+
-			"or choose another handle with the annotation crossplane.io/external-name", handle, w.otherCluster, w.noun)
+		return fmt.Sprintf("the handle %q is taken at the gateway by the cluster %.80q; %s", handle, w.otherCluster, w.reader.OwnedByCluster(w.noun))
 	}
-	message := fmt.Sprintf("the handle %q is taken at the gateway%s; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the %s that this object replaces", handle, w.byHolder(), w.kind)
-	if w.holder != "" {
-		return message
-	}
-	// The advice does not depend on who has the object, so that a tenant learns only that the handle is taken.
-	return message + fmt.Sprintf(". If no resource in this cluster manages the %s, spec.adoptionPolicy: Takeover replaces it with this spec", w.noun)
+	return fmt.Sprintf("the handle %q is taken at the gateway%s; %s", handle, w.byHolder(), cmp.Or(w.productRemedy, w.reader.HandleTaken(w.noun, w.kind, w.holder != "")))
 }
 
 func (w words) takeoverNeedsUpdate(handle string) string {
@@ -97,18 +91,16 @@ func (w words) takeoverNeedsUpdate(handle string) string {
 }
 
 func (w words) formerOwner(handle string) string {
-	return fmt.Sprintf("the %[1]s %[2]q at the gateway still has the owner annotation from before this object moved to another cluster or namespace, or before --cluster-id changed; set spec.adoptionPolicy to Takeover to manage the %[1]s from here, "+
-		"or run the provider with the --cluster-id that the %[1]s's annotation apiplatform.crossplane.io/owner begins with", w.noun, handle)
+	return fmt.Sprintf("the %s %q at the gateway still has the owner annotation from before its resource moved to another cluster or namespace, or before --cluster-id changed; %s",
+		w.noun, handle, w.reader.FormerOwner(w.noun))
 }
 
-// takenOver asks the user to remove the baseline by hand. If Takeover alone were enough, two clusters would
-// take the object from each other for ever.
 func (w words) takenOver(handle string) string {
 	owner := "another owner"
 	if w.otherCluster != "" {
 		owner = fmt.Sprintf("the cluster %.80q", w.otherCluster)
 	}
-	return owner + fmt.Sprintf(" has taken over the %s %q at the gateway; to take it back, set spec.adoptionPolicy to Takeover and remove the annotation gateway.apiplatform.crossplane.io/baseline of this object", w.noun, handle)
+	return owner + fmt.Sprintf(" has taken over the %s %q at the gateway; %s", w.noun, handle, w.reader.TakenOver())
 }
 
 func (w words) takenAtOtherGateway(handle string) string {
@@ -123,10 +115,5 @@ func (w words) notImportable(id, name string) string {
 }
 
 func (w words) nameTaken(name string) string {
-	message := fmt.Sprintf("the %s name %q is taken at the gateway%s; choose another %s, or delete the %s that this object replaces", w.noun, name, w.byHolder(), w.nameField, w.kind)
-	if w.exclusive || w.holder != "" {
-		return message
-	}
-	return message + fmt.Sprintf(". To take over a %s that no other object owns, set spec.adoptionPolicy to IfUnique. "+
-		"After a rebuild of the gateway's only cluster, set the provider config's spec.ownership to Exclusive instead, which takes over the subscriptions too", w.noun)
+	return fmt.Sprintf("the %s name %q is taken at the gateway%s; %s", w.noun, name, w.byHolder(), w.reader.PlanNameTaken(!w.exclusive && w.holder == ""))
 }

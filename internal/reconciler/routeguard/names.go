@@ -56,12 +56,12 @@ func (g Guard[S]) NameTaken(ctx context.Context, displayName, version string) *r
 
 func (g Guard[S]) nameTakenBy(ctx context.Context, other gateway.Metadata) *rules.Problem {
 	kind, owner := gateway.ArtifactsOf[S](g.Gateway.Client).Kind(), other.Annotations[v1alpha1.AnnotationOwner]
-	holder, remedy := "", "change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it"
+	holder, remedy := "", g.Reader.DisplayNameTaken(string(kind))
 	switch neighbour := g.Neighbour(owner); {
 	case neighbour != "" && neighbour == g.Read.Subscriber.Name:
 		// A rebuild from Git has lost the annotation crossplane.io/external-name.
 		holder = fmt.Sprintf(" (the handle %q, from an earlier %s of this name)", other.Name, kind)
-		remedy = "set the annotation crossplane.io/external-name to that handle to manage it again"
+		remedy = g.Reader.LostHandle()
 	case neighbour != "":
 		holder = fmt.Sprintf(" (the handle %q, from %s %q in the same namespace)", other.Name, kind, neighbour)
 		remedy = cmp.Or(g.ProductRemedy(ctx, string(kind), neighbour), remedy)

@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -33,6 +34,9 @@ type Env struct {
 
 	// Target describes the gateway and the settings of its provider config.
 	Target gatewayidentity.Target
+
+	// Reader acts on the resource's messages. Only package lifecycle sets it.
+	Reader remedy.Reader
 
 	// These parts of the resource's Memory are the same for every kind.
 	Contests *flapping.Tracker

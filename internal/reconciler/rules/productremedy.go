@@ -18,31 +18,19 @@ package rules
 
 import (
 	"context"
-	"fmt"
-	"strings"
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell"
 )
 
 // ProductRemedy returns the way out of a conflict with a resource of the same namespace, if that is the RestApi of an
-// APIProduct, and otherwise "". The usual remedies fail there, because the product undoes each edit of its RestApi.
+// APIProduct, and otherwise "".
 func (e Env) ProductRemedy(ctx context.Context, kind, name string) string {
 	holder := &v1alpha1.RestApi{}
 	// The product only improves a message, so a failed read does not matter.
 	if kind != v1alpha1.RestApiKind || name == "" || e.Kube.Get(ctx, client.ObjectKey{Namespace: e.Read.Subscriber.Namespace, Name: name}, holder) != nil {
 		return ""
 	}
-	product := holder.GetLabels()[grant.LabelProduct]
-	api, isComposed := strings.CutPrefix(name, product+".")
-	if !isComposed {
-		return ""
-	}
-	list := shell.Command("kubectl apiplatform access list -n %s --product %s --api %s", holder.GetNamespace(), product, api)
-	// Most conflicts are no move, so the harmless way out comes first.
-	return fmt.Sprintf("to serve both, give this one its own handle, displayName, and context or host. If you are moving the API: APIProduct %q keeps it, also after "+
-		"its removal, until no APIAccess or Subscription uses it. List its accesses with %s", product, list)
+	return e.Reader.HeldByProduct(holder)
 }

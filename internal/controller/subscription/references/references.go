@@ -73,10 +73,6 @@ func (r Resolver) desiredStatus(b *record.Baseline) string {
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)
 }
 
-// apiElsewhere comes first in its messages. A reference does not leave its namespace, and a second RestApi for
-// another namespace's API would only report a Conflict.
-const apiElsewhere = "for an API of another namespace, replace the reference by apiId with the API's handle (by default its RestApi's name), and any reference to a plan by subscriptionPlanName"
-
 // ResolveAPI returns the handle of the API that a spec names.
 func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
 	p, kept := cr.Spec.ForProvider, ""
@@ -103,9 +99,9 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 	}
 	switch {
 	case api == nil && p.APIIDRef != nil:
-		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; %s. Otherwise correct the name, or create the RestApi", p.APIIDRef.Name, cr.GetNamespace(), apiElsewhere)
+		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; %s", p.APIIDRef.Name, cr.GetNamespace(), remedy.ReaderOf(cr).APIReferenceMissing())
 	case api == nil && p.APIIDSelector != nil:
-		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; %s. Otherwise correct the selector, or create a matching RestApi", cr.GetNamespace(), apiElsewhere)
+		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; %s. Otherwise correct the selector, or create a matching RestApi", cr.GetNamespace(), remedy.APIElsewhere)
 	case api == nil:
 		return missing("the spec names no API; set one of spec.forProvider.apiId, apiIdRef and apiIdSelector")
 	case api.Status.AtProvider.ID == "":
@@ -158,7 +154,7 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 	}
 	switch {
 	case plan == nil && ref != nil:
-		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; correct or remove the reference, use subscriptionPlanName for a plan of another namespace, or create the SubscriptionPlan", ref.Name, cr.GetNamespace())
+		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdRef names SubscriptionPlan %q, which does not exist in namespace %q; %s", ref.Name, cr.GetNamespace(), remedy.ReaderOf(cr).PlanReferenceMissing())
 	case plan == nil:
 		d.Problem = rules.Problemf(v1alpha1.ReasonPlanMissing, "spec.forProvider.subscriptionPlanIdSelector matches no SubscriptionPlan in namespace %q; correct or remove the selector, use subscriptionPlanName for a plan of another namespace, or create a matching SubscriptionPlan", cr.GetNamespace())
 	case plan.Status.AtProvider.ID == "":

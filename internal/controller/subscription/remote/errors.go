@@ -30,17 +30,18 @@ import (
 
 // ProblemOf translates a failed request into the reason and message of the condition Applied.
 func (e *Env) ProblemOf(err error) *rules.Problem {
+	reader := remedy.ReaderOf(e.CR)
 	switch failure := gateway.AsError(err); {
 	case failure == nil:
 	case failure.Reason == gateway.ReasonConflict:
 		// The gateway's own message wrongly blames another subscription of the application.
 		return rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token")
 	case gateway.IsAPIMissing(err):
-		return rules.Problemf(v1alpha1.ReasonAPIMissing, "%v; deploy the API, or correct the API in spec.forProvider", err)
+		return rules.Problemf(v1alpha1.ReasonAPIMissing, "%v; %s", err, reader.APIMissing())
 	case gateway.IsPlanNotOffered(err):
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; add the plan's name to spec.forProvider.subscriptionPlans of %s, or choose a plan of that list", failure.Refusal("plan"), e.describeAPI())
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; %s", failure.Refusal("plan"), reader.PlanNotOffered(e.describeAPI()))
 	case failure.Reason == gateway.ReasonMissingDependency && failure.Subject == gateway.SubjectPlan:
-		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; choose a plan that exists at the gateway and is ACTIVE (subscriptionPlanId takes its ID, and subscriptionPlanName its name)", failure.Refusal("plan"))
+		return rules.Problemf(v1alpha1.ReasonPlanMissing, "%s; %s", failure.Refusal("plan"), reader.PlanClosed())
 	case Rejected(err), failure.Reason == gateway.ReasonInUse:
 		return rules.Problemf(v1alpha1.ReasonRefused, "%v", remedy.Complete(err))
 	}

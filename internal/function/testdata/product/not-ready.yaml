@@ -9,7 +9,7 @@ args:
             reason: Unavailable
             status: "False"
             type: Ready
-          - message: the handle "books.v1" is taken at the gateway; choose another one with the annotation crossplane.io/external-name, give this object another name, or delete the RestApi that this object replaces
+          - message: the handle "books.v1" is taken at the gateway; for a second API, give the entry of spec.apis another name, and no externalName
             observedGeneration: 1
             reason: Conflict
             status: "False"
@@ -40,7 +40,7 @@ args:
   xr: product
 want:
   conditions:
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; for a second API, give the entry of spec.apis another name, and no externalName'
     reason: NotReady
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -61,7 +61,7 @@ want:
     status: STATUS_CONDITION_FALSE
     target: TARGET_COMPOSITE_AND_CLAIM
     type: Protected
-  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
+  - message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; for a second API, give the entry of spec.apis another name, and no externalName'
     reason: NotReady
     status: STATUS_CONDITION_TRUE
     target: TARGET_COMPOSITE_AND_CLAIM
@@ -77,7 +77,7 @@ want:
           accessCount: 0
           apis:
           - accesses: 0
-            message: 'the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
+            message: 'the handle "books.v1" is taken at the gateway; for a second API, give the entry of spec.apis another name, and no externalName'
             name: v1
             ready: false
             restApi: books.v1
@@ -88,7 +88,7 @@ want:
           catalogue:
             apis: v1, v2
             plans: bronze (not ready), gold (not ready)
-          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; give the API another name in spec.apis, or offer the existing API with externalName. If a RestApi manages that API, set its spec.managementPolicies to [Observe] before you delete it'
+          message: 'API "v1": Conflict: the handle "books.v1" is taken at the gateway; for a second API, give the entry of spec.apis another name, and no externalName'
           observedGeneration: 0
           plans:
           - accesses: 0
