@@ -177,12 +177,13 @@ spec:
                     externalName:
                       description: Handle of the API on the gateway, by default the
                         RestApi's name. Set it to offer an API that the gateway already
-                        has. The product then overwrites that API with forProvider,
-                        and deletes it with all its subscriptions when you remove
-                        the entry or the product. If a resource has managed the API
-                        before, also set adoptionPolicy to Takeover. The field cannot
-                        be changed, and adding or removing it does not change the
-                        handle of an API that exists.
+                        has. The product then overwrites that API with forProvider.
+                        If you remove the entry or the product, the API stays until
+                        the gateway has no subscription or key for it, or passes to
+                        another entry or RestApi in this namespace that has its handle.
+                        If a resource has managed the API before, also set adoptionPolicy
+                        to Takeover. The field cannot be changed, and adding or removing
+                        it does not change the handle of an API that exists.
                       maxLength: 255
                       minLength: 1
                       type: string

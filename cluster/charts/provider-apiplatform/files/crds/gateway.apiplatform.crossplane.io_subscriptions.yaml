@@ -996,52 +996,61 @@ spec:
         x-kubernetes-validations:
         - fieldPath: .spec.forProvider.externalRefId
           message: externalRefId cannot be changed once the subscription exists at
-            the gateway; delete this object and create another one instead
+            the gateway; create another Subscription instead. Deleting this one ends
+            its token, unless its managementPolicies are [Observe]
           messageExpression: '''externalRefId cannot be changed from "'' + oldSelf.spec.forProvider.externalRefId
             + ''" to "'' + self.spec.forProvider.externalRefId + ''" once the subscription
-            exists at the gateway; delete this object and create another one instead'''
+            exists at the gateway; create another Subscription instead. Deleting this
+            one ends its token, unless its managementPolicies are [Observe]'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId)
             || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId
             == oldSelf.spec.forProvider.externalRefId'
         - fieldPath: .spec.forProvider.apiId
           message: apiId cannot be changed once the subscription exists at the gateway;
-            delete this object and create another one instead
+            create another Subscription instead. Deleting this one ends its token,
+            unless its managementPolicies are [Observe]
           messageExpression: '''apiId cannot be changed from "'' + oldSelf.spec.forProvider.apiId
             + ''" to "'' + self.spec.forProvider.apiId + ''" once the subscription
-            exists at the gateway; delete this object and create another one instead'''
+            exists at the gateway; create another Subscription instead. Deleting this
+            one ends its token, unless its managementPolicies are [Observe]'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId)
             || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId ==
             oldSelf.spec.forProvider.apiId'
         - fieldPath: .spec.forProvider.applicationId
           message: applicationId cannot be changed once the subscription exists at
-            the gateway; delete this object and create another one instead
+            the gateway; create another Subscription instead. Deleting this one ends
+            its token, unless its managementPolicies are [Observe]
           messageExpression: '''applicationId cannot be changed from "'' + oldSelf.spec.forProvider.applicationId
             + ''" to "'' + self.spec.forProvider.applicationId + ''" once the subscription
-            exists at the gateway; delete this object and create another one instead'''
+            exists at the gateway; create another Subscription instead. Deleting this
+            one ends its token, unless its managementPolicies are [Observe]'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.applicationId)
             || !has(self.spec.forProvider.applicationId) || self.spec.forProvider.applicationId
             == oldSelf.spec.forProvider.applicationId'
         - fieldPath: .spec.forProvider.billingCustomerId
           message: billingCustomerId cannot be changed once the subscription exists
-            at the gateway; delete this object and create another one instead
+            at the gateway; create another Subscription instead. Deleting this one
+            ends its token, unless its managementPolicies are [Observe]
           messageExpression: '''billingCustomerId cannot be changed from "'' + oldSelf.spec.forProvider.billingCustomerId
             + ''" to "'' + self.spec.forProvider.billingCustomerId + ''" once the
-            subscription exists at the gateway; delete this object and create another
-            one instead'''
+            subscription exists at the gateway; create another Subscription instead.
+            Deleting this one ends its token, unless its managementPolicies are [Observe]'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingCustomerId)
             || !has(self.spec.forProvider.billingCustomerId) || self.spec.forProvider.billingCustomerId
             == oldSelf.spec.forProvider.billingCustomerId'
         - fieldPath: .spec.forProvider.billingSubscriptionId
           message: billingSubscriptionId cannot be changed once the subscription exists
-            at the gateway; delete this object and create another one instead
+            at the gateway; create another Subscription instead. Deleting this one
+            ends its token, unless its managementPolicies are [Observe]
           messageExpression: '''billingSubscriptionId cannot be changed from "'' +
             oldSelf.spec.forProvider.billingSubscriptionId + ''" to "'' + self.spec.forProvider.billingSubscriptionId
-            + ''" once the subscription exists at the gateway; delete this object
-            and create another one instead'''
+            + ''" once the subscription exists at the gateway; create another Subscription
+            instead. Deleting this one ends its token, unless its managementPolicies
+            are [Observe]'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingSubscriptionId)
             || !has(self.spec.forProvider.billingSubscriptionId) || self.spec.forProvider.billingSubscriptionId
