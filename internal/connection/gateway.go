@@ -125,6 +125,19 @@ func (g *Gateway) RetryLogin() {
 	}
 }
 
+// RenewsLogin reports whether the credentials are OAuth2 tokens.
+func (g *Gateway) RenewsLogin() bool { return g.gate.tokens != nil }
+
+// HurryLogin is RetryLogin for a pending withdrawal: at once if the withdrawal is new, and then every five minutes. It
+// returns the time from which a call asks for a token, or zero while the login works. The caller has to
+// return by then, because the connection keeps no list of withdrawals.
+func (g *Gateway) HurryLogin(isNew bool) (asksAt time.Time) {
+	if g.gate.tokens == nil {
+		return time.Time{}
+	}
+	return g.gate.tokens.hurry(isNew)
+}
+
 // gate is the gateway.Gate of one client. It limits and orders calls, skips calls during a back-off,
 // and records the outcome of the calls that are sent.
 type gate struct {

@@ -170,7 +170,13 @@ func (s *tokenServer) describe(err error) *gateway.Error {
 		if a.code != "" {
 			e.Message += " (" + a.code + ")"
 		}
-		e.Message += "; " + s.adviceOn(a)
+		advice := s.adviceOn(a)
+		if a.retryAfter > 0 {
+			// A time, and not a duration, so that the message stays true and the same during the wait.
+			e.Message += ", and its Retry-After delays the next request until " + s.now().Add(a.retryAfter).UTC().Format(time.RFC3339)
+			advice += "; to ask now, " + retryAdvice
+		}
+		e.Message += "; " + advice
 		if a.asksToWait() || a.status >= http.StatusInternalServerError {
 			e.Reason, e.RetryAfter = gateway.ReasonUnavailable, a.retryAfter
 		}

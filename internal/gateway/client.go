@@ -42,6 +42,8 @@ type Authorizer interface {
 
 // A Renewer is an Authorizer that can replace its credentials.
 type Renewer interface {
+	// Accepted is called for each request that was answered with 2xx.
+	Accepted(r *http.Request, c Call)
 	// Refused is called for each request that was answered with 401 or 403. It returns Error.Advice.
 	Refused(r *http.Request, e *Error) (advice string)
 }

@@ -89,6 +89,9 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 	limit := c.bodyLimit(call.Verb, succeeded)
 	answer, release, err := c.readBody(ctx, resp.Body, limit)
 	if err == nil && succeeded {
+		if login, ok := c.o.Authorizer.(Renewer); ok {
+			login.Accepted(req, call)
+		}
 		reportWarnings(req, answer, func() redactor { return c.redactor(req, body, content) })
 		return &response{client: c, call: call, status: resp.StatusCode, body: answer, release: release, deprecated: fail.deprecated}, nil
 	}

@@ -59,6 +59,7 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 	if withdrawing != "" {
 		RetryAtEachPoll(ctx)
 	}
+	c.awaitLogin(ctx, withdrawing)
 	// Only a retry can show that the problem has outlasted its grace period.
 	ReconcileAt(ctx, retryAt)
 	if cause != nil && !strings.HasSuffix(cause.Message, withdrawing) {

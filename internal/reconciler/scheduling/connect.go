@@ -100,6 +100,7 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 		// The original gateway may be back, while the cached list is still the other gateway's.
 		env.Read = env.Read.Live()
 	}
+	c.hurryLogin(ctx, mg, &env)
 	external, err := c.kind.Client(ctx, mg, env)
 	return external, env.Policies, err
 }

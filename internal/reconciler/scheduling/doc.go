@@ -26,6 +26,7 @@ limitations under the License.
 //   - ends each reconcile with one time for the next (next.go, backoff.go);
 //   - holds back the repetition of a refused write, but never Observe (repeat.go);
 //   - keeps a pause after each failed write, whatever wakes the resource (pause.go);
+//   - lets a withdrawal pass the waits for an OAuth2 token (login.go);
 //   - keeps what is remembered of each resource (memory.go).
 //
 // With or without a problem, a resource is enqueued when it is edited (edits.go),

@@ -84,5 +84,7 @@ func (c *Connector[T]) close(ctx context.Context, mg T) error {
 	if err != nil {
 		return err
 	}
-	return c.kind.Close(connection.ForRevocation(ctx), mg, c.environmentAt(ctx, mg, gw))
+	env := c.environmentAt(ctx, mg, gw)
+	c.hurryLogin(ctx, mg, &env)
+	return c.kind.Close(connection.ForRevocation(ctx), mg, env)
 }

@@ -60,6 +60,10 @@ type reconcileState struct {
 	// still shorten the pause.
 	newDemand, edited bool
 
+	// login is the gateway if its login is OAuth2. newWithdrawal is true if this reconcile has told it of a new withdrawal.
+	login         *connection.Gateway
+	newWithdrawal bool
+
 	// writeFailed is true if the gateway has refused a write, or has not answered one.
 	writeFailed atomic.Bool
 
