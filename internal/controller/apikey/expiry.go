@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -119,6 +120,11 @@ func (e *external) suspended() bool { return e.cr.Spec.Suspended || e.Veto.Cause
 
 // suspends reports whether the keys are to be deleted, whatever else is wrong with the spec.
 func (e *external) suspends() bool { return e.suspended() && e.mayEndAccess() }
+
+// mustEnd is suspends, and also true for a key that still works after the spec's expiry.
+func (e *external) mustEnd(l location) bool {
+	return e.suspends() || e.mayEndAccess() && withdrawal.IsEndedBySpec(e.cr, e.Now()) && len(e.validKeys(l)) > 0
+}
 
 // expiryNotices are the times before an expiry at which it is announced, shortest first.
 var expiryNotices = []time.Duration{24 * time.Hour, 7 * 24 * time.Hour}

@@ -98,7 +98,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 	}
 	desired := gateway.APIKeyID{Parent: l.spec.APIKeyParent, Name: cmp.Or(meta.GetExternalName(e.cr), l.id.Name, e.cr.GetName())}
 	if l.id.Name != "" {
-		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.suspends() {
+		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.mustEnd(l) {
 			return l, err
 		}
 		if l.leaving = l.action == manage && len(translate.WithoutPlaceholders(l.keys)) == 0; l.leaving {

@@ -255,7 +255,7 @@ func (e *external) show(ctx context.Context, s step) error {
 	if !e.cr.Status.Deployed {
 		return nil
 	}
-	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != e.cr.Spec.ForProvider.Issuer && !e.suspends() {
+	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != e.cr.Spec.ForProvider.Issuer && !e.mustEnd(s.location) {
 		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or %s", was, remedy.Recreate(v1alpha1.ApiKeyKind)).Final()
 	}
 	stored := e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
