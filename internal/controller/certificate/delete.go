@@ -26,7 +26,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -66,7 +65,12 @@ func (e *external) awaitUsers(ctx context.Context, mg certificate) error {
 	r := e.deletion.of(e.writes.remove, e.Now())
 	switch r.observe(users, e.atRouter()); {
 	case len(users) > 0:
-		return e.reportDeletionBlocked(mg, r, e.renewWhileDeleting(ctx, mg))
+		// No certificate must expire while it is in use.
+		renewal := errors.New("spec.managementPolicies lacks Update")
+		if e.Policies.ShouldUpdate() {
+			renewal = scheduling.Maintain(ctx)
+		}
+		return e.reportDeletionBlocked(mg, r, renewal)
 	case r.isOver(e.Now()):
 		return nil
 	case len(r.users) > 0 || r.blocked:
@@ -86,24 +90,8 @@ func (f facts) hasLastClientCAs() bool {
 	})
 }
 
-// renewWhileDeleting keeps applying renewed certificates while APIs block the deletion, so that no
-// certificate expires in use. It runs the normal observe and update, and then restores the conditions.
-func (e *external) renewWhileDeleting(ctx context.Context, mg certificate) error {
-	if !e.Policies.ShouldUpdate() {
-		return errors.New("spec.managementPolicies lacks Update")
-	}
-	kept := slices.Clone(mg.Status.Conditions)
-	defer func() { mg.Status.Conditions = kept }()
-	live := &external{Env: e.Env, memory: e.memory}
-	live.Read = e.Read.Live()
-	if _, err := live.observe(ctx, mg); err != nil || !live.plan.Has(writeplan.Update) && !live.plan.Has(writeplan.Replace) {
-		return err
-	}
-	return live.update(ctx, mg)
-}
-
 // reportDeletionBlocked reports that APIs block the deletion, and returns an error that requeues the
-// Certificate. renewal is the error of renewWhileDeleting, if any.
+// Certificate. renewal is why the certificate cannot be renewed, or nil.
 func (e *external) reportDeletionBlocked(mg certificate, r *retirement, renewal error) error {
 	message := fmt.Sprintf("the gateway needs the certificate %q for %s; remove the certificate from those APIs, or delete them",
 		cmp.Or(mg.Status.AtProvider.Name, e.facts.base), describeAPIs(r.users))

@@ -122,7 +122,7 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 		"or keep the LLM provider: create an LlmProvider with another metadata.name and the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
 		strings.Join(users, ", "), observed.Metadata.Name)
 	// Poll, because no watch event reports the deletion of a proxy that has no managed resource.
-	return nil, scheduling.RetryAfter(err, a.Options.PollInterval)
+	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
 }
 
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {

@@ -143,7 +143,7 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
 		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
 	// Poll, because no watch event reports the deletion of an LLM provider that has no managed resource.
-	return nil, scheduling.RetryAfter(err, a.Options.PollInterval)
+	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
 }
 
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {

@@ -146,7 +146,7 @@ func (a *adapter) CheckDelete(ctx context.Context, observed *object) (*event.Eve
 		return nil, err
 	}
 	a.removal, err = gatewaysecrets.DecideRemoval(observed.Name, documents, true)
-	return a.removal.Warning(), err
+	return a.removal.Warning(), lifecycle.InUse(err)
 }
 
 func (a *adapter) InUse(ctx context.Context, observed *object) (bool, error) {

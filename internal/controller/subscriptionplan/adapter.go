@@ -175,8 +175,8 @@ func (a adapter) Delete(ctx context.Context, observed *gateway.SubscriptionPlan)
 	}
 	// Kubernetes cannot clear a deletion timestamp, and applying the manifest again changes nothing that the provider
 	// could see. So after a revert in Git, only a person can say that this resource is to go without its plan.
-	return errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan, even if its manifest is applied again; %s",
-		conditions.Count(n, "subscription"), a.Reader.KeepDeletedPlan(a.Read.Subscriber.Name))
+	return lifecycle.InUse(errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan, even if its manifest is applied again; %s",
+		conditions.Count(n, "subscription"), a.Reader.KeepDeletedPlan(a.Read.Subscriber.Name)))
 }
 
 func (a adapter) InUse(ctx context.Context, observed *gateway.SubscriptionPlan) (bool, error) {

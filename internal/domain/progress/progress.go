@@ -55,6 +55,8 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	switch {
 	case done && !failed:
 		return nil
+	case FinalizerWait(mg) != "" && applied.Status != corev1.ConditionUnknown:
+		return decideFinalizerWait(mg, applied, synced)
 	case applied.Status == corev1.ConditionFalse && !IsWait(applied.Reason):
 		return stalled(applied.Reason, applied.Message)
 	case ended && !failed && withdrawal != "":
@@ -75,6 +77,18 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 		return reconciling(ready.Reason, remedy.Or(cmp.Or(ready.Message, "the resource is not ready yet"), ifThisLasts))
 	}
 	return reconciling(v1alpha1.ReasonNotApplied, "the provider has not applied the latest spec yet; "+ifThisLasts)
+}
+
+// decideFinalizerWait names the finalizers first, because the end of the deletion ends every other problem too.
+func decideFinalizerWait(mg resource.Managed, applied, synced xpv2.Condition) *xpv2.Condition {
+	message := FinalizerWait(mg)
+	switch {
+	case synced.Status == corev1.ConditionFalse:
+		message += ", and meanwhile the spec is not applied (see the condition Synced)"
+	case applied.Status == corev1.ConditionFalse && applied.Reason != xpv2.ReasonDeleting && !EndsAccess(applied.Reason):
+		message += ", and meanwhile the spec is not applied (see the condition Applied)"
+	}
+	return reconciling(xpv2.ReasonDeleting, message+"; "+FinalizerAdvice)
 }
 
 // ifThisLasts is the way out of a state that the next reconcile should end.
@@ -116,7 +130,7 @@ func AwaitsObject(r xpv2.ConditionReason) bool {
 // any time. A Secret from a secret store, for example, looks like a misspelt name until it arrives.
 func IsWait(r xpv2.ConditionReason) bool {
 	waits := []xpv2.ConditionReason{
-		v1alpha1.ReasonReplacing, v1alpha1.ReasonCredentialLeaked, v1alpha1.ReasonCertificateNotYetValid, v1alpha1.ReasonGatewayUnavailable,
+		v1alpha1.ReasonReplacing, v1alpha1.ReasonCredentialLeaked, v1alpha1.ReasonCertificateNotYetValid, v1alpha1.ReasonGatewayUnavailable, xpv2.ReasonDeleting,
 		// Another release may give up the route, or renew the key.
 		v1alpha1.ReasonRouteConflict, v1alpha1.ReasonKeyExpired,
 	}

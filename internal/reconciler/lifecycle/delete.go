@@ -18,12 +18,15 @@ package lifecycle
 
 import (
 	"context"
+	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -31,7 +34,26 @@ import (
 
 // Delete deletes the object, which Observe has just found to be the resource's own.
 func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalDelete, error) {
-	return managed.ExternalDelete{}, rules.Report(mg, e.delete(ctx, mg, e.next))
+	err := e.delete(ctx, mg, e.next)
+	if errors.As(err, new(inUseError)) {
+		if failed := scheduling.Maintain(ctx); failed != nil {
+			conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, fmt.Sprintf("%s; meanwhile the provider cannot apply the spec: %s", err, failed)))
+		}
+	}
+	return managed.ExternalDelete{}, rules.Report(mg, err)
+}
+
+type inUseError struct{ error }
+
+func (u inUseError) Unwrap() error { return u.error }
+
+// InUse marks the error of a deletion that waits for the object's users, and returns nil for nil. The object then
+// keeps following its spec.
+func InUse(err error) error {
+	if err == nil {
+		return nil
+	}
+	return inUseError{err}
 }
 
 func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) error {

@@ -167,8 +167,7 @@ func checkUndeploy[M resource.ModernManaged, O any](mg M, o observation[M, O]) {
 // stored an update, and before it has told the routers.
 func UndeployIsUnanswered(mg resource.Managed) bool {
 	ours, ok := mg.(v1alpha1.Managed)
-	// The runtime stores no status while it postpones a deletion, which stays a pending withdrawal anyway.
-	return ok && !meta.WasDeleted(mg) && isUndeployPending(mg) && ours.CommonStatus().ID != "" && *ours.CommonStatus().Deployed
+	return ok && isUndeployPending(mg) && ours.CommonStatus().ID != "" && *ours.CommonStatus().Deployed
 }
 
 // resendsUndeploy reports whether a read shows an undeploy that no response has confirmed.

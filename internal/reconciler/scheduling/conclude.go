@@ -55,6 +55,7 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 		withdrawing = c.kind.pendingWithdrawal(ctx, c.options, mg)
 		w.PendingWithdrawal = withdrawing
 	}
+	reportFinalizers(mg, withdrawing)
 	cause, retryAt := progress.Conclude(mg, withdrawing, state.outlook(), c.options.Clock.Now())
 	if withdrawing != "" {
 		RetryAtEachPoll(ctx)
@@ -111,7 +112,8 @@ func (k *Kind[T]) pendingWithdrawal(ctx context.Context, o Options, mg T) string
 	return pending
 }
 
-func (k *Kind[T]) countWithdrawals(ctx context.Context, o Options, all iter.Seq[T]) (n int) {
+// CountWithdrawals returns the value of the metric of pending withdrawals.
+func (k *Kind[T]) CountWithdrawals(ctx context.Context, o Options, all iter.Seq[T]) (n int) {
 	ctx, cancel := context.WithTimeout(ctx, scrapeTimeout)
 	defer cancel()
 	for mg := range all {

@@ -53,6 +53,7 @@ func (k *Kind[T]) Connector(kube client.Client, cache client.Reader, recorder ev
 // Connect returns the external client for a managed resource.
 func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	if meta.WasDeleted(mg) && (stateFrom(ctx).Deleted || !c.kind.MayOwn(mg)) {
+		stateFrom(ctx).postponed = isDeletionPostponed(mg)
 		return noopClient[T]{}, nil
 	}
 	c.prepare(ctx, mg)
@@ -69,10 +70,15 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, reportUnlessHeld(ctx, mg, err)
 	}
+	return c.newRecordingClient(mg, external, policies), nil
+}
+
+func (c *Connector[T]) newRecordingClient(mg T, external managed.TypedExternalClient[T], policies managed.ManagementPoliciesChecker) *recordingClient[T] {
 	return &recordingClient[T]{
 		TypedExternalClient: external, policies: policies, recorder: c.recorder, log: c.logFor(mg), shown: c.kind.Shown, freshClient: c.freshClient,
 		onConflict: func() { c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind)) },
-	}, nil
+		maintain:   c.maintain, hasOpenLeak: c.kind.hasOpenLeak,
+	}
 }
 
 // prepare gives a resource the facts that are not in its spec: its veto, and its reported leaks.

@@ -67,6 +67,7 @@ func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder 
 		client:    mgr.GetClient(),
 		runtime:   k.newRuntime(mgr, connect, log),
 		clock:     o.Clock,
+		conclude:  connect.conclude,
 		fairQueue: newFairQueue(o.MaxConcurrentReconciles),
 		limiter:   newRateLimiter(o.GlobalRateLimiter),
 	}

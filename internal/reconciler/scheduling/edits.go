@@ -40,17 +40,22 @@ type demand string
 
 func demandOf(mg client.Object, veto selfservice.Veto) demand {
 	a := mg.GetAnnotations()
-	return demand(fmt.Sprintf("%d %t %q", mg.GetGeneration(), meta.WasDeleted(mg), []string{
+	return demand(fmt.Sprintf("%d %t %t %q", mg.GetGeneration(), meta.WasDeleted(mg), isDeletionPostponed(mg), []string{
 		veto.Cause, veto.PlanCause, veto.Leaked,
 		a[meta.AnnotationKeyExternalName], a[meta.AnnotationKeyReconciliationPaused], a[meta.AnnotationKeyReconcileRequestedAt], a[meta.AnnotationKeyPollInterval],
 		a[v1alpha1.AnnotationLeaked], a[v1alpha1.AnnotationRotateToken], a[v1alpha1.AnnotationFormerGateways], a[v1alpha1.AnnotationGatewayRestartedAt],
 	}))
 }
 
-// desiredStateChanged accepts changes that a user can make: to the spec, the labels, or any
-// annotation but the provider's own records.
+// desiredStateChanged accepts changes that a user can make: to the spec, the labels, any
+// annotation but the provider's own records, or the finalizers of a deleted resource.
 func desiredStateChanged() predicate.Predicate {
-	return predicate.Or[client.Object](predicate.Funcs{UpdateFunc: isEdit}, predicate.LabelChangedPredicate{})
+	return predicate.Or[client.Object](predicate.Funcs{UpdateFunc: isEdit}, predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: lostFinalizer})
+}
+
+// lostFinalizer reports whether a deleted resource has one finalizer less to wait for.
+func lostFinalizer(e event.UpdateEvent) bool {
+	return meta.WasDeleted(e.ObjectNew) && len(e.ObjectNew.GetFinalizers()) < len(e.ObjectOld.GetFinalizers())
 }
 
 // isEdit reports whether the spec or an annotation other than the provider's records has changed. The editor may be

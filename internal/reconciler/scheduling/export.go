@@ -45,7 +45,7 @@ func (k *Kind[T]) exporter(all store, o Options) manager.RunnableFunc {
 		}
 		// The cache also has the namespaces of other providers.
 		ours := in(o.Reconciles)
-		o.Metrics.ExportWithdrawals(gateway.Kind(k.GroupVersionKind.Kind), func() int { return k.countWithdrawals(ctx, o, ours) })
+		o.Metrics.ExportWithdrawals(gateway.Kind(k.GroupVersionKind.Kind), func() int { return k.CountWithdrawals(ctx, o, ours) })
 		if k.Export != nil {
 			k.Export(ours, o.Clock.Now)
 		}

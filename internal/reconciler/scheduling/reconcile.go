@@ -44,6 +44,8 @@ type reconciler[T resource.ModernManaged] struct {
 	client  client.Client
 	runtime reconcile.Reconciler
 	clock   clock.PassiveClock
+	// conclude is Connector.conclude.
+	conclude func(ctx context.Context, mg T)
 
 	fairQueue *fairQueue
 	limiter   *rateLimiter
@@ -109,7 +111,7 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 		return requeueLowPriority(d), nil
 	}
 	// A namespace's deletion can be thousands of deletions, behind which the other withdrawals would wait.
-	if state.leaked || !meta.WasDeleted(mg) && verdictOn(mg, state.veto, r.clock.Now()).Pending != "" {
+	if state.leaked || isMaintained(mg) && verdictOn(undeleted(mg), state.veto, r.clock.Now()).Pending != "" {
 		to = toClose
 	}
 	part := partitionOf(mg)
@@ -138,6 +140,10 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 	memory := state.memory
 	if state.newDemand {
 		memory.demand, memory.pause, memory.backoff.problem = demandOf(mg, state.veto), pause{}, lastProblem{}
+		if meta.WasDeleted(mg) {
+			// After a long wait for a finalizer, each step of a withdrawal or of the deletion would take a minute.
+			memory.backoff = backoff{}
+		}
 	}
 	state.edited = memory.edited.Swap(false) && memory.pause.admitEarlyTry()
 	state.inputChanged = memory.inputChanged.Swap(false)
@@ -146,6 +152,9 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 
 	r.options.Gateways.BeginRead(r.kind.subscriber(req.NamespacedName))
 	res, err := r.runtime.Reconcile(ctx, req)
+	if err == nil {
+		err = r.storeWaitingStatus(ctx, mg, state)
+	}
 	if state.err != nil && r.options.OnError != nil {
 		r.options.OnError(state.err)
 	}

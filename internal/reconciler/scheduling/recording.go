@@ -49,6 +49,9 @@ type recordingClient[T resource.ModernManaged] struct {
 
 	// onConflict is called when a managed resource starts to report a conflict.
 	onConflict func()
+	// maintain is Connector.maintain, and hasOpenLeak is Kind.hasOpenLeak.
+	maintain    func(ctx context.Context, mg T) error
+	hasOpenLeak func(mg T) bool
 }
 
 // countConflict counts a conflict unless the managed resource already reported it before the
@@ -74,8 +77,10 @@ func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.Externa
 	if writes && o.ResourceExists {
 		o, err = n.observeFresh(ctx, mg, o)
 	}
-	if err != nil || isDeletionPostponed(mg) {
+	if err != nil {
 		err = n.withdrawDespite(ctx, mg, err)
+	} else if isDeletionPostponed(mg) {
+		n.awaitFinalizers(ctx, mg, o)
 	}
 	err = reportUnlessHeld(ctx, mg, err)
 	state.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
@@ -131,6 +136,7 @@ func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.External
 // Delete records the error.
 func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
 	n.notePlan(ctx, mg)
+	stateFrom(ctx).maintain = func(ctx context.Context) error { return n.maintain(ctx, mg) }
 	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
 	if err != nil {
 		// Only the condition Synced reports a failed delete, so the error itself needs the way out.

@@ -78,6 +78,11 @@ type reconcileState struct {
 
 	// retryAtEachPoll is set by RetryAtEachPoll.
 	retryAtEachPoll bool
+	// postponed is true if the runtime ends the reconcile without writing status, because another controller's
+	// finalizer keeps the deleted resource.
+	postponed bool
+	// maintain is set for Delete, which may call Maintain.
+	maintain func(ctx context.Context) error
 	// settled is true if Observe found nothing to do.
 	settled bool
 	// keepPolling is set by KeepPolling.

@@ -19,7 +19,6 @@ package scheduling
 import (
 	"context"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -49,7 +48,7 @@ func vetoKeys(o client.Object) (keys []string) {
 // judge returns the veto on a managed resource.
 func (k *Kind[T]) judge(ctx context.Context, o Options, mg T) selfservice.Veto {
 	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
-	if !ok || k.Composable == nil || meta.WasDeleted(mg) {
+	if !ok || k.Composable == nil || !isMaintained(mg) {
 		return selfservice.Veto{}
 	}
 	return o.SelfService.Judge(ctx, ours)
@@ -97,7 +96,7 @@ func (r *reconciler[T]) enqueueOutdatedGrant() handler.EventHandler {
 // concerns reports whether a change of its product or access may give a resource work.
 func (k *Kind[T]) concerns(ctx context.Context, o Options, mg T) bool {
 	ours, ok := resource.Managed(mg).(v1alpha1.Managed)
-	if !ok || meta.WasDeleted(mg) {
+	if !ok || !isMaintained(mg) {
 		return false
 	}
 	veto := k.judge(ctx, o, mg)

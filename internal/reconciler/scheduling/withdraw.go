@@ -20,13 +20,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 )
 
 // A Withdrawer is an external client that can end access while the rest of its resource's spec, or the
 // deletion, does not reach the gateway. The runtime has no such step: it calls no Update after a failed
-// Observe, or for a deleted resource.
+// Observe, or after a failed Delete.
 type Withdrawer[T resource.ModernManaged] interface {
 	// Withdraw follows an Observe. It sends no request if no access has to end.
 	Withdraw(ctx context.Context, mg T) error
@@ -48,11 +47,4 @@ func (n *recordingClient[T]) withdrawDespite(ctx context.Context, mg T, obstacle
 		RetryAtEachPoll(ctx)
 		return fmt.Errorf("%w; %w", obstacle, err)
 	}
-}
-
-// isDeletionPostponed reports whether the runtime waits for another controller's finalizer before it calls
-// Delete. See "Delay external deletion" in
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go.
-func isDeletionPostponed(mg resource.Managed) bool {
-	return meta.WasDeleted(mg) && len(mg.GetFinalizers()) > 1
 }

@@ -76,6 +76,8 @@ type runningKind struct {
 
 	name  string
 	queue *queue
+	// countWithdrawals is the kind's part of Manager.PendingWithdrawals.
+	countWithdrawals func() int
 }
 
 // Scheduled returns a kind for NewManager.
@@ -90,7 +92,18 @@ func Scheduled[T resource.ModernManaged](newKind func(client.Client) *scheduling
 				e.tracker.changes = append(e.tracker.changes, change{after: mg, initial: true})
 			}
 			c := k.NewController(&fake.Manager{Client: kube, Scheme: e.Kube.Scheme()}, e.provider, e.Events, o.Logger, o)
-			return runningKind{Controller: c, name: k.GroupVersionKind.Kind, queue: &queue{clock: e.Clock, due: map[reconcile.Request]time.Time{}}}
+			count := func() int {
+				all := k.NewList()
+				framework.Must(e.t, e.Kube.List(e.t.Context(), all))
+				return k.CountWithdrawals(e.t.Context(), o, func(yield func(T) bool) {
+					for _, item := range all.GetItems() {
+						if mg, ok := item.(T); ok && !yield(mg) {
+							return
+						}
+					}
+				})
+			}
+			return runningKind{Controller: c, countWithdrawals: count, name: k.GroupVersionKind.Kind, queue: &queue{clock: e.Clock, due: map[reconcile.Request]time.Time{}}}
 		},
 	}
 }
@@ -163,6 +176,14 @@ func (m *Manager) WantLongBackoff(mg resource.Managed) {
 	if m.GatewayWrites() != writes || m.Events.len() != events || mg.GetResourceVersion() != version {
 		m.t.Fatalf("%s does not wait: %d writes, the events %v, and the version %s after %s", mg.GetName(), m.GatewayWrites()-writes, m.Events.All()[events:], mg.GetResourceVersion(), version)
 	}
+}
+
+// PendingWithdrawals returns the sum of the metric apiplatform_withdrawals_pending.
+func (m *Manager) PendingWithdrawals() (n int) {
+	for _, k := range m.running {
+		n += k.countWithdrawals()
+	}
+	return n
 }
 
 // RunOnePoll runs until everything has been polled once.

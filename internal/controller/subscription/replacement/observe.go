@@ -240,7 +240,7 @@ func tokenUnverifiable(in spec.Inputs, t token.Token) bool {
 func refusalOf(s stepKind) *rules.Problem {
 	switch s { //nolint:exhaustive // The other steps refuse nothing.
 	case stepNotAllowed:
-		return rules.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete; add both policies, or undo the change; on an in-place gateway, you can remove spec.rotation.overlap instead")
+		return rules.Problemf(v1alpha1.ReasonRefused, "the new token or plan needs a new subscription, but spec.managementPolicies lacks Create or Delete, or the resource is being deleted; add both policies, or undo the change; on an in-place gateway, you can remove spec.rotation.overlap instead")
 	case stepUnknownToken:
 		return update.PlanNeedsToken()
 	case stepRestoredRecently:

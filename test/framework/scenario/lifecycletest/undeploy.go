@@ -153,7 +153,8 @@ func (s undeployScenario[T]) postponedDeletion() {
 	s.Edit(s.mg, func(mg T) { meta.AddFinalizer(mg, "example.org/backup") })
 	s.Delete(s.mg)
 	s.wantUndeployedAlone()
-	s.wantQuiet()
+	// One read shows that the artifact is the resource's own to delete, and another compares it with the spec.
+	s.wantOnlyReads(2)
 }
 
 func (s undeployScenario[T]) failedDeletion() {
@@ -335,12 +336,17 @@ func (s undeployScenario[T]) wantLeftAlone() {
 // wantQuiet allows a later reconcile only the read of Observe, which a running provider answers from its cache.
 func (s undeployScenario[T]) wantQuiet() {
 	s.t.Helper()
+	s.wantOnlyReads(1)
+}
+
+func (s undeployScenario[T]) wantOnlyReads(reads int) {
+	s.t.Helper()
 	s.Gateway.ResetJournal()
 	updates := s.Events.Count(events.ReasonUpdated)
 	s.Advance(time.Hour)
 	s.ReconcileTimes(1, s.mg)
 	s.WantEvents(events.ReasonUpdated, updates)
-	if n := s.Gateway.Count(emulator.Match{Kind: s.f.Collection, ID: s.f.Name}); n > 1 {
-		s.t.Errorf("a later reconcile sends %d requests for the artifact, want one read", n)
+	if n := s.Gateway.Count(emulator.Match{Kind: s.f.Collection, ID: s.f.Name}); n > reads || s.Gateway.Writes() > 0 {
+		s.t.Errorf("a later reconcile sends %d requests for the artifact, and %d writes, want only %d reads", n, s.Gateway.Writes(), reads)
 	}
 }
