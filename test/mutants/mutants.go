@@ -65,6 +65,16 @@ var mutants = []mutant{
 		test: "TestJudge",
 	},
 	{
+		name: "waiting-deletion-is-not-maintained", promise: "A17",
+		pkg: scheduling, fn: "Connector.maintain", edit: returns("nil"),
+		test: "TestWaitingDeletionFollowsItsInputs", testPkg: "internal/cli/diff",
+	},
+	{
+		name: "waiting-deletion-opens-access", promise: "A17",
+		pkg: scheduling, fn: "opensAccess", edit: returns("false"),
+		test: "TestWaitingDeletionCreatesAndOpensNothing", testPkg: "internal/cli/diff",
+	},
+	{
 		name: "named-object-counts-as-absent", promise: "A17",
 		pkg: withdrawal, fn: "nameOf", edit: returns(`""`),
 		test: "TestJudge",

@@ -36,9 +36,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -125,6 +127,11 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	case !policiesOf(it.mg).ShouldDelete():
 		it.write = Unchanged
 		it.note("it is pruned, but spec.managementPolicies lacks Delete, so its object stays in force at the gateway")
+		return nil
+	case progress.FinalizerWait(it.mg) != "" && withdrawal.Judge(it.mg, d.options.Clock.Now()).Pending != "":
+		// The resource was deleted earlier. Pruning its manifest looks like the end of its access, and changes nothing.
+		it.problem = Refused
+		it.note(noEffect + ": " + progress.FinalizerWait(it.mg) + "; " + progress.FinalizerAdvice)
 		return nil
 	}
 	if err := d.connect(ctx, it); err != nil {
