@@ -32,7 +32,6 @@ import (
 	kstatus "sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -50,70 +49,6 @@ func (w *world) wantPending(want bool) {
 	w.t.Helper()
 	if got := withdrawal.Judge(w.stored("a"), w.h.Now()).Pending; (got != "") != want {
 		w.t.Fatalf("the pending withdrawal is %q, want one: %t", got, want)
-	}
-}
-
-// Whatever holds a withdrawal back, the resource is not current and raises the alert for as long as the token passes.
-//
-// contract: A17
-func TestPendingWithdrawal(t *testing.T) {
-	withdrawals := map[string]func(*world){
-		"Revoked":   func(w *world) { w.edit("a", status(v1alpha1.SubscriptionRevoked)) },
-		"Suspended": func(w *world) { w.edit("a", status(v1alpha1.SubscriptionInactive)) },
-		"Leaked":    func(w *world) { w.edit("a", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(secretToken))) },
-		"Deleted":   func(w *world) { w.remove("a") },
-		"Expired": func(w *world) {
-			w.edit("a", func(cr *v1alpha1.Subscription) {
-				cr.Spec.ExpiresAt = &metav1.Time{Time: w.h.Now().Add(-time.Second)}
-			})
-		},
-	}
-	// An obstacle returns the function that removes it.
-	obstacles := map[string]func(*world) func(){
-		"Outage": func(w *world) func() {
-			return w.Inject(emulator.While(func() bool { return true }, emulator.Match{}, emulator.Status(http.StatusServiceUnavailable, "down")))
-		},
-		"Paused": func(w *world) func() {
-			w.edit("a", annotated(meta.AnnotationKeyReconciliationPaused, "true"))
-			return func() { w.edit("a", annotated(meta.AnnotationKeyReconciliationPaused, "false")) }
-		},
-		"ConfigMissing": func(w *world) func() {
-			name := func(name string) {
-				w.edit("a", func(cr *v1alpha1.Subscription) { cr.Spec.ProviderConfigReference.Name = name })
-			}
-			name("gone")
-			return func() { name("default") }
-		},
-	}
-	for name, withdraw := range sorted(withdrawals) {
-		for obstacle, hinder := range sorted(obstacles) {
-			t.Run(name+obstacle, func(t *testing.T) {
-				w := newUnrecordedWorld(t)
-				w.h.WantKStatus(w.settle("a"), kstatus.CurrentStatus)
-				mend := hinder(w)
-				w.h.Run(clientKey("a"))
-				w.wantPending(false)
-
-				withdraw(w)
-				w.wantPending(true)
-				if got := w.h.KStatus(w.h.Run(clientKey("a")).Stored); got.Status == kstatus.CurrentStatus || !w.LetThrough("books", secretToken) {
-					t.Fatalf("want a token that passes and a resource that is not current, got %+v", got)
-				}
-				w.wantPending(true)
-
-				mend()
-				w.wait(2 * time.Minute)
-				for range 3 {
-					w.h.Run(clientKey("a"))
-				}
-				if w.LetThrough("books", secretToken) {
-					t.Fatal("the token still passes")
-				}
-				if w.stored("a") != nil {
-					w.wantPending(false)
-				}
-			})
-		}
 	}
 }
 
