@@ -259,7 +259,11 @@ func waysToWithdraw() map[string]way {
 	for name, kind := range map[string]life.Kind{"Token": life.Subscriptions, "Key": life.Keys} {
 		suspend := func(w *loginWorld) { w.commit(w.grant, func() { kind.Suspend(w.grant, true) }) }
 		all["Suspended"+name] = way{kind: kind, withdraw: suspend}
-		all["Excluded"+name] = way{kind: kind, withdraw: func(w *loginWorld) { w.AllowNamespace(team, false); suspend(w) }}
+		all["Excluded"+name] = way{kind: kind, withdraw: func(w *loginWorld) {
+			// AllowNamespace would also edit the provider config, which asks for a token by itself.
+			framework.Edit(w.t, w.Kube, &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: team}}, func(n *corev1.Namespace) { n.Labels = nil })
+			suspend(w)
+		}}
 		all["Deleted"+name] = way{kind: kind, withdraw: func(w *loginWorld) { framework.Delete(w.t, w.Kube, w.grant) }}
 		all["Leaked"+name] = way{kind: kind, withdraw: func(w *loginWorld) { w.edit(w.grant, life.Report(w.value)) }}
 		all["Vetoed"+name] = way{kind: kind, withdraw: func(w *loginWorld) { w.SelfService.SetAccess(w.Access(team, `spec: {suspended: true}`)) }}
