@@ -54,7 +54,7 @@ func (a adapter) CheckUnused(ctx context.Context, mg *v1alpha1.RestApi, observed
 		return nil
 	}
 	// Poll, because no watch event reports the deletion of a subscription or key that has no managed resource.
-	return scheduling.RetryAfter(fmt.Errorf("the API's deletion waits while the gateway has %s for it; %s", users, wayOut), a.Options.PollInterval)
+	return scheduling.RetryAfter(lifecycle.InUse(fmt.Errorf("the API's deletion waits while the gateway has %s for it; %s", users, wayOut)), a.Options.PollInterval)
 }
 
 func (a adapter) InUse(ctx context.Context, observed *connection.ObservedRestAPI) (bool, error) {

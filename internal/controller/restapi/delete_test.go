@@ -100,3 +100,22 @@ func TestKeptAPIStaysWhileItsCallersAreUnknown(t *testing.T) {
 		}
 	}
 }
+
+// contract: R16, A17
+func TestKeptAPIFollowsItsSpec(t *testing.T) {
+	api := libraryAt("shop", "library", "/library")
+	keptWhileUsed(api)
+	h := scenario.New(t, restapi.Kind, scenario.Options{Unrecorded: true}, api)
+	api = h.Settle(api)
+	h.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library"}, "token-1")
+	h.Delete(api)
+	h.Edit(api, func(mg restAPI) { mg.Spec.ForProvider.DisplayName = "Old library" })
+	if api, _ = h.Reconcile(api); api == nil || api.Status.AtProvider.DisplayName != "Old library" || !h.Gateway.LetThrough("library", "token-1") {
+		t.Fatalf("want the API to get the edit, and to keep its caller: %+v", api)
+	}
+	h.Edit(api, func(mg restAPI) { mg.Spec.ForProvider.DeploymentState = new(v1alpha1.DeploymentStateUndeployed) })
+	api, _ = h.Reconcile(api)
+	if api == nil || api.Status.AtProvider.State != "undeployed" || h.Gateway.LetThrough("library", "token-1") {
+		t.Errorf("want the API to stay, and to refuse calls: %+v", api)
+	}
+}
