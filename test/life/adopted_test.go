@@ -184,6 +184,7 @@ func (a *adoption) judge() {
 	}
 	a.Run(deadline)
 	a.catchUp()
+	a.checkExpected()
 	if a.unseen = a.unseen && !a.canLook(); a.unseen {
 		return
 	}
@@ -216,14 +217,15 @@ func TestAdoptedLife(t *testing.T) {
 			a.suspend()
 		}
 		t.Repeat(map[string]func(*rapid.T){
-			"":                        func(*rapid.T) { a.judge() },
-			"suspend or resume":       func(*rapid.T) { a.suspend() },
-			"expire or extend":        func(*rapid.T) { a.expire() },
-			"switch policies":         func(*rapid.T) { a.switchToAnyPolicies() },
-			"cause or mend a problem": func(*rapid.T) { a.toggleAny() },
-			"restart":                 func(*rapid.T) { a.restart() },
-			"delete at the gateway":   func(*rapid.T) { a.deleteAtGateway() },
-			"restore the gateway":     func(*rapid.T) { a.restoreGateway(); a.unseen = true },
+			"":                         func(*rapid.T) { a.judge() },
+			"suspend or resume":        func(*rapid.T) { a.suspend() },
+			"expire or extend":         func(*rapid.T) { a.expire() },
+			"switch policies":          func(*rapid.T) { a.switchToAnyPolicies() },
+			"cause or mend a problem":  func(*rapid.T) { a.toggleAny() },
+			"apply the manifest again": func(*rapid.T) { a.applyAgain() },
+			"restart":                  func(*rapid.T) { a.restart() },
+			"delete at the gateway":    func(*rapid.T) { a.deleteAtGateway() },
+			"restore the gateway":      func(*rapid.T) { a.restoreGateway(); a.unseen = true },
 			"lose status": func(*rapid.T) {
 				o := a.get(a.c)
 				a.kind.clearStatus(o)

@@ -45,10 +45,7 @@ func (w *world) judge() {
 	}
 	w.catchUpInTime()
 	w.countUnowned()
-	for _, check := range w.expect {
-		check()
-	}
-	w.expect = nil
+	w.checkExpected()
 	for _, c := range w.consumers {
 		w.wantTrueStates(c)
 		if w.deleteUnowned(c) {
@@ -67,6 +64,13 @@ func (w *world) judge() {
 		w.wantRouterKeysListed(c)
 		w.wantStateOfRouter(c, w.wantOneAnswer(c))
 	}
+}
+
+func (w *world) checkExpected() {
+	for _, check := range w.expect {
+		check()
+	}
+	w.expect = nil
 }
 
 func may(o object, action xpv2.ManagementAction) bool {
@@ -206,7 +210,11 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 	if withdrawn && value != "" && w.passes(c, value) && !w.isTaken(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {
 		w.fail(c, "a withdrawn value passes, and the resource does not show that", value)
 	}
-	if pending != "" && isReady(o) && mayDelete(o) && o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+	// Only a user can end a former subscription that is back. wantNamedAccessPending asks for the alert until then.
+	namesUnowned := slices.ContainsFunc(w.unowned(c), func(s emulator.Subscription) bool {
+		return s.ID == meta.GetExternalName(o) && s.Status == gateway.SubscriptionActive
+	})
+	if pending != "" && isReady(o) && mayDelete(o) && isInSync(o) && !namesUnowned {
 		w.fail(c, "the resource is in sync, and still raises the alert: "+pending)
 	}
 }

@@ -78,7 +78,7 @@ func live(t *rapid.T) {
 //
 // contract: A3, R17, S27, S47, S50, S53, Y7, Y13
 func TestShortLives(t *testing.T) {
-	const stalled, suspend = "withdraw while Crossplane is stalled", "suspend or resume"
+	const stalled, suspend, sync = "withdraw while Crossplane is stalled", "suspend or resume", "apply the manifest again"
 	const report, unrelated, recreate = "report the latest value", "report an unrelated value", "delete and create again in an outage"
 	editOfAPI := []string{"edit the API in vain", "rotate", "lose the API's status", "rebuild from Git", "apply the API's edit"}
 	for name, life := range map[string]struct {
@@ -147,6 +147,8 @@ func TestShortLives(t *testing.T) {
 		"PredecessorComesBack":                {setup{Own: true, Shared: true, Exclusive: true, Imported: true}, []string{recreate, "wait", "restore the gateway"}},
 		"PredecessorComesBackAfterACheck":     {setup{Own: true}, []string{"add a rival", recreate, "restore the gateway"}},
 		"LeakInARestoredSuspension":           {setup{Own: true}, []string{suspend, "back up", suspend, suspend, report, "restore the gateway", "idle"}},
+		"ImportAfterDataLoss":                 {setup{Legacy: true, Imported: true}, []string{"manage all", "wipe the gateway", sync, "wipe the gateway", sync, suspend}},
+		"FormerIDComesBack":                   {setup{Legacy: true, Imported: true}, []string{"manage all", "delete at the gateway", sync, "restore the gateway", suspend}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -54,6 +54,7 @@ var steps = map[string]func(*world) bool{
 	"only observe":              func(w *world) bool { return w.switchPolicies(onlyObserve) },
 	"forbid Delete":             func(w *world) bool { return w.switchPolicies(noDelete) },
 	"manage all":                func(w *world) bool { return w.switchPolicies(manageAll) },
+	"apply the manifest again":  (*world).applyAgain,
 	"import":                    (*world).importAgain,
 	"rename":                    (*world).rename,
 	"wait":                      (*world).wait,

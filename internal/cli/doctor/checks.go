@@ -42,7 +42,8 @@ func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"policies", checkKeyPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
-		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnusedSecrets}, {"specs", checkSpecs},
+		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnusedSecrets},
+		{"owners", checkLostTokens}, {"specs", checkSpecs},
 	}
 }
 

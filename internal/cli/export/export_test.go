@@ -105,6 +105,10 @@ func TestOutput(t *testing.T) {
 		t.Errorf("-want, +got:\n%s", diff)
 	}
 	contains(t, r.Stderr, "without a cluster", `LlmProvider "vendor" is only observed`)
+	tokens := fmt.Sprintf("subscriptions: %d, keys: %d", strings.Count(r.Stdout, "\nkind: Subscription\n"), strings.Count(r.Stdout, "\nkind: ApiKey\n"))
+	if contains(t, r.Stderr, tokens); strings.Count(r.Stderr, "only in the gateway's database") != 1 {
+		t.Errorf("want one sentence on the tokens:\n%s", r.Stderr)
+	}
 
 	r = run(t, gw, clitest.Options{}, 0)
 	if n := len(names(r)); strings.Count(r.Stdout, "managementPolicies:\n    - Observe\n") != n || strings.Contains(r.Stdout, "namespace:") {

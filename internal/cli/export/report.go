@@ -59,6 +59,9 @@ func report(log *terminal.Log, unread map[gateway.Kind]error, r result) {
 			counts = append(counts, fmt.Sprintf("%s %d", kind, n))
 		}
 	}
+	if tokens, keys := exported[gateway.KindSubscription], exported[gateway.KindAPIKey]; tokens+keys > 0 {
+		log.Infof("No manifest has a token or a key's value (subscriptions: %d, keys: %d). Unless a Secret has them, they exist only in the gateway's database, so back that database up.", tokens, keys)
+	}
 	summary := "Exported nothing."
 	if len(counts) > 0 {
 		summary = "Exported: " + strings.Join(counts, ", ") + "."

@@ -95,6 +95,8 @@ type external struct {
 	found findings
 	// refused is true while the connection Secret has a value that the gateway does not accept.
 	refused bool
+	// reportedTokenLost is true once this reconcile has removed a restored value, and said so.
+	reportedTokenLost bool
 	// deletesLeak is true once this reconcile has found a key with a leaked value.
 	deletesLeak bool
 }

@@ -282,6 +282,7 @@ func (e *external) dropWithdrawn(ctx context.Context, l location, v value) (valu
 	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, v.connection, c); err != nil {
 		return v, err
 	}
+	e.reportedTokenLost = true
 	e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the value in the restored Secret %q, which may have leaked since the backup; a new value replaces it", connectionsecret.Name(e.cr))))
 	return e.readValue(ctx, l)
 }
@@ -339,7 +340,10 @@ func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, err
 		return secret, nil
 	}
 	_, err := e.writeSecret(ctx, s, s.keys.name, change)
-	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && len(s.keys.old) > 0 && !s.keys.onlyPrevious {
+	replacesKey := len(s.keys.old) > 0 && !s.keys.onlyPrevious
+	// After a leak, the provider itself has deleted the key and its value.
+	keyIsLostToo := len(s.keys.old) == 0 && s.baseline.ID != "" && len(e.cr.Status.Leaks) == 0 && !e.reportedTokenLost
+	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && (replacesKey || keyIsLostToo) {
 		e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated value, "+
 			"as after its deletion or a new name in spec.writeConnectionSecretToRef; a new value replaces it", connectionsecret.Name(e.cr))))
 	}

@@ -70,6 +70,8 @@ type external struct {
 
 	// observation is set by Observe, and only read afterwards.
 	observation observation
+	// reportedTokenLost is true once this reconcile has removed a restored token, and said so.
+	reportedTokenLost bool
 }
 
 func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, given scheduling.Environment) (*external, error) {

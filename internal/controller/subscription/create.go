@@ -82,6 +82,9 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 	if err != nil {
 		return nil, err
 	}
+	if t.Lost && in.Baseline != nil {
+		e.reportTokenLost(ctx, in.Baseline)
+	}
 	id, preset, p := requestedID(e.CR, in.Baseline)
 	if p != nil {
 		return nil, p

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 )
 
@@ -43,7 +44,7 @@ const (
 	keySubscriptionID  = kubestore.KeySubscriptionID
 	keyAPIURL          = kubestore.KeyAPIURL
 	keyHeader          = kubestore.KeyHeader
-	maxFormerIDs       = kubestore.MaxFormerIDs
+	maxFormerIDs       = record.MaxFormerIDs
 	maxKnown           = owner.MaxKnown
 	indexID            = owner.IndexID
 	indexPending       = owner.IndexPending

@@ -63,7 +63,10 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (*recor
 // handOver prepares the successors of a deleted Subscription. They learn of its leaks before one of them gets its
 // connection Secret, so that none can send a leaked token.
 func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
-	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, leaksFor); err != nil {
+	choose := func(deleted, o *v1alpha1.Subscription, all leak.Record) leak.Record {
+		return leaksFor(deleted, o, all, func() leak.Record { return leaksOfSecret(ctx, kube, deleted, all) })
+	}
+	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, choose); err != nil {
 		return err
 	}
 	return passSecretOn(ctx, kube, cr)
@@ -72,23 +75,35 @@ func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription
 // leaksFor returns the leaks whose tokens a Subscription may get from a deleted Subscription: from the same Secret,
 // or with the subscription, if that is orphaned. It must get no other leak, because a report suspends a subscription
 // whose token is unknown.
-func leaksFor(deleted, o *v1alpha1.Subscription, all leak.Record) leak.Record {
+func leaksFor(deleted, o *v1alpha1.Subscription, all leak.Record, ofSecret func() leak.Record) leak.Record {
 	name, key := spec.TokenSource(deleted)
 	theirName, theirKey := spec.TokenSource(o)
 	isNew, named := !o.Status.Deployed, meta.GetExternalName(o)
 
 	// A user's token may serve several APIs, whose Subscriptions are no successors.
 	bySecret := name != "" && theirName == name && theirKey == key && (isNew || sameAPIAndApplication(deleted, o))
-	byImport := named != "" && named == meta.GetExternalName(deleted) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
+	owned, _ := kubestore.LoadBaseline(deleted)
+	byImport := named != "" && (named == meta.GetExternalName(deleted) || owned.HasID(named)) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
 	byTakeover := isNew && named == "" && o.Spec.ForProvider.ApplicationID != nil && sameAPIAndApplication(deleted, o)
 	switch {
 	case bySecret:
-		return all
+		return ofSecret()
 	case byImport, byTakeover:
 		// The gateway has shown that the subscription no longer has the other tokens.
 		return all.Unconfirmed()
 	}
 	return nil
+}
+
+// leaksOfSecret returns the leaks whose tokens may still work for a successor with the same Secret: those that have
+// not ended, and that of the Secret's own token, which the successor would send again.
+func leaksOfSecret(ctx context.Context, kube client.Reader, deleted *v1alpha1.Subscription, all leak.Record) leak.Record {
+	t, err := secrets.ReadAnyToken(ctx, kube, deleted)
+	if err != nil || t.Unreadable || t.Problem != nil && !spec.GeneratesToken(deleted) {
+		// The Secret may have any token, now or once its user has mended it.
+		return all
+	}
+	return slices.DeleteFunc(slices.Clone(all), func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakRemoved && !t.Is(l) })
 }
 
 // passSecretOn gives the connection Secret of a deleted Subscription to the Subscription that it was

@@ -355,3 +355,33 @@ func TestARenameBringsBackNoReplacedToken(t *testing.T) {
 		})
 	}
 }
+
+// The steps are those of retire.md for a rename that keeps the subscription.
+//
+// contract: A14
+func TestAnEndedLeakDoesNotPassOn(t *testing.T) {
+	for name, source := range sorted(map[string]change{"Generated": generated, "Own": writesTo("conn")}) {
+		t.Run(name, func(t *testing.T) {
+			w := unrecorded(t, emulator.Legacy)
+			w.byHand(map[string]any{"apiId": "books", "subscriptionToken": "of-a-neighbour", "applicationId": "neighbour"})
+			w.add(subscription("s", application("app"), source))
+			w.settle("s")
+			leaked := w.published()
+			w.report(leaked)
+			w.endLeak(leaked)
+			w.wantRecovered(leaked)
+			good, id := w.published(), w.ownedID()
+
+			w.edit("s", policies(xpv2.ManagementActionObserve))
+			w.rename(managesAll, externalName(id))
+			for range 4 {
+				_, _ = w.reconcile("renamed")
+				w.wantCalls(true, good)
+			}
+			if cr := w.settle("renamed"); len(cr.Status.Leaks) > 0 || cr.Status.AtProvider.ID != id {
+				t.Errorf("want the subscription %s and no leak, got %+v", id, cr.Status)
+			}
+			w.wantCalls(false, leaked)
+		})
+	}
+}

@@ -42,7 +42,7 @@ func (e *external) observeRestoredToken(ctx context.Context, in spec.Inputs) (*o
 		return nil, nil //nolint:nilerr // The create reports an API that does not resolve.
 	}
 	secret, err := e.records.ReadRestoredSecret(ctx, in)
-	if err != nil || secret.ID != in.Baseline.ID || secret.Token() == "" {
+	if err != nil || !in.Baseline.HasID(secret.ID) || secret.Token() == "" {
 		return nil, err
 	}
 	switch replaced, err := e.mayBeReplaced(ctx, in, secret); {
@@ -102,6 +102,7 @@ func (e *external) dropToken(ctx context.Context, secret kubestore.RestoredSecre
 	if err := e.records.ClaimSecretWithoutToken(ctx, secret); err != nil {
 		return err
 	}
+	e.reportedTokenLost = true
 	e.Recorder.Event(e.CR, event.Warning("TokenLost", errors.Errorf("the gateway no longer has the token in the restored Secret %q, which may have leaked since the backup; a new token replaces it", connectionsecret.Name(e.CR))))
 	return nil
 }

@@ -72,7 +72,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		BeforeRemoval: handOver,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
 			return cmp.Or(owner.AddIndexes(ctx, indexer), kubestore.AddIndex(ctx, indexer), kubestore.IndexHandles(ctx, indexer),
-				references.IndexOffers(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
+				references.IndexOffers(ctx, indexer), references.IndexFormerPlans(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())

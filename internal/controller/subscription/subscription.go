@@ -371,15 +371,16 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 		at := e.Target.WithID(s.GatewayID)
 		e.SetMove(e.CR, was, at)
 		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID), at.Former(was)))
-		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDs
-		b.SuspendedForLeak = was.SuspendedForLeak
-		if was.ID != s.ID && spec.Replaceable(e.CR) {
-			b.FormerIDs = kubestore.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(e.CR))
-		}
+		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDsFor(s.ID, meta.GetExternalName(e.CR))
+		b.SuspendedForLeak, b.TokenLostAt = was.SuspendedForLeak, was.TokenLostAt
 		if t == nil || c.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = e.CR.Status.AtProvider.HandledRotation
 		}
+	} else if a := c.Attempt; a.Preset && a.RequestedID != s.ID {
+		// The manifest has an ID that the subscription did not get, and a GitOps tool will put that ID back.
+		b.FormerIDs = []string{a.RequestedID}
+		meta.SetExternalName(e.CR, s.ID)
 	}
 	kubestore.SetCreated(e.CR, e.records.WithLocation(b, s), origin, rotation)
 	e.forgetSubscription()

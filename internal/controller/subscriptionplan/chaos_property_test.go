@@ -51,6 +51,7 @@ func TestChaos(t *testing.T) {
 				maps.Copy(actions, map[string]func(*rapid.T){
 					"declare":         c.declare,
 					"edit":            c.change,
+					"apply again":     c.applyAgain,
 					"edit by hand":    c.editByHand,
 					"delete by hand":  c.deleteByHand,
 					"replace by hand": c.replaceByHand,
@@ -128,6 +129,15 @@ func (c *chaos) declare(t *rapid.T) {
 
 func (c *chaos) change(t *rapid.T) {
 	c.Edit(c.DrawWanted(t), func(mg plan) { redraw(t, mg) })
+}
+
+// applyAgain is the sync of a GitOps tool, which puts back the ID that the manifest imports.
+func (c *chaos) applyAgain(t *rapid.T) {
+	mg := c.DrawWanted(t)
+	if c.chosen[mg.UID] == "" {
+		t.Skip("the manifest has no external-name")
+	}
+	c.Edit(mg, fixture.ExternalName(c.chosen[mg.UID]))
 }
 
 // disguise a forger, which asks for its victim's plan.
@@ -275,10 +285,11 @@ func (c *chaos) check() {
 		applied, ready := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 		at := mg.Status.AtProvider.ID
 		_, there := c.Gateway.Plan(at)
+		isNamed := meta.GetExternalName(mg) == at || c.chosen[mg.UID] != "" && meta.GetExternalName(mg) == c.chosen[mg.UID]
 		switch {
 		case ready && !mg.Status.Deployed:
 			c.T.Errorf("%s is ready and owns nothing", mg.Name)
-		case mg.Status.Deployed && (!there || at != meta.GetExternalName(mg) || at != lifecycletest.BaselineID(mg)):
+		case mg.Status.Deployed && (!there || !isNamed || at != lifecycletest.BaselineID(mg)):
 			c.T.Errorf("%s should own %s: %v, %t", mg.Name, at, mg.Annotations, there)
 		case mg.Status.Deployed && owners[at] != "":
 			c.T.Errorf("%s and %s both own %s", mg.Name, owners[at], at)

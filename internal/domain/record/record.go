@@ -128,10 +128,14 @@ type Baseline struct {
 	// sets no status. It tells the provider to activate the subscription again once the leak has ended.
 	SuspendedForLeak bool `json:"suspendedForLeak,omitempty"`
 
-	// Replacement and FormerIDs are copied from a Subscription's status, because a restore from backup can
-	// lose status.
+	// TokenLostAt is when the provider generated a token for an imported subscription that the gateway had lost.
+	// The plugin's doctor reads it, because the event is gone after an hour.
+	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
+
+	// Replacement is copied from a Subscription's status, because a restore from backup can lose status.
 	Replacement *v1alpha1.Replacement `json:"replacement,omitempty"`
-	FormerIDs   []string              `json:"formerIds,omitempty"`
+	// FormerIDs are the IDs that the provider has replaced in the external-name. See formerids.go.
+	FormerIDs []string `json:"formerIds,omitempty"`
 }
 
 // ReadAttempt returns the create-attempt annotation, or nil if it is missing or malformed.

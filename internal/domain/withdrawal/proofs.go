@@ -41,13 +41,15 @@ func tokenState(s *v1alpha1.Subscription) grant.State {
 		answered     = !s.Status.UnansweredWrite && s.Status.CreateAttempt == nil
 		closed       = isInStatus(s) && (at.Missing || isClosed(at.Status))
 		secondClosed = second == nil || isClosed(second.SecondStatus)
+		// A restore of the gateway can bring back the former subscription that a manifest still names.
+		namesUnowned = slices.Contains(s.Status.UnownedIDs, meta.GetExternalName(s))
 	)
 	switch {
 	case isGone(s), isCopy, answered && check != nil && check.Ended:
 		return grant.Inactive
 	case at.Status == active && !at.Missing, second != nil && second.SecondStatus == active:
 		return grant.Active
-	case answered && check == nil && closed && secondClosed, neverHadObject(s):
+	case answered && check == nil && closed && secondClosed && !namesUnowned, neverHadObject(s):
 		return grant.Inactive
 	}
 	return grant.Unknown

@@ -236,7 +236,7 @@ func (e *external[M, O, D]) rollBack(ctx context.Context, mg M, s step[M, O, D],
 // annotations only in memory.
 func (e *external[M, O, D]) acknowledge(mg M, o observation[M, O], id Identity) {
 	record.Acknowledge(mg)
-	setBaseline(mg, e.scheme.baseline(mg, o, id))
+	record.SetBaseline(mg, e.scheme.baseline(mg, o, id))
 }
 
 // closeAttempt records that the pending create made nothing.

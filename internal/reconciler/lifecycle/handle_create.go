@@ -28,7 +28,7 @@ func (s handleScheme[M, O, D]) beginCreate(mg M, o observation[M, O]) record.Att
 	if o.action == create && o.baseline != nil {
 		// Write the baseline annotation. The baseline may be known only from status, which a failed create
 		// can lose.
-		setBaseline(mg, *o.baseline)
+		record.SetBaseline(mg, *o.baseline)
 	}
 	return nextAttempt(o.attempt, record.Attempt{RequestedID: o.key, Preset: o.preset, AbsentBefore: o.action == create, Endpoint: o.gateway.Endpoint})
 }

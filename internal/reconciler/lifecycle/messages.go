@@ -72,7 +72,11 @@ func (w words) otherCreatePending() string {
 func (w words) gatewayChanged() string { return rules.GatewayChanged(w.noun).Message }
 
 func (w words) externalNameChanged(from, to string) string {
-	message := fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; restore the annotation, or %s", from, to, w.noun, remedy.Recreate(w.kind))
+	return w.orCopied(fmt.Sprintf("the annotation crossplane.io/external-name cannot be changed from %q to %q once the %s exists; restore the annotation, or %s", from, to, w.noun, remedy.Recreate(w.kind)))
+}
+
+// orCopied adds the advice for a resource whose records may be those of another resource.
+func (w words) orCopied(message string) string {
 	if w.unconfirmed {
 		message += ". If this manifest was copied from kubectl get, remove the annotation " + v1alpha1.AnnotationBaseline + " instead"
 	}

@@ -77,9 +77,9 @@ func (s nameScheme[M, O, D]) wantedValues(mg M) []connection.Obstacle {
 
 // nameBaseline returns the baseline that status implies if the annotation was removed, or if it names
 // another ID than both status and the external name. The provider always writes the baseline and the
-// external name together, so such an annotation must have been edited.
+// external name together, so such an annotation must have been edited, unless it has that ID as a former one.
 func nameBaseline(mg metav1.Object, status Status, b *record.Baseline) *record.Baseline {
-	if implied := statusBaseline(status); b == nil || implied != nil && implied.ID != b.ID && implied.ID == meta.GetExternalName(mg) {
+	if implied := statusBaseline(status); b == nil || implied != nil && !b.HasID(implied.ID) && implied.ID == meta.GetExternalName(mg) {
 		return implied
 	}
 	return b
@@ -90,6 +90,9 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 	f := nameFacts{
 		words: s.words(), gatewayFacts: o.gatewayFacts(), name: o.key, externalName: meta.GetExternalName(mg),
 		observeOnly: s.ObserveOnly(), deleting: meta.WasDeleted(mg),
+	}
+	if o.baseline.HasID(f.externalName) {
+		f.externalName = o.baseline.ID
 	}
 	f.unconfirmed = !*s.def.Status(mg).Deployed
 	if o.decision = f.decide(); o.reason == v1alpha1.ReasonImmutableField {
@@ -113,7 +116,9 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 		// effect, so release that name.
 		s.memory.reservations.Release(mg.GetUID(), nameReservation(a.RequestedID, o.gateway))
 	}
-	f.gatewayFacts = o.gatewayFacts()
+	if f.gatewayFacts = o.gatewayFacts(); o.baseline.HasID(meta.GetExternalName(mg)) {
+		f.externalName = o.baseline.ID // The read may have preferred the baseline that status implies.
+	}
 
 	if o, f.rival, err = s.findRival(ctx, mg, o); err != nil {
 		return o, err
@@ -135,7 +140,9 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 	if f.rival {
 		f.holder = s.holder(ctx, mg, o.identity.ID, o.gateway.Endpoint)
 	}
-	f.mayAdopt = s.def.Adopts(mg) || o.inherits || s.Gateway.Exclusive()
+	// A restore of the gateway's database can bring back the object that this resource had before.
+	wasOurs := o.baseline.HasID(o.identity.ID)
+	f.mayAdopt = s.def.Adopts(mg) || o.inherits || wasOurs || s.Gateway.Exclusive()
 	o.decision, o.otherCreate = f.decide(), s.otherCreate(mg, o)
 	return o, nil
 }
@@ -249,8 +256,8 @@ func (s nameScheme[M, O, D]) otherCreate(mg M, o observation[M, O]) time.Duratio
 	return s.createWindow(mg)
 }
 
-func (s nameScheme[M, O, D]) baseline(_ M, o observation[M, O], id Identity) record.Baseline {
-	return record.Baseline{ID: id.ID, Endpoint: o.gateway.Endpoint, GatewayID: id.GatewayID}
+func (s nameScheme[M, O, D]) baseline(mg M, o observation[M, O], id Identity) record.Baseline {
+	return record.Baseline{ID: id.ID, Endpoint: o.gateway.Endpoint, GatewayID: id.GatewayID, FormerIDs: o.baseline.FormerIDsFor(id.ID, meta.GetExternalName(mg))}
 }
 
 func (s nameScheme[M, O, D]) records(mg M, o observation[M, O]) (records, error) {

@@ -18,6 +18,7 @@ package lifecycle
 
 import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // nameFacts decide the action for a kind that is identified by name.
@@ -43,7 +44,7 @@ type nameFacts struct {
 func (f nameFacts) decide() decision {
 	switch {
 	case f.recorded != "" && f.externalName != "" && f.externalName != f.recorded && !f.deleting:
-		return refusal(v1alpha1.ReasonImmutableField, f.externalNameChanged(f.recorded, f.externalName))
+		return refusal(v1alpha1.ReasonImmutableField, f.orCopied(rules.ChosenIDChanged(f.noun, f.recorded, f.externalName)))
 	case f.foundBy == notFound:
 		return f.decideAbsent()
 	case f.deleting, f.observeOnly:

@@ -83,7 +83,7 @@ type records struct {
 // baseline annotation, and loaded is the effective baseline, which may come from status.
 func recorded(mg metav1.Object, stored, loaded *record.Baseline, want record.Baseline) bool {
 	return stored != nil && loaded != nil && stored.ID == want.ID && loaded.ID == want.ID && loaded.Endpoint == want.Endpoint &&
-		meta.GetExternalName(mg) == want.ID && !meta.ExternalCreateIncomplete(mg)
+		stored.HasID(meta.GetExternalName(mg)) && !meta.ExternalCreateIncomplete(mg)
 }
 
 // An acquisition says how a resource came to own its object, and so which event to record.
@@ -117,7 +117,7 @@ func (e *external[M, O, D]) storeOwnership(ctx context.Context, mg M, o observat
 	if r.attempt != nil {
 		record.WriteAttempt(mg, *r.attempt)
 	}
-	setBaseline(mg, r.baseline)
+	record.SetBaseline(mg, r.baseline)
 
 	// Crossplane stores late-initialised fields and the annotations in one write, so that neither
 	// exists without the other.
@@ -128,12 +128,6 @@ func (e *external[M, O, D]) storeOwnership(ctx context.Context, mg M, o observat
 	}
 	e.announce(mg, o, r.acquired)
 	return r.origin, lateInitialized, nil
-}
-
-// setBaseline writes the baseline and the external name in memory.
-func setBaseline(mg metav1.Object, b record.Baseline) {
-	meta.SetExternalName(mg, b.ID)
-	record.WriteBaseline(mg, b)
 }
 
 func (e *external[M, O, D]) announce(mg M, o observation[M, O], how acquisition) {

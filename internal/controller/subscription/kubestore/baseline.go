@@ -111,12 +111,9 @@ func (w Writer) StoreBaseline(ctx context.Context, b *record.Baseline, obsolete 
 
 // setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.
 func setBaseline(cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) {
-	if !pinsFormerID(cr, b) {
-		meta.SetExternalName(cr, b.ID)
-	}
 	stored := *b
 	stored.Replacement = replacementForBaseline(cr)
-	record.WriteBaseline(cr, stored)
+	record.SetBaseline(cr, stored)
 	meta.RemoveAnnotations(cr, obsolete...)
 }
 
@@ -162,29 +159,14 @@ func replacementForBaseline(cr *v1alpha1.Subscription) *v1alpha1.Replacement {
 	return state
 }
 
-// MaxFormerIDs limits the record of replaced IDs, which a schedule would grow for ever.
-const MaxFormerIDs = 5
-
-// WithFormerID adds a replaced ID. It drops the oldest ID that is neither the first, which an
-// import's manifest has, nor the external-name.
-func WithFormerID(ids []string, id, externalName string) []string {
-	ids = append(slices.Clone(ids), id)
-	if len(ids) <= MaxFormerIDs {
-		return ids
+// StoreTokenLost adds the time at which an import has lost its token to the stored baseline.
+func (w Writer) StoreTokenLost(ctx context.Context, at *metav1.Time) error {
+	b, err := LoadBaseline(w.CR)
+	if b == nil {
+		return err
 	}
-	drop := 1
-	if ids[drop] == externalName {
-		drop++
-	}
-	return slices.Delete(ids, drop, drop+1)
-}
-
-// pinsFormerID reports whether a manifest has set the external-name back to a replaced ID. The provider then
-// leaves the external-name alone, or it and a GitOps tool would keep overwriting each other.
-func pinsFormerID(cr *v1alpha1.Subscription, b *record.Baseline) bool {
-	name := meta.GetExternalName(cr)
-	stored, _ := record.ReadBaseline(cr)
-	return slices.Contains(b.FormerIDs, name) && (stored == nil || stored.ID != name)
+	b.TokenLostAt = at
+	return w.StoreBaseline(ctx, b)
 }
 
 // StoreGateway records this gateway for a subscription that is still to be recreated here.

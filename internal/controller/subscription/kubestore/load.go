@@ -165,11 +165,10 @@ func MayOwn(cr *v1alpha1.Subscription) bool {
 // subscription that it replaced.
 func CheckExternalName(b *record.Baseline, cr *v1alpha1.Subscription) *rules.Problem {
 	name := meta.GetExternalName(cr)
-	if name == "" || name == b.ID || slices.Contains(b.FormerIDs, name) {
+	if name == "" || b.HasID(name) {
 		return nil
 	}
-	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"the annotation crossplane.io/external-name cannot be changed from %q to %q: it names the subscription that this Subscription owns; restore the annotation, or delete this Subscription and create another", b.ID, name).Final()
+	return rules.Problemf(v1alpha1.ReasonImmutableField, "%s", rules.ChosenIDChanged("subscription", b.ID, name)).Final()
 }
 
 // ReplacementOf returns the state of a replacement from status or, after a restore without status,

@@ -193,10 +193,10 @@ func LeaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Sub
 }
 
 // IsConnectionSecretOf reports whether a resource wrote a Secret. A Secret restored from a backup
-// has no owner reference, but names its subscription.
+// has no owner reference, but names its subscription, or one that the resource had before.
 func IsConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 	b, _ := LoadBaseline(cr)
-	return connectionsecret.BelongsTo(s, cr, b != nil && b.ID == string(s.Data[KeySubscriptionID]))
+	return connectionsecret.BelongsTo(s, cr, b.HasID(string(s.Data[KeySubscriptionID])))
 }
 
 // ForeignSecret records and reports that the connection Secret is not this resource's.

@@ -65,7 +65,7 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 // MaySucceed reports whether a subscription may have replaced the recorded subscription. It rules out older
 // subscriptions, which a restore of the gateway's database can bring back with a withdrawn token.
 func MaySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscription, secret kubestore.RestoredSecret) bool {
-	if s.ID == b.ID || slices.Contains(b.FormerIDs, s.ID) {
+	if b.HasID(s.ID) {
 		return false
 	}
 	if named := s.ID == secret.ID || s.ID == meta.GetExternalName(cr); !named && slices.Contains(cr.Status.UnownedIDs, s.ID) {

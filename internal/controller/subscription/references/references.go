@@ -130,7 +130,8 @@ func (r Resolver) ResolvePlan(ctx context.Context, cr *v1alpha1.Subscription, b 
 	ref, selector := p.SubscriptionPlanIDRef, p.SubscriptionPlanIDSelector
 	switch {
 	case p.SubscriptionPlanID != nil:
-		return spec.Plan{ID: *p.SubscriptionPlanID}, nil
+		id, err := r.currentPlanID(ctx, cr.GetNamespace(), *p.SubscriptionPlanID)
+		return spec.Plan{ID: id}, err
 	case p.SubscriptionPlanName != nil && revoking:
 		return r.planNamedForRevocation(ctx, opts, *p.SubscriptionPlanName), nil
 	case p.SubscriptionPlanName != nil:

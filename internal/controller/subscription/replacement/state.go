@@ -43,7 +43,7 @@ func (r *Replacer) save(ctx context.Context, b *record.Baseline, state *v1alpha1
 	if was := r.CR.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
 		// Record the ended subscription's ID: a restore of the gateway's database can bring it back, with a leaked token.
 		ended := *b
-		ended.FormerIDs = kubestore.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))
+		ended.FormerIDs = record.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))
 		b = &ended
 	}
 	r.CR.Status.Replacement = state
@@ -149,7 +149,7 @@ func (r *Replacer) routerBacklog() *metav1.Duration {
 func (r *Replacer) own(ctx context.Context, in spec.Inputs, s *gateway.Subscription) *record.Baseline {
 	was := in.Baseline
 	in.Baseline = r.records.WithLocation(*was, s)
-	in.Baseline.FormerIDs = kubestore.WithFormerID(was.FormerIDs, was.ID, meta.GetExternalName(r.CR))
+	in.Baseline.FormerIDs = was.FormerIDsFor(s.ID, meta.GetExternalName(r.CR))
 	r.records.ReportOwned(ctx, in, s)
 	r.updater.AcceptUpdatedAt(s)
 	r.updater.ForgetIgnored()

@@ -86,7 +86,10 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Ignored:    ignored,
 	})
 	if rotate || state == token.Unmanaged {
-		return token.Token{State: state, Rotate: rotate, Lost: rotate && !requested, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
+		leaked := t.Problem != nil && t.Problem.Reason == v1alpha1.ReasonCredentialLeaked
+		// A requested rotation explains a new token only while a subscription has the old one, for an overlap.
+		lost := rotate && !leaked && (!requested || live == nil && t.Problem != nil)
+		return token.Token{State: state, Rotate: rotate, Lost: lost, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
 	}
 	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
 		state = token.Changed

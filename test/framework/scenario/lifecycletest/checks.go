@@ -37,7 +37,8 @@ func (s *Scenario[T]) WantReady(got T) {
 	for _, typ := range []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced, v1alpha1.TypeApplied} {
 		s.WantCondition(got, typ, corev1.ConditionTrue)
 	}
-	if st := s.statusOf(got); !st.Deployed || meta.GetExternalName(got) != st.AtProvider.ID {
+	st, name := s.statusOf(got), meta.GetExternalName(got)
+	if named := name == st.AtProvider.ID || slices.Contains(s.baselineOf(got).FormerIDs, name); !st.Deployed || !named {
 		s.t.Errorf("deployed is %t, the external name is %q and atProvider.id is %q", st.Deployed, meta.GetExternalName(got), st.AtProvider.ID)
 	}
 }

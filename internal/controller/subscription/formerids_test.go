@@ -1,0 +1,118 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"testing"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+)
+
+// unrecorded returns a world with the Secret tok, whose writes are compared with no recording.
+func unrecorded(t *testing.T, g emulator.Generation) *world {
+	t.Helper()
+	return newWorldWith(t, scenario.Options{Unrecorded: true, Gateway: emulator.Options{Generation: g}}, tokenSecret("tok", secretToken))
+}
+
+// A legacy gateway ignores the ID that the manifest asks for.
+//
+// contract: S4, S39
+func TestAManifestKeepsAnIDThatNeverExisted(t *testing.T) {
+	w := unrecorded(t, emulator.Legacy)
+	w.add(subscription("s", externalName("wanted")))
+	wantApplied(t, w.settle("s"))
+
+	w.edit("s", externalName("wanted"))
+	w.wantUnchanged(func() { w.settle("s") })
+	w.deleteByHand(w.only().ID)
+	w.wait(routerWait)
+	if name := meta.GetExternalName(w.settle("s")); name != "wanted" {
+		t.Errorf("the provider has overwritten the manifest's ID with %q", name)
+	}
+	w.wantCalls(true, secretToken)
+	w.wantRevocable(secretToken)
+}
+
+// An earlier release has recreated the subscription, and kept no former ID.
+//
+// contract: S1
+func TestAdviceForAnUnrecordedFormerID(t *testing.T) {
+	w := unrecorded(t, emulator.Legacy)
+	w.add(subscription("s"))
+	id := w.settle("s").Status.AtProvider.ID
+	w.edit("s", externalName("former"))
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
+	wantMessage(t, cr, `set it to "`+id+`", also in the manifest`)
+	w.edit("s", externalName(id))
+	wantApplied(t, w.settle("s"))
+}
+
+// contract: S27, S39
+func TestARestoredSecretMayNameAFormerID(t *testing.T) {
+	w := unrecorded(t, emulator.Legacy)
+	w.add(subscription("s", generated))
+	w.settle("s")
+	backup, token := w.secret("conn"), w.published()
+	w.deleteByHand(w.only().ID)
+	w.wait(routerWait)
+	w.settle("s")
+
+	w.deleteSecret("conn")
+	backup.UID, backup.ResourceVersion, backup.OwnerReferences = "", "", nil
+	w.add(backup)
+	wantApplied(t, w.settle("s"))
+	if got := keys(w.secret("conn")); got[keyToken] != token || got["subscriptionId"] != w.only().ID {
+		t.Error("want the Secret to keep its token, and to name the new subscription")
+	}
+	w.wantCalls(true, token)
+}
+
+// contract: A14
+func TestALeakPassesToTheImportOfARecreatedSubscription(t *testing.T) {
+	w := unrecorded(t, emulator.Legacy)
+	w.add(subscription("s", externalName("wanted"), orphans))
+	id := w.settle("s").Status.AtProvider.ID
+	w.edit("s", externalName("wanted"), annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(secretToken)))
+	w.add(subscription("renamed", generated, externalName(id)))
+	w.remove("s")
+	w.awaitGone("s")
+	w.reconcileThrice("renamed")
+	w.wantCalls(false, secretToken)
+}
+
+// Any tenant can write a baseline, and so claim that a plan has replaced another.
+//
+// contract: S25
+func TestAPlanOfAnotherNamespaceReplacesNoID(t *testing.T) {
+	w := unrecorded(t, emulator.InPlace)
+	gold, theirs := w.addPlan("Gold"), w.addPlan("Theirs")
+	forged := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "team-b", Name: "theirs"}}
+	record.WriteBaseline(forged, record.Baseline{ID: theirs.ID, Endpoint: w.Endpoint(), FormerIDs: []string{gold.ID}})
+	w.add(forged, subscription("s", planID(gold.ID)))
+	w.deployPlan("team-b/theirs", theirs.ID)
+	if w.settle("s"); w.only().SubscriptionPlanID != gold.ID {
+		t.Error("another namespace has chosen the subscription's plan")
+	}
+}

@@ -1,0 +1,70 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"net/http"
+	"testing"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+)
+
+// contract: S27
+func TestARecreateSaysThatTheTokenIsLost(t *testing.T) {
+	imported := func(w *world, changes ...change) {
+		id := w.byHand(map[string]any{"apiId": "books", "subscriptionToken": secretToken})
+		w.add(subscription("s", append(changes, externalName(id))...))
+		w.settle("s")
+	}
+	for name, tc := range sorted(map[string]struct {
+		begin          func(w *world)
+		warns, records bool
+	}{
+		"Import": {begin: func(w *world) { imported(w, generated) }, warns: true, records: true},
+		"ImportWhoseCreateFails": {warns: true, records: true, begin: func(w *world) {
+			imported(w, generated)
+			w.failOnce(http.MethodPost, emulator.Status(http.StatusBadRequest, "refused"))
+		}},
+		"ImportWithItsToken": {begin: func(w *world) { imported(w) }},
+		"ImportThatIsRotated": {warns: true, records: true, begin: func(w *world) {
+			imported(w, generated)
+			w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "now"))
+		}},
+		"SecretIsLostToo": {warns: true, begin: func(w *world) {
+			w.add(subscription("s", generated))
+			w.settle("s")
+			w.deleteSecret("conn")
+		}},
+	}) {
+		for gname, g := range sorted(generations()) {
+			t.Run(name+"/"+gname, func(t *testing.T) {
+				w := unrecorded(t, g)
+				tc.begin(w)
+				w.deleteByHand(w.only().ID)
+				w.wait(routerWait)
+				cr := w.settle("s")
+				if n := w.h.Events.Count("TokenLost"); (n == 1) != tc.warns || n > 1 {
+					t.Errorf("%d events TokenLost, want a warning: %t", n, tc.warns)
+				}
+				if recorded := baselineOf(t, cr).TokenLostAt != nil; recorded != tc.records {
+					t.Errorf("the baseline has the time of the loss: %t", recorded)
+				}
+			})
+		}
+	}
+}

@@ -1,0 +1,73 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"encoding/json"
+	"fmt"
+	"slices"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+)
+
+// applyAgain is the sync of a GitOps tool. It sets what the manifests have, and leaves the fields of others.
+func (w *world) applyAgain() bool {
+	if !w.down {
+		w.expectNoChange()
+	}
+	for _, c := range w.consumers {
+		w.patch(c, func(o object) { w.applyOver(o, c.git) })
+	}
+	return true
+}
+
+func (w *world) applyOver(live, manifest object) {
+	meta.AddAnnotations(live, manifest.GetAnnotations())
+	framework.Must(w.t, json.Unmarshal([]byte(`{"spec":`+w.specOf(manifest)+`}`), live))
+}
+
+func isInSync(o object) bool { return o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue }
+
+// expectNoChange expects the gateway and the Ready resources to stay as they are. A resource with a problem may
+// take the edit as a cause to repeat a refused write, so the gateway is compared only if there is none.
+func (w *world) expectNoChange() {
+	credentials := func() string {
+		return fmt.Sprintf("%s %s", mustJSON(w, w.Gateway.Subscriptions()), mustJSON(w, w.Gateway.APIKeys()))
+	}
+	before := credentials()
+	ready := slices.DeleteFunc(slices.Clone(w.consumers), func(c *consumer) bool { return !isReady(w.get(c)) || !isInSync(w.get(c)) })
+	w.expect = append(w.expect, func() {
+		for _, c := range ready {
+			if o := w.get(c); !isReady(o) || !isInSync(o) {
+				w.fail(c, "the resource was Ready until its manifest was applied again")
+			}
+		}
+		if len(ready) == len(w.consumers) && credentials() != before {
+			w.fail(w.consumers[0], "the unchanged manifests have changed the gateway, which had "+before)
+		}
+	})
+}
+
+func mustJSON[T any](w *world, v T) []byte {
+	text, err := json.Marshal(v)
+	framework.Must(w.t, err)
+	return text
+}
