@@ -29,7 +29,7 @@ import (
 const ownFinalizer = "finalizer.managedresource.crossplane.io"
 
 // FinalizerAdvice is the way out of a FinalizerWait.
-const FinalizerAdvice = "see what its controller waits for, or remove it from metadata.finalizers if that controller is gone"
+const FinalizerAdvice = "see what that finalizer's controller waits for, or remove the finalizer from metadata.finalizers if that controller is gone"
 
 // FinalizerWait says which finalizers of other controllers a deleted resource waits for, or returns "".
 func FinalizerWait(mg metav1.Object) string {

@@ -127,8 +127,12 @@ func (r Reader) TakenOver() string {
 // Recreate is the last resort after a change of an immutable field.
 func Recreate(kind string) string {
 	const another = "delete this object and create another one"
-	if k := gateway.Kind(kind); k.HasKeys() || k == gateway.KindSubscription || k == gateway.KindAPIKey {
-		return another + ". The deletion locks its callers out, unless you first set spec.managementPolicies to [Observe]"
+	const observe = ". The deletion locks its callers out, unless you first set spec.managementPolicies to [Observe]"
+	switch k := gateway.Kind(kind); {
+	case k == gateway.KindSubscription, k == gateway.KindAPIKey:
+		return another + observe + ". To keep the connection Secret too, delete with --cascade=orphan"
+	case k.HasKeys():
+		return another + observe
 	}
 	return another
 }

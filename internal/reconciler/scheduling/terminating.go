@@ -155,7 +155,7 @@ func opensAccess(p writeplan.Plan, v withdrawal.Verdict) bool {
 const noObject = "the resource has no external resource at the gateway"
 
 func notAppliedWhileDeleting(fact string) xpv2.Condition {
-	return conditions.NotApplied(xpv2.ReasonDeleting, fact+", and a deleted resource creates and opens nothing; let the deletion finish, and then apply the manifest again")
+	return conditions.NotApplied(xpv2.ReasonDeleting, fact+", and a deleted resource creates nothing and grants no new access; let the deletion finish, and then apply the manifest again")
 }
 
 // forgetOutage follows a successful Observe of a deleted resource, which sets no condition Applied.
