@@ -20,6 +20,7 @@ import (
 	"testing"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // contract: P1, S34, S36, A5, A11
@@ -62,7 +63,7 @@ func TestDecideByName(t *testing.T) {
 			s:      nameFacts{name: "Gold", externalName: "id", foundBy: byName, sameName: true, mayAdopt: true, gatewayFacts: gatewayFacts{recorded: "id"}}, want: decision{refuse, v1alpha1.ReasonGatewayChanged, words{}.gatewayChanged()},
 		},
 		"OtherGatewayAccepted": {reason: "Unless that is confirmed.", s: nameFacts{name: "Gold", externalName: "id", foundBy: notFound, gatewayFacts: gatewayFacts{recorded: "id", accepted: true}}, want: decision{action: create}},
-		"IDChanged":            {reason: "The ID of what is held cannot be changed.", s: nameFacts{name: "Gold", externalName: "other", foundBy: notFound, gatewayFacts: gatewayFacts{recorded: "id", sameGateway: true}}, want: decision{refuse, v1alpha1.ReasonImmutableField, words{}.externalNameChanged("id", "other")}},
+		"IDChanged":            {reason: "The ID of what is held cannot be changed.", s: nameFacts{name: "Gold", externalName: "other", foundBy: notFound, gatewayFacts: gatewayFacts{recorded: "id", sameGateway: true}}, want: decision{refuse, v1alpha1.ReasonImmutableField, rules.ChosenIDChanged("", "id", "other")}},
 		"ObserveNothing":       {reason: "Observing creates nothing.", s: nameFacts{name: "Gold", foundBy: notFound, observeOnly: true}, want: decision{action: ignore}},
 		"ObserveByName":        {reason: "Observing needs no ownership.", s: nameFacts{name: "Gold", foundBy: byName, sameName: true, observeOnly: true}, want: decision{action: watch}},
 		"ObserveHeld":          {reason: "What another holds is as good as not there.", s: nameFacts{name: "Gold", foundBy: byName, sameName: true, observeOnly: true, rival: true}, want: decision{action: ignore}},

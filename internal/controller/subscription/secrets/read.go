@@ -86,10 +86,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Ignored:    ignored,
 	})
 	if rotate || state == token.Unmanaged {
-		leaked := t.Problem != nil && t.Problem.Reason == v1alpha1.ReasonCredentialLeaked
-		// A requested rotation explains a new token only while a subscription has the old one, for an overlap.
-		lost := rotate && !leaked && (!requested || live == nil && t.Problem != nil)
-		return token.Token{State: state, Rotate: rotate, Lost: lost, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
+		return token.Token{State: state, Rotate: rotate, Lost: rotate && isLost(t, requested, live != nil), NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
 	}
 	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
 		state = token.Changed
@@ -97,6 +94,15 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 	t.State = state
 	t.SentBefore = ignored && state == token.Changed && hmac.Equal(k.memory.ignored, k.key.MAC(t.Value))
 	return t, nil
+}
+
+// isLost reports whether a token is generated because no Secret has the token that callers use. read is the Secret's token.
+func isLost(read token.Token, rotationRequested, deployed bool) bool {
+	if read.Problem == nil || read.Problem.Reason == v1alpha1.ReasonCredentialLeaked {
+		return false
+	}
+	// A requested rotation explains a new token only while a subscription has the old one, for an overlap.
+	return !rotationRequested || !deployed
 }
 
 // ToSend reads or generates the token, and checks that a generated token can be published.
