@@ -32,17 +32,22 @@ func TestKeptAPI(t *testing.T) {
 		return []testObject{patched(t, "apiV1", `metadata: {name: old, labels: null}`, change)}
 	}
 	for name, tc := range map[string]struct {
-		observed            []string
-		subscriptions, apis []testObject
-		composed            bool
+		observed              []string
+		subscriptions, apis   []testObject
+		composed, notInStatus bool
 	}{
 		"Annotated":            {observed: []string{owns("old"), annotated}},
+		"NotInStatusYet":       {observed: []string{owns("old"), annotated}, notInStatus: true, composed: true},
 		"FromAnEarlierRelease": {observed: []string{owns("old")}, composed: true},
 		"Successor":            {observed: []string{owns("old"), annotated}, subscriptions: []testObject{subscriber}, apis: other(asIs)},
 		"Observer":             {observed: []string{owns("old"), annotated}, subscriptions: []testObject{subscriber}, apis: other(`spec: {managementPolicies: [Observe]}`), composed: true},
 	} {
+		status := `{apis: [{name: v1, restApi: books.v1, withdrawn: true}]}`
+		if tc.notInStatus {
+			status = `{}`
+		}
 		rsp := runArgs(t, testArgs{
-			XR: "product", Change: patch(t, `spec: {apis: [{name: v2, forProvider: {}}]}`),
+			XR: "product", Change: patch(t, `{spec: {apis: [{name: v2, forProvider: {}}]}, status: `+status+`}`),
 			Observed: map[string]testObserved{"api-v1": {testObject: patched(t, "apiV1", tc.observed...)}},
 			Required: map[string][]testObject{requireAccesses: tc.subscriptions, requireOtherAccesses: nil, requireAPIs: tc.apis},
 		})

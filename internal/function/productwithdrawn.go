@@ -159,7 +159,8 @@ func (c productFacts) withdrawAPI(name string) (w withdrawnAPI, kept bool) {
 	case !w.keepsWhileUsed:
 		w.why, w.stage = "no access uses it, so it is about to be deleted", unused
 		return w, hasUsage
-	case hasUsage || !annotated:
+	case hasUsage || !annotated || !partOf(c.Status.APIs, r.Object.GetName()).Withdrawn:
+		// Only status remembers a dropped RestApi, and Crossplane can fail to write status after it has dropped one.
 		w.why, w.stage = leftToProvider, unused
 	default:
 		w.why, w.stage = leftToProvider, dropped
