@@ -135,6 +135,9 @@ func (p *Pool) For(ctx context.Context, ref Ref, namespace string) (*Gateway, er
 		return nil, err
 	}
 	s, err := load(ctx, p.o.Cache, ref)
+	if ProblemOf(err) == ProblemConfigMissing {
+		return nil, p.suggestOtherKind(ctx, ref, namespace, err)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -142,6 +145,20 @@ func (p *Pool) For(ctx context.Context, ref Ref, namespace string) (*Gateway, er
 		return nil, err
 	}
 	return p.connect(ctx, s)
+}
+
+// suggestOtherKind returns the error for a missing provider config. If the namespace may use one of the other kind
+// with that name, the reference more likely has the wrong kind.
+func (p *Pool) suggestOtherKind(ctx context.Context, ref Ref, namespace string, missing error) error {
+	other := Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: ref.Name}
+	if ref.Kind == other.Kind {
+		other.Kind, other.Namespace = v1alpha1.ProviderConfigKind, namespace
+	}
+	if s, err := load(ctx, p.o.Cache, other); err == nil && p.allowed(ctx, s, namespace) == nil {
+		return &ConfigError{Ref: ref, Problem: ProblemConfigMissing, Message: fmt.Sprintf(
+			"it does not exist, but %s does; set spec.providerConfigRef.kind to %s, or create the missing provider config", other, other.Kind)}
+	}
+	return missing
 }
 
 // ForConfig returns a provider config's gateway without the namespace check. It is for the provider

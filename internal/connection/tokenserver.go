@@ -186,6 +186,9 @@ func (s *tokenServer) describe(err error) *gateway.Error {
 		e.Reason = gateway.ReasonUnavailable
 		e.Message += gateway.DescribeNetworkError(err, s.timeout) +
 			cmp.Or(tokenTLSAdvice(err), "; check "+oauth2Field+".tokenURL, and that the authorization server is up and can be reached")
+		if to, err := url.Parse(s.config.TokenURL); err == nil {
+			e.Message = strings.TrimSuffix(e.Message+"; "+gateway.ExplainProxy(s.client.Transport, to), "; ")
+		}
 	}
 	return e
 }

@@ -128,7 +128,7 @@ type Error struct {
 	HTTPStatus int
 	// Message is the gateway's message or the network error: redacted, truncated and on one line.
 	Message string
-	// Advice is the way out of a refused login, if the Authorizer knows one.
+	// Advice is the way out of a refused login, if the Authorizer knows one, or of a forward proxy's failure.
 	Advice string
 	// FieldErrors are the validation errors for single fields.
 	FieldErrors []FieldError

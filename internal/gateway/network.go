@@ -109,5 +109,5 @@ func neverSent(err error) bool {
 		header tls.RecordHeaderError
 	)
 	return errors.As(err, &dns) || errors.As(err, &verify) || errors.As(err, &header) || errors.As(err, &tunnelError{}) ||
-		errors.Is(err, http.ErrSchemeMismatch) || (errors.As(err, &op) && op.Op == "dial")
+		errors.Is(err, http.ErrSchemeMismatch) || (errors.As(err, &op) && (op.Op == "dial" || op.Op == "proxyconnect"))
 }

@@ -46,6 +46,46 @@ func TestProxyRefusesTheTunnel(t *testing.T) {
 	}
 }
 
+func TestProxyCannotReachTheGateway(t *testing.T) {
+	for name, tc := range map[string]struct {
+		scheme string
+		// status is the proxy's answer. With zero, the proxy is down.
+		status int
+		sent   bool
+	}{
+		"BadGateway": {"http", http.StatusBadGateway, true},
+		"NotFound":   {"http", http.StatusNotFound, true},
+		"Tunnel":     {"https", http.StatusServiceUnavailable, false},
+		"ProxyDown":  {"http", 0, false},
+	} {
+		t.Run(name, func(t *testing.T) {
+			proxy := httptest.NewServer(answering(tc.status, "text/html", "<h1>Unable to determine IP address</h1>"))
+			t.Cleanup(proxy.Close)
+			if tc.status == 0 {
+				proxy.Close()
+			}
+			address := &url.URL{Scheme: "http", Host: proxy.Listener.Addr().String(), User: url.UserPassword("user", "proxy-password")}
+			endpoint, err := ParseEndpoint(tc.scheme + "://controller.gateway.invalid:9090")
+			if err != nil {
+				t.Fatal(err)
+			}
+			transport := &http.Transport{Proxy: http.ProxyURL(address), OnProxyConnectResponse: CheckTunnel}
+			e := AsError(New(Options{Endpoint: endpoint, Transport: transport}).Probe(t.Context()))
+			for _, part := range []string{"the proxy 127.0.0.1", strings.ToUpper(tc.scheme) + "_PROXY", "add controller.gateway.invalid to NO_PROXY"} {
+				if !strings.Contains(e.Why(), part) {
+					t.Errorf("%q lacks %q", e.Why(), part)
+				}
+			}
+			if e.Sent != tc.sent || strings.Contains(e.Error(), "proxy-password") {
+				t.Errorf("sent: %t, error: %v", e.Sent, e)
+			}
+		})
+	}
+	if e := refusalOfPlan(t, http.StatusBadGateway, "<html>"); strings.Contains(e.Why(), "NO_PROXY") {
+		t.Errorf("no proxy was used, but the error is %v", e)
+	}
+}
+
 func TestLacksRole(t *testing.T) {
 	for body, want := range map[string]bool{`{"code":"forbidden","message":"forbidden"}`: true, `{"message":"Forbidden"}`: false, "<html>": false, "": false} {
 		e := refusalOfPlan(t, http.StatusForbidden, body)

@@ -77,7 +77,11 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 	resp, err := c.doLogged(req)
 	if err != nil {
 		fail.Sent = connected.Load() || !neverSent(err)
-		return nil, c.noResponseError(parent, fail, err)
+		fail = c.noResponseError(parent, fail, err)
+		if parent.Err() == nil {
+			c.blameProxy(fail, u)
+		}
+		return nil, fail
 	}
 	defer func() {
 		// Drain the body, so that the connection can be reused.
@@ -107,6 +111,7 @@ func (c *Client) roundTrip(parent, ctx context.Context, call Call, u *url.URL, c
 		return nil, c.noResponseError(parent, fail, err)
 	default:
 		c.describeFailure(fail, resp, answer, c.redactor(req, body, content))
+		c.blameProxy(fail, u)
 		if login, ok := c.o.Authorizer.(Renewer); ok && (fail.HTTPStatus == http.StatusUnauthorized || fail.HTTPStatus == http.StatusForbidden) {
 			fail.Advice = login.Refused(req, fail)
 		}
@@ -201,6 +206,13 @@ func (c *Client) describeFailure(fail *Error, resp *http.Response, body []byte, 
 		}
 		return
 	}
+	if right, ok := c.o.Endpoint.withoutCollection(); ok && resp.StatusCode == http.StatusNotFound && c.answeredAt.Load() == nil {
+		// The gateway reads the request's collection as an ID, and its 404 would pass for the absence of an object. An
+		// endpoint that has ever worked is left alone, because a proxy may have any path.
+		fail.Reason = ReasonBadAnswer
+		fail.Message = "the gateway answered " + statusLine(resp.StatusCode) + ", because the endpoint's path goes beyond the root of the management API; change the endpoint to " + right.String()
+		return
+	}
 	env, isEnvelope := readEnvelope(resp.StatusCode, body)
 	// The format of authentication failures identifies the gateway only with a 401 or 403.
 	fail.Envelope = isEnvelope && (!env.auth || resp.StatusCode == http.StatusUnauthorized || resp.StatusCode == http.StatusForbidden)
@@ -216,7 +228,7 @@ func (c *Client) describeFailure(fail *Error, resp *http.Response, body []byte, 
 	if fail.Reason == ReasonBadAnswer {
 		message := "the gateway answered " + statusLine(resp.StatusCode)
 		if resp.StatusCode == http.StatusNotFound && !isEnvelope {
-			message += ", but not in its own error format; check that the endpoint's path leads to the management API"
+			message += ", but not in its own error format; " + c.o.Endpoint.adviceOnUnknownRoute()
 		} else if fail.Message != "" {
 			message += ": " + fail.Message
 		}

@@ -64,6 +64,26 @@ func (e Endpoint) root() (Endpoint, bool) {
 	return e, false
 }
 
+// withoutCollection returns the endpoint that was probably meant by one that was copied from a request, such as
+// http://gateway:9090/api/management/v1/rest-apis.
+func (e Endpoint) withoutCollection() (Endpoint, bool) {
+	for _, base := range []string{DefaultBasePath, basePath110} {
+		if prefix, _, ok := strings.Cut(e.path, base+"/"); ok {
+			return e.withPath(prefix + base), true
+		}
+	}
+	prefix, ok := strings.CutSuffix(e.path, "/"+restAPIs().path)
+	return e.withPath(prefix + DefaultBasePath), ok
+}
+
+// adviceOnUnknownRoute is the way out of a 404 in plain text, which the gateway's other ports answer too.
+func (e Endpoint) adviceOnUnknownRoute() string {
+	if strings.HasSuffix(e.host, ":9090") {
+		return "check that the endpoint's path leads to the management API"
+	}
+	return "check the endpoint's port and path: by default the management API has port 9090, and 9092 is only the admin port"
+}
+
 // Location returns where the management API was last found. It differs from Endpoint if the
 // gateway's version has another base path than the endpoint names.
 func (c *Client) Location() Endpoint { return *c.location.Load() }

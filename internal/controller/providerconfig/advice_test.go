@@ -19,6 +19,7 @@ package providerconfig
 import (
 	"encoding/json"
 	"net/http"
+	"net/http/httptest"
 	"strings"
 	"testing"
 	"time"
@@ -30,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -76,6 +78,53 @@ func TestAdviceForAProxysRefusal(t *testing.T) {
 	if c := probe().GetCondition(xpv2.TypeReady); c.Status != corev1.ConditionTrue {
 		t.Errorf("Ready is %+v", c)
 	}
+}
+
+func TestAdviceForAWrongEndpoint(t *testing.T) {
+	// The gateway's admin port answers so.
+	adminPort := httptest.NewServer(http.NotFoundHandler())
+	t.Cleanup(adminPort.Close)
+	for name, tc := range map[string]struct{ endpoint, want string }{
+		"Collection":      {"GATEWAY/api/management/v1/rest-apis", "change the endpoint to GATEWAY/api/management/v1"},
+		"OtherCollection": {"GATEWAY/api/management/v1/subscriptions/", "change the endpoint to GATEWAY/api/management/v1"},
+		"Object":          {"GATEWAY/api/management/v1/rest-apis/books", "change the endpoint to GATEWAY/api/management/v1"},
+		"NoBasePath":      {"GATEWAY/rest-apis", "change the endpoint to GATEWAY/api/management/v1"},
+		"AdminPort":       {adminPort.URL, "9090"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			b := scenario.NewEnv(t, scenario.Options{})
+			fill := strings.NewReplacer("GATEWAY", "http://"+b.Gateway.Address()).Replace
+			b.EditConfig(func(c *v1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = fill(tc.endpoint) })
+			r := &reconciler{gateways: b.Pool, clock: b.Clock, poll: time.Minute}
+			ref := connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: scenario.ConfigName}
+			err := r.probe(t.Context(), ref)
+			// A resource's request gets a 404 too, which must not pass for the gateway's answer about an API.
+			if _, err := b.Connection().ListSubscriptions(t.Context(), gateway.SubscriptionFilter{APIID: "books"}); gateway.ReasonOf(err) != gateway.ReasonBadAnswer {
+				t.Errorf("a list fails with %v", err)
+			}
+			health, _ := b.Pool.Health(ref)
+			if ready := conditions(1, health, err)[0]; ready.Reason != "BadAnswer" || !strings.Contains(ready.Message, fill(tc.want)) {
+				t.Errorf("Ready is %+v", ready)
+			}
+		})
+	}
+}
+
+func TestAdviceForTheOtherKind(t *testing.T) {
+	b := scenario.NewEnv(t, scenario.Options{})
+	b.Add(&v1alpha1.ProviderConfig{ObjectMeta: metav1.ObjectMeta{Namespace: "team", Name: "own"}})
+	want := func(kind, name, namespace, advice string) {
+		t.Helper()
+		_, err := b.Pool.For(t.Context(), connection.Ref{Kind: kind, Name: name}, namespace)
+		if connection.ProblemOf(err) != connection.ProblemConfigMissing || !strings.Contains(err.Error(), advice) {
+			t.Errorf("%s %s in %s: got %v, want %q", kind, name, namespace, err, advice)
+		}
+	}
+	want(v1alpha1.ProviderConfigKind, scenario.ConfigName, "team", "; set spec.providerConfigRef.kind to ClusterProviderConfig")
+	want(v1alpha1.ClusterProviderConfigKind, "own", "team", "; set spec.providerConfigRef.kind to ProviderConfig")
+	want(v1alpha1.ClusterProviderConfigKind, "own", "other-team", "; create it")
+	b.AllowNamespace("team", false)
+	want(v1alpha1.ProviderConfigKind, scenario.ConfigName, "team", "; create it")
 }
 
 func TestUnfinishedURLs(t *testing.T) {
