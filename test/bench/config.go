@@ -96,7 +96,7 @@ func (c *config) shrink() {
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, growth, problems (needs -baseline); * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, growth, problems and creates (both need -baseline); * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
@@ -115,7 +115,7 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.StringVar(&c.operatorCRDs, "operator-crds", "", "folder with the CRDs that -operator needs")
 	f.StringVar(&c.gatewayCommand, "gateway-command", "", "shell command that runs an empty gateway at -gateway-url in the foreground, for -operator")
 	f.StringVar(&c.provider, "provider", "", "measure this binary instead of building cmd/provider")
-	f.StringVar(&c.baseline, "baseline", "", "the provider binary that problems compares with")
+	f.StringVar(&c.baseline, "baseline", "", "the provider binary that problems and creates compare with")
 	f.DurationVar(&c.problemsWindow, "problems-window", c.problemsWindow, "time over which problems counts requests")
 	f.StringVar(&c.configPatch, "config", "", "JSON object to merge into the spec of each ProviderConfig")
 	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, stream, rebuild, hang and growth into this folder")

@@ -52,6 +52,8 @@ const (
 	guardBeforeWithdrawal = 50
 	// guardAboveBaseline is how many percent more requests than the baseline lasting problems may cause.
 	guardAboveBaseline = 10
+	// guardCPUAboveBaseline is how many percent more CPU time than the baseline a burst of creates may take.
+	guardCPUAboveBaseline = 5
 	// guardDriftSlack is the time allowed for a correction beyond the poll interval.
 	guardDriftSlack = 5 * time.Second
 )

@@ -64,6 +64,8 @@ limitations under the License.
 //     binary in -baseline. It runs only with that flag, which make bench-problems sets. Both
 //     run side by side, each with its own API server and gateway. The problems settle for two
 //     minutes. Requests then count for ten, the longest back-off, with events and without watches.
+//   - creates: the provider's CPU time for a burst of N creates, beside that of the binary in
+//     -baseline. The two bursts start together, each with its own API server and gateway.
 //
 // With -gateway-url the scenarios are burst/real, lone/real and growth/real, which has at most 50
 // APIs. They create their own APIs, plans and secrets, and delete them afterwards. The rate's guard

@@ -75,7 +75,7 @@ func allScenarios(c config) []scenario {
 		{"growth", c.nGrowth, inPlace, runGrowth},
 	}
 	if c.baseline != "" {
-		all = append(all, scenario{"problems", c.n, inPlace, runProblems})
+		all = append(all, scenario{"problems", c.n, inPlace, runProblems}, scenario{"creates", c.n, inPlace, runCreates})
 	}
 	return all
 }
