@@ -22,7 +22,10 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/prometheus/client_golang/prometheus"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -78,6 +81,10 @@ func registerSamples(m *metrics.Metrics, registry prometheus.Registerer) error {
 	m.ExportDeadlines(slices.Values([]*v1alpha1.Subscription{}), time.Now)
 	m.ExportKeyDeadlines(slices.Values([]*v1alpha1.ApiKey{}), time.Now)
 	m.ExportWithdrawals(gateway.KindSubscription, func() int { return 0 })
+	refused := &v1alpha1.RestApi{}
+	refused.SetConditions(xpv2.Condition{Type: v1alpha1.TypeApplied, Status: corev1.ConditionFalse})
+	m.ExportFailing(gateway.KindRestAPI, slices.Values([]resource.Managed{refused}))
+	m.SetConditions(connection.Ref{}, xpv2.Available())
 	m.ExportWaitingRequests(slices.Values([]metrics.WaitingRequests{{Count: 1, Oldest: time.Now()}}))
 	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
 	return m.Register(registry, func() []connection.State {

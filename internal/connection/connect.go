@@ -153,7 +153,7 @@ func (p *Pool) storeResult(e *entry, s settings, version string, m clientConfig,
 		if old != nil {
 			old.gate.transport.CloseIdleConnections()
 		}
-		p.o.Logger.Debug("Built a gateway client", "config", s.ref.String(), "endpoint", m.endpoint.String())
+		p.o.Logger.Debug("Built a gateway client", "config", s.ref.Path(), "endpoint", m.endpoint.String())
 	}
 	if s.fromStatus != nil {
 		g.statusID, g.statusGeneration = s.fromStatus.ID, generationOf(s.fromStatus.Generation)

@@ -190,7 +190,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 	if r.unordered {
 		// No request repairs every loss: a second DELETE of a key, for one, queues no event.
 		l.pool.o.Logger.Info("Sending a write while an earlier write is unanswered; if the gateway's router misses either, restart the gateway's controller, and then edit any API to rebuild the routes",
-			"config", l.ref.String(), "kind", string(c.Kind), "verb", string(c.Verb), "id", c.ID)
+			"config", l.ref.Path(), "kind", string(c.Kind), "verb", string(c.Verb), "id", c.ID)
 		reportUnordered(ctx)
 	}
 	endWrite := l.caches.writing(c)
@@ -201,7 +201,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 		endWait()
 		l.pool.o.Called(c, o.Err, l.pool.o.Now().Sub(began))
 		endWrite()
-		reportFailedWrite(ctx, c, o.Err)
+		reportWrite(ctx, c, o)
 		l.noteGone(c, o.Err)
 		l.endpoint.events.record(c, o.Err, l.pool.o.Now())
 		l.endpoint.documents.record(c, o.Err, l.pool.o.Now())

@@ -17,6 +17,7 @@ limitations under the License.
 package connection
 
 import (
+	"path"
 	"strconv"
 
 	"k8s.io/apimachinery/pkg/types"
@@ -41,6 +42,9 @@ func (r Ref) String() string {
 	}
 	return r.Kind + " " + strconv.Quote(name)
 }
+
+// Path returns the reference for a field of the log, where the quotes of String would be escaped.
+func (r Ref) Path() string { return path.Join(r.Kind, r.Namespace, r.Name) }
 
 func (r Ref) key() types.NamespacedName {
 	return types.NamespacedName{Namespace: r.Namespace, Name: r.Name}

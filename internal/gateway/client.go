@@ -65,6 +65,9 @@ type Call struct {
 type Outcome struct {
 	// Err is nil or an *Error.
 	Err error
+	// Declined is the error of a call that a healthy gateway does not take, such as one for a kind that it lacks.
+	// Err is then nil.
+	Declined error
 	// GatewayID is the gateway's ID, if the response contained it.
 	GatewayID string
 	// Generation is unknown unless the response contained a subscription.
@@ -260,7 +263,7 @@ func (c *Client) do(ctx context.Context, r request) (*response, error) {
 		e = c.explainUnknownRoute(ctx, bounded, r, e)
 	}
 	if e != nil && e.Reason == ReasonKindUnsupported || r.expectsRefusal && isBadRequest(e) {
-		done(Outcome{}) // The gateway works.
+		done(Outcome{Declined: e})
 		return nil, e
 	}
 	if e != nil {

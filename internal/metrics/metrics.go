@@ -17,8 +17,8 @@ limitations under the License.
 // Package metrics defines the provider's own Prometheus metrics, which docs/operations.md lists.
 // crossplane-runtime and controller-runtime add theirs.
 //
-// Users choose no label values except the names of provider configs, Certificates and APIProducts,
-// which are few and whose series are removed with them. No label names a gateway object.
+// Users choose no label values except the names of namespaces, provider configs, Certificates and
+// APIProducts, which are few and whose series are removed with them. No label names a gateway object.
 package metrics
 
 import (
@@ -42,6 +42,7 @@ const (
 	labelCause   = "cause"
 	labelVersion = "version"
 	labelTask    = "task"
+	labelReason  = "reason"
 	labelWithin  = "within"
 
 	labelConfigKind      = "config_kind"
@@ -70,6 +71,8 @@ type Metrics struct {
 	certificates *certificates
 	requests     *requests
 	withdrawals  *withdrawals
+	conditions   *configConditions
+	failing      *failing
 }
 
 // New returns the metrics of a version of the provider.
@@ -108,6 +111,8 @@ func New(version string) *Metrics {
 		certificates: newCertificates(),
 		requests:     newRequests(),
 		withdrawals:  newWithdrawals(),
+		conditions:   newConfigConditions(),
+		failing:      newFailing(),
 	}
 	m.build.WithLabelValues(version).Set(1)
 	for _, kind := range gateway.ManagedKinds() {
@@ -124,6 +129,7 @@ func New(version string) *Metrics {
 func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
 		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.keyDeadlines, m.certificates, m.requests, m.withdrawals,
+		m.conditions, m.failing,
 	}
 }
 

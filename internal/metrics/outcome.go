@@ -51,6 +51,9 @@ const (
 	failed            outcome = "failed"
 )
 
+// Outcome returns the value of the outcome label for a call that returned err, so that the log can use the same word.
+func Outcome(err error) string { return string(outcomeOf(err)) }
+
 // outcomeOf returns the outcome of a call that returned err.
 func outcomeOf(err error) outcome {
 	if err == nil {

@@ -41,7 +41,6 @@ import (
 	"k8s.io/client-go/tools/clientcmd"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
-	"sigs.k8s.io/controller-runtime/pkg/log/zap"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/provider/manager"
@@ -202,7 +201,7 @@ func (o *options) run(ctx context.Context, version string) error {
 		return errors.Wrap(err, "cannot load the kubeconfig")
 	}
 
-	log := zap.New(zap.UseDevMode(o.Debug))
+	log := newLogger(os.Stderr, o.Debug)
 	ctrl.SetLogger(log)
 	klog.SetLogger(log)
 	log.Info("Starting provider-apiplatform", "version", version)

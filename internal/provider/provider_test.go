@@ -60,6 +60,19 @@ func TestChangeLogServiceIsDown(t *testing.T) {
 	}
 }
 
+// contract: A18
+func TestLogKeepsEachLineOfABurst(t *testing.T) {
+	var out strings.Builder
+	log := newLogger(&out, false)
+	for range 1000 {
+		log.Info("Wrote to the gateway")
+		log.V(1).Info("Gateway request")
+	}
+	if lines, writes := strings.Count(out.String(), "\n"), strings.Count(out.String(), `"msg":"Wrote to the gateway"`); lines != 1000 || writes != 1000 {
+		t.Errorf("got %d lines, of which %d are writes", lines, writes)
+	}
+}
+
 func TestValidate(t *testing.T) {
 	cases := map[string]struct {
 		reason string

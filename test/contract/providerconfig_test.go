@@ -1056,6 +1056,10 @@ func TestDeleteTogether(t *testing.T) {
 				// What is worth a warning is that the plan is in use for a moment, and that
 				// what is not being deleted yet lacks a Secret.
 				for _, e := range w.warnings() {
+					if e.InvolvedObject.UID == c.GetUID() && e.Reason == "Misconfigured" && strings.Contains(e.Message, "does not exist") {
+						// The provider config can learn of its Secret's deletion before it learns of its own.
+						continue
+					}
 					if !strings.Contains(e.Message, "in use") && !(slices.Index(order, 0) > slices.Index(order, 3) && strings.Contains(e.Message, "does not exist")) {
 						t.Errorf("a warning: %s %s: %s: %s", e.InvolvedObject.Kind, e.InvolvedObject.Name, e.Reason, e.Message)
 					}

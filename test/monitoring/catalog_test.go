@@ -24,8 +24,11 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/prometheus/client_golang/prometheus"
 	dto "github.com/prometheus/client_model/go"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/tools/leaderelection"
@@ -139,6 +142,10 @@ func ours(t *testing.T) catalog {
 	certificate := &gatewayv1alpha1.Certificate{}
 	certificate.Status.AtProvider.NotAfter = new(metav1.Now())
 	m.ExportCertificates(slices.Values([]*gatewayv1alpha1.Certificate{certificate}))
+	refused := &gatewayv1alpha1.RestApi{}
+	refused.SetConditions(xpv2.Condition{Type: gatewayv1alpha1.TypeApplied, Status: corev1.ConditionFalse})
+	m.ExportFailing(gateway.KindRestAPI, slices.Values([]resource.Managed{refused}))
+	m.SetConditions(connection.Ref{}, xpv2.Available())
 	m.ExportWaitingRequests(slices.Values([]metrics.WaitingRequests{{Namespace: "platform", Product: "music", Count: 1, Oldest: time.Now()}}))
 	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
 	described, used := describe(t, m), gather(t, r)

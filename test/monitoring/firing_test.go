@@ -20,6 +20,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"maps"
+	"net/http"
 	"regexp"
 	"slices"
 	"strings"
@@ -43,6 +44,7 @@ import (
 const (
 	withdrawalPending = "ApiPlatformWithdrawalPending"
 	noLeader          = "ApiPlatformNoLeader"
+	configFailing     = "ApiPlatformProviderConfigFailing"
 
 	// subscriptions are more than the threshold of ApiPlatformWorkQueueGrowing.
 	subscriptions = 105
@@ -121,6 +123,7 @@ func TestAlertsFire(t *testing.T) {
 		{"LeaseForbidden", s.leaseForbidden},
 		{"NoReplica", s.noReplica},
 		{"NoElection", s.noElection},
+		{"GatewayFull", s.gatewayFull},
 	} {
 		// The steps are no subtests, because each needs the ones before it.
 		started := time.Now()
@@ -238,7 +241,7 @@ func (s *story) gatewayDown(t *testing.T) {
 	s.awaitSilence(t)
 }
 
-// loginDeleted stops a revocation in a way that no alert on a cause sees. Meanwhile the leader crashes.
+// loginDeleted stops a revocation in a way that no critical alert on a cause sees. Meanwhile the leader crashes.
 func (s *story) loginDeleted(t *testing.T) {
 	connection := &corev1.Secret{}
 	framework.Must(t, s.kube.Get(t.Context(), client.ObjectKey{Namespace: metav1.NamespaceDefault, Name: "app-1"}, connection))
@@ -246,16 +249,16 @@ func (s *story) loginDeleted(t *testing.T) {
 
 	leader, _ := s.leaderAndStandby(t)
 	framework.Must(t, s.kube.Delete(t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: system, Name: "gateway-admin"}}))
-	framework.Eventually(t, patience, "the provider config has no series, and only the resources show the fault", func() error {
+	framework.Eventually(t, patience, "only the conditions and the resources show the fault", func() error {
 		now := s.scrape(t)
 		if strings.Contains(now[leader.metrics], "apiplatform_gateway_authenticated{") {
 			return errors.New("it has")
 		}
-		return wantAlerts(s.replay(t, phase{2 * faultLasts, now})[0].Firing, "ApiPlatformNotSynced")
+		return wantAlerts(s.replay(t, phase{2 * faultLasts, now})[0].Firing, "ApiPlatformNotSynced", configFailing)
 	})
 
 	s.patch(t, &v1alpha1.Subscription{ObjectMeta: named("app-1")}, `{"spec":{"forProvider":{"status":"REVOKED"}}}`)
-	before, descriptions := s.awaitAlerts(t, withdrawalPending)
+	before, descriptions := s.awaitAlerts(t, configFailing, withdrawalPending)
 	if got := descriptions[withdrawalPending]; !strings.HasPrefix(got, "1 resources of kind Subscription") || !strings.Contains(got, "`kubectl apiplatform doctor`") {
 		t.Errorf("the description is %q", got)
 	}
@@ -266,7 +269,7 @@ func (s *story) loginDeleted(t *testing.T) {
 	wantShown(t, "No leader", gap, 1)
 	wantShown(t, "Pending withdrawals", gap)
 	s.startReplica(t, leaderElection...)
-	after, _ := s.awaitAlerts(t, withdrawalPending)
+	after, _ := s.awaitAlerts(t, configFailing, withdrawalPending)
 	failover := s.replay(t, phase{3 * time.Minute, before}, phase{time.Minute, gap}, phase{90 * time.Second, after})
 	if err := errors.Join(wantAlerts(failover[1].Fired), wantAlerts(failover[2].Fired, withdrawalPending)); err != nil {
 		t.Errorf("a failover must neither fire an alert, nor restart the five minutes: %v", err)
@@ -324,6 +327,26 @@ func (s *story) noReplica(t *testing.T) {
 func (s *story) noElection(t *testing.T) {
 	s.startReplica(t)
 	s.awaitSilence(t)
+}
+
+// gatewayFull restarts the provider, which then sees another client's APIs without waiting for a poll.
+func (s *story) gatewayFull(t *testing.T) {
+	s.kill(s.replicas[0])
+	type fields = map[string]any
+	operations := make([]fields, 100)
+	for i := range operations {
+		operations[i] = fields{"method": "GET", "path": fmt.Sprint("/", i)}
+	}
+	status, answer := s.gateway.Do(http.MethodPost, "/rest-apis", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi", "metadata": fields{"name": "large"}, "spec": fields{
+		"displayName": "Large", "version": "v1.0", "context": "/large", "upstream": fields{"main": fields{"url": "http://backend.example.org"}},
+		"operations": operations, "policies": []fields{{"name": "set-headers", "version": "v1", "params": fields{"text": strings.Repeat("x", 60000)}}},
+	}})
+	if status != http.StatusCreated {
+		t.Fatal(status, answer)
+	}
+	s.startReplica(t, "--poll=2s")
+	fault, _ := s.awaitAlerts(t, "ApiPlatformGatewayFull")
+	wantShown(t, "Problems of provider configs", fault, 1)
 }
 
 func named(name string) metav1.ObjectMeta {

@@ -17,24 +17,21 @@ limitations under the License.
 package providerconfig
 
 import (
-	"context"
 	"fmt"
 	"net/http"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -58,14 +55,7 @@ func addLargeAPI(t *testing.T, g *emulator.Server, handle string) {
 // contract: C3, A10
 func TestCapacity(t *testing.T) {
 	e := scenario.NewEnv(t, scenario.Options{DriftInterval: time.Minute})
-	// The scenario's API server has no status subresource for provider configs.
-	kube := interceptor.NewClient(e.Kube, interceptor.Funcs{SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, _ ...client.SubResourceUpdateOption) error {
-		return c.Update(ctx, o)
-	}})
-	r := &reconciler{
-		kind: v1alpha1.ClusterProviderConfigKind, new: func() config { return &v1alpha1.ClusterProviderConfig{} },
-		client: kube, gateways: e.Pool, users: &scheduling.Users{}, writes: &scheduling.Writes{}, clock: e.Clock, poll: time.Minute,
-	}
+	r := newReconciler(e, logging.NewNopLogger(), nil)
 	name := types.NamespacedName{Name: scenario.ConfigName}
 	e.Gateway.AddAPI("managed")
 	poll := func(ready, room xpv2.ConditionReason) (message string) {

@@ -66,6 +66,7 @@ type reconciler struct {
 	gateways *connection.Pool
 	users    *scheduling.Users
 	writes   *scheduling.Writes
+	reporter *reporter
 	clock    clock.PassiveClock
 	poll     time.Duration
 	// namespaces limits reconciling to these namespaces. Empty means all.
@@ -92,6 +93,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 		return reconcile.Result{}, err
 	}
 	if missing != nil {
+		r.reporter.forget(ref)
 		if users == 0 {
 			r.gateways.Forget(ref)
 		}
@@ -115,7 +117,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	pc.SetUnownedSubscriptions(r.gateways.CountUnowned(ctx, ref, pc.GetUnownedSubscriptions()))
 	size, settled := r.gateways.EstimateSize(ref)
 	noted := withURLNotes(pc, withSelectorNote(pc, conditions(pc.GetGeneration(), health, cause)))
-	pc.SetConditions(withoutUninformed(pc, withCapacity(pc, noted, size, settled))...)
+	r.reporter.setConditions(ref, pc, withoutUninformed(pc, withCapacity(pc, noted, size, settled))...)
 	pc.SetObservedGeneration(pc.GetGeneration())
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
@@ -163,7 +165,7 @@ func (r *reconciler) probe(ctx context.Context, ref connection.Ref) error {
 // their managed resources.
 func (r *reconciler) delete(ctx context.Context, ref connection.Ref, pc config, users int) (reconcile.Result, error) {
 	if users > 0 {
-		pc.SetConditions(xpv2.Condition{
+		r.reporter.setConditions(ref, pc, xpv2.Condition{
 			Type: xpv2.TypeReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now(), Reason: xpv2.ReasonDeleting,
 			Message: inUse(users, r.kind),
 		})

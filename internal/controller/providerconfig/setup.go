@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	xpevent "github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/util/workqueue"
@@ -61,6 +62,8 @@ func setup(mgr ctrl.Manager, o scheduling.Options, changes *Changes, of string, 
 		return err
 	}
 	kube := mgr.GetClient()
+	name := "providerconfig/" + of
+	recorder := xpevent.NewAPIRecorder(mgr.GetEventRecorderFor(name), o.EventFilterFunctions...) //nolint:staticcheck // The runtime takes this kind of recorder only.
 	r := &reconciler{
 		kind:       of,
 		new:        newConfig,
@@ -68,6 +71,7 @@ func setup(mgr ctrl.Manager, o scheduling.Options, changes *Changes, of string, 
 		gateways:   o.Gateways,
 		users:      o.Users,
 		writes:     o.Writes,
+		reporter:   newReporter(o.Logger, recorder, o.Metrics),
 		clock:      o.Clock,
 		poll:       o.PollInterval,
 		namespaces: o.Namespaces,
@@ -100,7 +104,7 @@ func setup(mgr ctrl.Manager, o scheduling.Options, changes *Changes, of string, 
 	})
 	changed := builder.WithPredicates(predicate.ResourceVersionChangedPredicate{})
 	return ctrl.NewControllerManagedBy(mgr).
-		Named("providerconfig/"+of).
+		Named(name).
 		WithOptions(o.ForControllerRuntime()).
 		For(newConfig(), builder.WithPredicates(predicate.Or[client.Object](predicate.GenerationChangedPredicate{}, predicate.AnnotationChangedPredicate{}))).
 		WatchesMetadata(&corev1.Secret{}, readers(connection.KindSecret), changed).

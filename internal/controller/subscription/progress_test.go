@@ -233,6 +233,8 @@ func TestUpdateNamesChanges(t *testing.T) {
 		`"phase"="create" "cause"="the gateway has no subscription of this resource" "action"="Create" "reason"="Missing"`,
 		`"phase"="update" "cause"="the gateway may differ in subscriptionPlanId" "action"="Update" "reason"="Differs" "fields"=["spec.forProvider.subscriptionPlanId"]`,
 		"The gateway has the spec",
+		`"verb"="create" "target"="Subscription" "reason"="Missing" "outcome"="success"`,
+		`"changes"="status ACTIVE to REVOKED, subscriptionToken" "outcome"="success"`,
 	} {
 		if !strings.Contains(log.String(), part) {
 			t.Errorf("the log lacks %s:\n%s", part, &log)

@@ -36,6 +36,17 @@ const maxChanges = 8
 
 // Updated returns the event for an update that has succeeded.
 func Updated(steps []writeplan.Step) event.Event {
+	if changes := Changes(steps); changes != "" {
+		return event.Normal(ReasonUpdated, "Changed "+changes)
+	}
+	if len(steps) == 0 {
+		return event.Normal(ReasonUpdated, "Updated the external resource")
+	}
+	return event.Normal(ReasonUpdated, explain(steps[len(steps)-1]))
+}
+
+// Changes names the fields that steps change, without any value that can be secret.
+func Changes(steps []writeplan.Step) string {
 	var changes []string
 	for _, s := range steps {
 		if s.Action == writeplan.Replace {
@@ -49,13 +60,7 @@ func Updated(steps []writeplan.Step) event.Event {
 	if more := len(changes) - maxChanges; more > 0 {
 		changes = append(changes[:maxChanges], fmt.Sprintf("and %d more fields", more))
 	}
-	if len(changes) > 0 {
-		return event.Normal(ReasonUpdated, "Changed "+strings.Join(changes, ", "))
-	}
-	if len(steps) == 0 {
-		return event.Normal(ReasonUpdated, "Updated the external resource")
-	}
-	return event.Normal(ReasonUpdated, explain(steps[len(steps)-1]))
+	return strings.Join(changes, ", ")
 }
 
 // describe names a changed field. It adds the values only where they cannot be secret: a URL, a header or

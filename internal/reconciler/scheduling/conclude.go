@@ -74,6 +74,7 @@ func (c *Connector[T]) conclude(ctx context.Context, mg T) {
 			conditions.Drop(status.Conditions, t)
 		}
 	}
+	c.logProblem(ctx, mg)
 	if cause == nil {
 		c.logFor(mg).Debug("The gateway has the spec")
 	} else {

@@ -28,6 +28,7 @@ limitations under the License.
 //   - keeps a pause after each failed write, whatever wakes the resource (pause.go);
 //   - lets a withdrawal pass the waits for an OAuth2 token (login.go);
 //   - maintains a resource while its deletion waits (terminating.go);
+//   - writes the default log (logwrites.go, logproblems.go);
 //   - keeps what is remembered of each resource (memory.go).
 //
 // With or without a problem, a resource is enqueued when it is edited (edits.go),

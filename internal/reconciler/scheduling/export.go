@@ -21,6 +21,7 @@ import (
 	"iter"
 	"slices"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -46,6 +47,9 @@ func (k *Kind[T]) exporter(all store, o Options) manager.RunnableFunc {
 		// The cache also has the namespaces of other providers.
 		ours := in(o.Reconciles)
 		o.Metrics.ExportWithdrawals(gateway.Kind(k.GroupVersionKind.Kind), func() int { return k.CountWithdrawals(ctx, o, ours) })
+		o.Metrics.ExportFailing(gateway.Kind(k.GroupVersionKind.Kind), func(yield func(resource.Managed) bool) {
+			ours(func(mg T) bool { return yield(mg) })
+		})
 		if k.Export != nil {
 			k.Export(ours, o.Clock.Now)
 		}

@@ -40,6 +40,10 @@ type Memory struct {
 	backoff backoff
 	pause   pause
 
+	// failures and problems keep the default log from repeating itself.
+	failures loggedFailures
+	problems problemLog
+
 	// parts has a pointer for each type that Recall was asked for.
 	parts    []any
 	whenGone map[string]func()

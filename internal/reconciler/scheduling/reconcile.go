@@ -135,10 +135,16 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
 	ctx = connection.WithWait(withState(ctx, state), func() func() { return state.gatewayWait.begin(r.clock.Now) })
 	ctx = connection.OnUnordered(ctx, func() { r.recorder.Event(mg, events.UnorderedWrite()) })
-	ctx = connection.OnFailedWrite(ctx, func() { state.writeFailed.Store(true) })
-
 	memory := state.memory
+	ctx = connection.OnWrite(ctx, func(ctx context.Context, c gateway.Call, err error) {
+		if err != nil {
+			state.writeFailed.Store(true)
+		}
+		r.logWrite(ctx, mg, memory, c, err)
+	})
+
 	if state.newDemand {
+		memory.failures.reset()
 		memory.demand, memory.pause, memory.backoff.problem = demandOf(mg, state.veto), pause{}, lastProblem{}
 		if meta.WasDeleted(mg) {
 			// After a long wait for a finalizer, each step of a withdrawal or of the deletion would take a minute.
@@ -154,6 +160,9 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 	res, err := r.runtime.Reconcile(ctx, req)
 	if err == nil {
 		err = r.storeWaitingStatus(ctx, mg, state)
+	}
+	if state.settled {
+		memory.failures.reset()
 	}
 	if state.err != nil && r.options.OnError != nil {
 		r.options.OnError(state.err)

@@ -105,7 +105,7 @@ func (n *recordingClient[T]) withWarnings(ctx context.Context, mg T) context.Con
 // Create records the error, and whether an object was created.
 func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
-	n.notePlan(ctx, mg)
+	ctx = withSteps(ctx, n.notePlan(ctx, mg))
 	c, err := n.TypedExternalClient.Create(n.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	stateFrom(ctx).Created = err == nil
@@ -116,6 +116,7 @@ func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.External
 func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
 	defer n.countConflict(mg, conditions.HasConflict(mg))
 	steps := n.notePlan(ctx, mg)
+	ctx = withSteps(ctx, steps)
 	var before map[string]string
 	if n.shown != nil {
 		before = n.shown(mg)
@@ -135,7 +136,7 @@ func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.External
 
 // Delete records the error.
 func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
-	n.notePlan(ctx, mg)
+	ctx = withSteps(ctx, n.notePlan(ctx, mg))
 	stateFrom(ctx).maintain = func(ctx context.Context) error { return n.maintain(ctx, mg) }
 	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
 	if err != nil {

@@ -35,7 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 )
 
-// This file has the log lines and the events that tell of every kind's reconciles.
+// This file has the debug lines and the events that tell of every kind's reconciles.
 
 // usualWait is how long a resource may wait for another object before that is worth a warning. A
 // commit's objects are applied together, and reach the gateway in any order.

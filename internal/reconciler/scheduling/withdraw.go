@@ -38,7 +38,7 @@ func (n *recordingClient[T]) withdrawDespite(ctx context.Context, mg T, obstacle
 	if !ok {
 		return obstacle
 	}
-	switch err := w.Withdraw(ctx, mg); {
+	switch err := w.Withdraw(forWithdrawal(ctx), mg); {
 	case err == nil:
 		return obstacle
 	case obstacle == nil:

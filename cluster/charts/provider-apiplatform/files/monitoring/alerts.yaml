@@ -66,9 +66,9 @@ spec:
         summary: The gateway of {{ $labels.config_kind }} {{ $labels.config_name }} does not answer.
         description: >-
           The gateway of {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
-          is unreachable, or does not answer as a management API. It receives no changes, including revocations. Read the
-          provider config's Reachable condition, and check spec.endpoint, spec.tls and the network. The provider applies
-          pending changes when the gateway is back.
+          is unreachable, or does not answer as a management API. It receives no changes, including revocations. The
+          provider's log and the provider config's Reachable condition have the cause. Check spec.endpoint, spec.tls and
+          the network. The provider applies pending changes when the gateway is back.
 
     - alert: ApiPlatformAuthenticationFailing
       expr: min by (config_kind, config_namespace, config_name) (apiplatform_gateway_authenticated) == 0
@@ -83,17 +83,48 @@ spec:
           The gateway receives no changes, including revocations. Correct the Secret that the provider config refers to;
           no restart is needed.
 
+    - alert: ApiPlatformGatewayFull
+      expr: max by (config_kind, config_namespace, config_name) (apiplatform_gateway_condition{reason="GatewayFull"})
+      for: 5m
+      labels:
+        severity: critical
+      annotations:
+        summary: The gateway of {{ $labels.config_kind }} {{ $labels.config_name }} is full.
+        description: >-
+          The gateway of {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
+          has more configuration than its router accepts. Changes, including revocations, may not take effect, although
+          their resources show Applied. Delete what the condition HasCapacity names:
+          `kubectl describe {{ $labels.config_kind }}.apiplatform.crossplane.io {{ $labels.config_name }}{{ with $labels.config_namespace }} -n {{ . }}{{ end }}`.
+
     - alert: ApiPlatformCredentialsInsufficient
-      expr: sum by (outcome, kind) (rate(apiplatform_gateway_calls_total{outcome=~"forbidden|no_credentials"}[10m])) > 0
+      expr: max by (config_kind, config_namespace, config_name, reason) (apiplatform_gateway_condition{reason=~"Forbidden|NoCredentials"})
       for: 15m
       labels:
         severity: warning
       annotations:
-        summary: Gateway calls for {{ $labels.kind }} fail with {{ $labels.outcome }}.
+        summary: "{{ $labels.config_kind }} {{ $labels.config_name }} reports {{ $labels.reason }}."
         description: >-
-          Gateway calls for {{ $labels.kind }} fail with {{ $labels.outcome }}. For forbidden, give the gateway user the
-          missing role; plans and subscriptions need admin. For no_credentials, check why the OAuth2 server issues no token.
-          The Authorized and Authenticated conditions show which provider config is affected.
+          {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
+          reports {{ $labels.reason }}. For Forbidden, give the gateway user the missing role; plans and subscriptions
+          need admin. For NoCredentials, check why the OAuth2 server issues no token. The conditions have the details:
+          `kubectl describe {{ $labels.config_kind }}.apiplatform.crossplane.io {{ $labels.config_name }}{{ with $labels.config_namespace }} -n {{ . }}{{ end }}`.
+
+    - alert: ApiPlatformProviderConfigFailing
+      # Every reason that has no alert of its own, so that a new reason cannot go unnoticed.
+      expr: >-
+        max by (config_kind, config_namespace, config_name, type, reason) (apiplatform_gateway_condition{status="False",
+        reason!~"Unanswered|BadAnswer|Unavailable|UnsupportedVersion|Unauthorized|GatewayFull|Forbidden|NoCredentials"})
+      for: 15m
+      labels:
+        severity: warning
+      annotations:
+        summary: "{{ $labels.config_kind }} {{ $labels.config_name }} reports {{ $labels.reason }}."
+        description: >-
+          The condition {{ $labels.type }} of
+          {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
+          is False, with the reason {{ $labels.reason }}. With Misconfigured or ReadOnly, the gateway receives no changes,
+          including revocations. The provider's log has the cause and the remedy, and so has
+          `kubectl describe {{ $labels.config_kind }}.apiplatform.crossplane.io {{ $labels.config_name }}{{ with $labels.config_namespace }} -n {{ . }}{{ end }}`.
 
     - alert: ApiPlatformThrottled
       expr: sum by (kind) (rate(apiplatform_gateway_calls_total{outcome="throttled"}[10m])) > 0
@@ -117,22 +148,37 @@ spec:
           The provider has not read {{ $labels.kind }} objects from the gateway of
           {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
           for {{ $value | humanizeDuration }}, so it cannot detect or correct drift. If the gateway is reachable, check the
-          outcomes of list and get calls, the provider config's timeout and the provider's log. If --poll is longer than
+          outcomes of list and get calls, the provider config's timeout and the resources' Synced condition. If --poll is longer than
           two minutes, raise this alert's threshold.
 
     - alert: ApiPlatformNotSynced
+      # The first part has the namespace and the reason, by which the alert can go to a team. It leaves out the reasons
+      # that a user has asked for. The second part counts the other resources that are not Synced, such as paused ones.
       expr: >-
+        max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing"})
+        or
+        sum by (kind) (
+        label_replace(
         max by (gvk) (crossplane_managed_resource_exists{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"})
-        - max by (gvk) (crossplane_managed_resource_synced{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"})
-        > 0
+        - max by (gvk) (crossplane_managed_resource_synced{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"}),
+        "kind", "$1", "gvk", ".*Kind=(.*)")
+        or
+        -max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing"})
+        ) > 0
       for: 30m
       labels:
         severity: warning
       annotations:
-        summary: "{{ $value }} managed resources are not synced: {{ $labels.gvk }}."
+        summary: >-
+          {{ $value }} resources of kind {{ $labels.kind }}
+          {{ if $labels.reason }}in {{ $labels.resource_namespace }} report {{ $labels.reason }}{{ else }}are not synced{{ end }}.
         description: >-
-          {{ $value }} managed resources ({{ $labels.gvk }}) have not been Synced for 30 minutes, so the gateway may not match
-          their specs. Find them with kubectl get managed -A, and read their Synced and Applied conditions.
+          {{ $value }} resources of kind {{ $labels.kind }}
+          {{ if $labels.reason }}in namespace {{ $labels.resource_namespace }} have reported {{ $labels.reason }}{{ else }}have not been Synced{{ end }}
+          for 30 minutes, so the gateway may not match their specs. Unless they are paused, the provider's log names
+          them, or their provider config, with the cause. Find them with
+          `kubectl get {{ $labels.kind }}.gateway.apiplatform.crossplane.io {{ with $labels.resource_namespace }}-n {{ . }}{{ else }}-A{{ end }}`,
+          and read their Synced and Applied conditions.
 
     - alert: ApiPlatformWorkQueueGrowing
       # A standby replica queues every resource, and works on none until it leads.

@@ -17,20 +17,24 @@ limitations under the License.
 package connection
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-type failedWriteKey struct{}
+// A WriteReport gets a write's own context, and its error or nil.
+type WriteReport func(ctx context.Context, c gateway.Call, err error)
 
-// OnFailedWrite returns a context under which report is called for each write that the gateway refuses or does not answer.
-func OnFailedWrite(ctx context.Context, report func()) context.Context {
-	return context.WithValue(ctx, failedWriteKey{}, report)
+type writeReportKey struct{}
+
+// OnWrite returns a context under which report is called after each write, except those that a back-off skips.
+func OnWrite(ctx context.Context, report WriteReport) context.Context {
+	return context.WithValue(ctx, writeReportKey{}, report)
 }
 
-func reportFailedWrite(ctx context.Context, c gateway.Call, err error) {
-	if report, ok := ctx.Value(failedWriteKey{}).(func()); ok && err != nil && c.Verb.Writes() {
-		report()
+func reportWrite(ctx context.Context, c gateway.Call, o gateway.Outcome) {
+	if report, ok := ctx.Value(writeReportKey{}).(WriteReport); ok && c.Verb.Writes() {
+		report(ctx, c, cmp.Or(o.Err, o.Declined))
 	}
 }
