@@ -22,20 +22,16 @@ import (
 	"errors"
 	"fmt"
 	"maps"
-	"net/url"
 	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/apimachinery/pkg/util/sets"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
@@ -203,181 +199,22 @@ func (it *item) collection(kind gateway.Kind) string {
 	return it.connection.Location().String() + "/" + kind.Path()
 }
 
-// usersOf returns the objects that block a deletion, and are not deleted themselves.
-func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
-	switch kind := gateway.Kind(it.Kind); {
-	case kind == gateway.KindSubscriptionPlan:
-		at := it.collection(gateway.KindSubscription)
-		if d.subscriptions[at] == nil {
-			listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{})
-			if err != nil {
-				return nil, err
-			}
-			d.subscriptions[at] = map[string][]string{}
-			for _, s := range listed {
-				d.subscriptions[at][s.SubscriptionPlanID] = append(d.subscriptions[at][s.SubscriptionPlanID], s.ID)
-			}
-		}
-		for _, id := range d.subscriptions[at][it.handle] {
-			if !d.gone[at].Has(id) {
-				users = append(users, it.object(v1alpha1.SubscriptionKind, id))
-			}
-		}
-	case kind == gateway.KindRestAPI && grant.KeepsWhileUsed(it.mg):
-		return d.callersOf(ctx, it)
-	case translate.Needs(kind) != nil:
-		documents, err := d.documentsAt(ctx, it)
-		if err != nil {
-			return nil, err
-		}
-		for _, o := range documents {
-			if translate.Needs(kind)(o, it.handle) && !d.gone[it.collection(o.Kind)].Has(o.Metadata.Name) {
-				users = append(users, it.object(string(o.Kind), o.Metadata.Name))
-			}
-		}
-	}
-	return users, nil
-}
-
-// callersOf returns the subscriptions and keys of a RestApi's API that are not deleted themselves.
-func (d *deletions) callersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
-	subscriptions, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})
-	if err != nil {
-		return nil, err
-	}
-	for _, s := range subscriptions {
-		if !d.gone[it.collection(gateway.KindSubscription)].Has(s.ID) {
-			users = append(users, it.object(v1alpha1.SubscriptionKind, s.ID))
-		}
-	}
-	parent := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: it.handle}
-	keys, err := it.connection.ListAPIKeys(ctx, parent)
-	for _, k := range translate.WithoutPlaceholders(keys) {
-		if !d.gone[it.keysOf(parent)].Has(k.Name) {
-			users = append(users, it.object(v1alpha1.ApiKeyKind, inventory.KeyID(parent, k.Name)))
-		}
-	}
-	return users, err
-}
-
-// keysOf returns the URL of a parent's keys at an item's gateway.
-func (it *item) keysOf(parent gateway.APIKeyParent) string {
-	return it.collection(parent.Kind) + "/" + url.PathEscape(parent.Handle) + "/api-keys"
-}
-
-// hide marks an item's object as deleted, with the subscriptions and keys that the gateway deletes with it.
-func (d *deletions) hide(ctx context.Context, it *item) error {
-	kind := gateway.Kind(it.Kind)
-	d.deleted.Insert(it.name())
-	if key := it.plan.Key; key != nil {
-		d.gone.add(it.keysOf(key.Parent), it.handle)
-		return nil
-	}
-	if kind.IsRouted() {
-		it.site.readSpecs(ctx, it.connection.Client)
-	}
-	d.gone.add(it.collection(kind), it.handle)
-	if kind == gateway.KindRestAPI {
-		listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})
-		if err != nil {
-			return fmt.Errorf("it would be deleted, but its subscriptions cannot be listed: %w", err)
-		}
-		for _, s := range listed {
-			d.gone.add(it.collection(gateway.KindSubscription), s.ID)
-			d.addDependent(it, Dependent{Kind: v1alpha1.SubscriptionKind, ID: s.ID, Application: s.ApplicationID}, s.ID)
-		}
-	}
-	return d.addKeys(ctx, it)
-}
-
-func (d *deletions) addKeys(ctx context.Context, it *item) error {
-	parent := gateway.APIKeyParent{Kind: gateway.Kind(it.Kind), Handle: it.handle}
-	if !parent.Kind.HasKeys() {
-		return nil
-	}
-	keys, err := it.connection.ListAPIKeys(ctx, parent)
-	if err != nil {
-		return fmt.Errorf("it would be deleted, but its keys cannot be listed: %w", err)
-	}
-	for _, k := range translate.WithoutPlaceholders(keys) {
-		d.addDependent(it, Dependent{Kind: v1alpha1.ApiKeyKind, ID: k.Name}, inventory.KeyID(parent, k.Name))
-	}
-	return nil
-}
-
-func (d *deletions) addDependent(it *item, dependent Dependent, id string) {
-	for _, owner := range d.stored.WithID(gateway.Kind(dependent.Kind), id) {
-		if !owner.Owns || !it.site.has(owner) {
+// maintain shows the later stages the updates of the pruned resources whose deletion waits. Such a resource still
+// follows its inputs: an LLM provider follows its template, and its proxies follow that provider.
+func (d *deletions) maintain(ctx context.Context, stage int) {
+	for _, it := range d.pruned {
+		stored := d.overlay.get(it.mg, it.name().key)
+		if it.stage != stage || len(d.users[it]) == 0 || stored == nil || stored.GetUID() != it.mg.GetUID() {
 			continue
 		}
-		dependent.Resource = client.ObjectKeyFromObject(owner).String()
-		d.deleted.Insert(managedName(dependent.Kind, owner))
-	}
-	it.Dependents = append(it.Dependents, dependent)
-}
-
-// addAffected adds the cluster's resources that lose their parent, or that depend on a pruned resource or on
-// a plan that gets another name.
-func (d *deletions) addAffected() {
-	if d.stored == nil {
-		return
-	}
-	compared := sets.New[fullName]()
-	for _, it := range slices.Concat(d.items, d.pruned) {
-		compared.Insert(it.name())
-	}
-	onPruned, onRenamed := dependsOn(d.pruned), dependsOn(d.itemsWhere(func(it *item) bool {
-		plan, ok := it.mg.(*v1alpha1.SubscriptionPlan)
-		return ok && plan.Status.Deployed && plan.Spec.ForProvider.PlanName != plan.Status.AtProvider.PlanName
-	}))
-	for _, r := range d.stored.Resources {
-		name := managedName(string(r.Kind), r)
-		var cause string
-		switch {
-		case compared.Has(name) || meta.WasDeleted(r):
-			continue
-		case d.deleted.Has(name) || onPruned(r.Managed):
-			cause = "it is not in the files, but depends on a resource that is pruned"
-		case onRenamed(r.Managed):
-			cause = "it is not in the files, but depends on a plan that is renamed"
-		case d.asksForKeptAPI(name, r.Managed):
-			cause = "it is not in the files, but has the handle of an API that is pruned"
-		default:
-			continue
+		live := *it
+		live.mg = deepCopy(it.mg)
+		live.mg.SetDeletionTimestamp(nil)
+		if d.observe(ctx, &live) == nil && live.action() == Update && live.result != nil {
+			stored = live.result.Resource
+			stored.SetDeletionTimestamp(it.mg.GetDeletionTimestamp())
 		}
-		it := d.add(name.objectName, r.Managed, r.Managed)
-		it.indirect, it.cause = true, cause
-	}
-}
-
-// asksForKeptAPI reports whether a resource is a RestApi to which a pruned RestApi may pass its API.
-func (d *deletions) asksForKeptAPI(name fullName, mg managedResource) bool {
-	return name.kind == v1alpha1.RestApiKind && policiesOf(mg).ShouldUpdate() && slices.ContainsFunc(d.pruned, func(it *item) bool {
-		return it.Kind == name.kind && len(d.users[it]) > 0 && it.Namespace == name.key.Namespace && it.handle == cmp.Or(meta.GetExternalName(mg), mg.GetName())
-	})
-}
-
-// dependsOn returns the test of whether a resource refers to one of some items, or has its plan by name or
-// by a selector. A reference to another kind of the same name passes too, which only costs a comparison.
-func dependsOn(items []*item) func(managedResource) bool {
-	names, namespaces, plans := sets.New[client.ObjectKey](), sets.New[string](), sets.New[string]()
-	for _, it := range items {
-		names.Insert(it.name().key)
-		namespaces.Insert(it.Namespace)
-		if id := it.mg.CommonStatus().ID; id != "" && it.Kind == v1alpha1.SubscriptionPlanKind {
-			plans.Insert(id)
-		}
-	}
-	return func(mg managedResource) (depends bool) {
-		if s, ok := mg.(*v1alpha1.Subscription); ok && plans.Has(s.Status.AtProvider.SubscriptionPlanID) {
-			depends = s.Spec.ForProvider.SubscriptionPlanName != nil || s.Spec.ForProvider.SubscriptionPlanIDSelector != nil
-		}
-		if namespaces.Has(mg.GetNamespace()) {
-			eachReference(parametersOf(mg), "", func(_ string, ref fields) {
-				depends = depends || names.Has(client.ObjectKey{Namespace: mg.GetNamespace(), Name: textAt(ref, "name")})
-			})
-		}
-		return depends
+		d.overlay.put(stored) // Observe has put the copy there that is not deleted.
 	}
 }
 

@@ -181,7 +181,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		return cmp.Or(cmp.Compare(a.stage, b.stage), cmp.Compare(a.Namespace, b.Namespace), cmp.Compare(a.Name, b.Name))
 	})
 	for again := true; again; {
-		again = p.compareStages(ctx)
+		again = p.compareStages(ctx, deletions)
 		again = deletions.proceed(ctx) || again
 	}
 	p.reportSharedRoutes(ctx)
@@ -213,10 +213,11 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 
 // compareStages compares the items that have no write yet. It reports whether an item has got its write
 // only after a later stage, so that the items which refer to it have to be compared again.
-func (p *preview) compareStages(ctx context.Context) (again bool) {
+func (p *preview) compareStages(ctx context.Context, d *deletions) (again bool) {
 	progress := p.env.Log.Progress("Comparing", len(p.items))
 	defer progress.End()
 	for stage := range len(p.controllers) + 1 {
+		d.maintain(ctx, stage)
 		items := p.itemsWhere(func(it *item) bool { return it.stage == stage && !it.isDecided() })
 		if p.compare(ctx, items, progress.Step); !slices.ContainsFunc(items, (*item).hasNameOrRoute) {
 			continue

@@ -43,7 +43,14 @@ import (
 //
 // contract: G1, G4
 func TestPredictions(t *testing.T) {
-	for seed := range nightly.Else[uint64](100, 3) {
+	// In the last of these, a template changes while the deletion of its LLM provider waits for a proxy.
+	seeds := []uint64{0, 1, 2, 39}
+	for seed := range nightly.Else[uint64](100, 0) {
+		if !slices.Contains(seeds, seed) {
+			seeds = append(seeds, seed)
+		}
+	}
+	for _, seed := range seeds {
 		t.Run(fmt.Sprint("Seed", seed), func(t *testing.T) {
 			t.Parallel()
 			w := newWorld(t, []emulator.Generation{emulator.Legacy, emulator.InPlace}[seed%2])
