@@ -45,7 +45,7 @@ func corrections() map[string][]correction {
 	pausedRevocation := correction{"diff refuses a withdrawal without effect beside a variable", "Company-paused-revocation", "diff --fail-on refused: 0 -> 1|diff of Subscription/the-partner: unknown -> refused"}
 	modelRequest := correction{"a request for a model plan is not refused", ".*", "diff of APIAccess/company-assistant: refused -> create|example gate: 1 -> 0"}
 	heldSuspension := correction{"diff refuses a suspension that the management policies hold back", "Company-orphaning-suspension", "diff --fail-on refused: 0 -> 1|diff of ApiKey/the-bot: unchanged -> refused"}
-	sharedBackend := correction{"an open route that may reach a catch-all's backend opens it", "Company-open-route-to-the-vendor", "diff --fail-on open: 0 -> 1|diff of RestApi/hello: (create|unknown) -> create, open"}
+	sharedBackend := correction{"an open route that may reach a catch-all's backend opens it", "Company-open-route-to-the-vendor|Example-restapi-template", "diff --fail-on open: 0 -> 1|diff of RestApi/(hello|weather): (create|unknown) -> create, open"}
 	return map[string][]correction{
 		"v0.5.0": {
 			keptToken, variables, notes, resumes,

@@ -599,6 +599,37 @@ func TestObserveAnother(t *testing.T) {
 	})
 }
 
+// A revocation is undone while its request is under way. Status gets the result for the spec that was read.
+//
+// contract: A19
+func TestEditDuringAnUpdate(t *testing.T) {
+	inEither(t, func(t *testing.T, w *world) {
+		s := w.subscribed("one")
+		put, releases := emulator.Match{Method: http.MethodPut}, []chan struct{}{make(chan struct{}), make(chan struct{})}
+		defer close(releases[1])
+		var revoked int64
+		for i, status := range []gatewayv1alpha1.SubscriptionStatusValue{gatewayv1alpha1.SubscriptionInactive, gatewayv1alpha1.SubscriptionActive} {
+			w.gw.Inject(emulator.FailOnce(put, emulator.Delay(releases[i]).Before()))
+			framework.Edit(t, w.kube, s, func(s *gatewayv1alpha1.Subscription) { s.Spec.ForProvider.Status = &status })
+			if i == 0 {
+				revoked = s.GetGeneration()
+			} else {
+				close(releases[0])
+			}
+			framework.Eventually(t, patience, "the update is under way", func() error {
+				if w.gw.Count(put) <= i {
+					return errors.New("it is not")
+				}
+				return nil
+			})
+		}
+		framework.Must(t, w.kube.Get(t.Context(), client.ObjectKeyFromObject(s), s))
+		if s.Status.AtProvider.Status != "INACTIVE" || s.Status.ObservedGeneration != revoked {
+			t.Errorf("status shows %s for the generation %d, want INACTIVE for %d", s.Status.AtProvider.Status, s.Status.ObservedGeneration, revoked)
+		}
+	})
+}
+
 // An update that timed out takes effect after a later revocation, while lists fail. The provider
 // revokes the subscription again.
 //

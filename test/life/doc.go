@@ -19,7 +19,8 @@ limitations under the License.
 // scheduler decides when a resource is reconciled.
 //
 // steps_test.go has the steps of users, gateway_test.go those of a gateway that fails or has other clients,
-// api_test.go the edits of the API, git_test.go a GitOps tool's sync, team_test.go a team's withdrawal while Crossplane is stalled, and judge_test.go
+// api_test.go the edits of the API, git_test.go a GitOps tool's syncs and reverts, during_test.go the edits during a
+// reconcile, team_test.go a team's withdrawal while Crossplane is stalled, and judge_test.go
 // and time_test.go the invariants. The lives in adopted_test.go begin with a credential that the resource does not
 // own. A fault that needs a combination of events belongs here, as a new step or invariant.
 // To try more lives, or other ones:

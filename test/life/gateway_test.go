@@ -76,12 +76,7 @@ func (w *world) hurry() bool {
 		case "expire or extend":
 			w.expire()
 		default:
-			w.giveCause()
-			for _, c := range w.consumers {
-				latest := w.values[len(w.values)-1]
-				w.commit(c, Report(latest))
-				c.reported[latest] = true
-			}
+			w.commitReport()
 		}
 		w.Run(time.Second)
 	}

@@ -19,12 +19,15 @@ package life
 import (
 	"encoding/json"
 	"fmt"
+	"reflect"
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/types"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
@@ -33,9 +36,76 @@ func (w *world) applyAgain() bool {
 	if !w.down {
 		w.expectNoChange()
 	}
+	return w.sync()
+}
+
+func (w *world) sync() bool {
 	for _, c := range w.consumers {
 		w.patch(c, func(o object) { w.applyOver(o, c.git) })
 	}
+	return true
+}
+
+// An undo reverts an edit, while the cluster has the resources that it had then.
+type undo struct {
+	resources []types.UID
+	revert    func()
+}
+
+func (w *world) resources() (all []types.UID) {
+	for _, c := range w.consumers {
+		all = append(all, w.get(c).GetUID())
+	}
+	return all
+}
+
+// edit is a commit of a spec or of a request for a rotation, which revertEdit can take back.
+func (w *world) edit(change func(object), consumers ...*consumer) {
+	var manifests, live []object
+	for _, c := range consumers {
+		manifests, live = append(manifests, clone(c.git)), append(live, w.get(c))
+		w.commit(c, change)
+	}
+	w.undo = &undo{resources: w.resources(), revert: func() {
+		for i, c := range consumers {
+			// Without a status in its spec, an import keeps the status that the edit has given it.
+			c.foundInactive = c.foundInactive || w.kind.view(w.get(c)).closed && w.kind.view(live[i]).keepsStatus
+			revertTo(manifests[i], c.git)
+			w.patch(c, func(o object) { revertTo(live[i], o) })
+		}
+	}}
+}
+
+func revertTo(was, o object) {
+	spec := func(o object) reflect.Value { return reflect.ValueOf(o).Elem().FieldByName("Spec") }
+	spec(o).Set(spec(was))
+	meta.RemoveAnnotations(o, v1alpha1.AnnotationRotateToken)
+	if request := was.GetAnnotations()[v1alpha1.AnnotationRotateToken]; request != "" {
+		RequestRotation(request)(o)
+	}
+}
+
+// editSecret puts a value into a Secret, which revertEdit can take back.
+func (w *world) editSecret(name, value string) {
+	set := func(value string) {
+		if s := w.secret(name); s.Name != "" {
+			s.Data[w.kind.SecretKey()] = []byte(value)
+			framework.Must(w.t, w.Kube.Update(w.t.Context(), s))
+		}
+	}
+	was := string(w.secret(name).Data[w.kind.SecretKey()])
+	set(value)
+	w.undo = &undo{resources: w.resources(), revert: func() { set(was) }}
+}
+
+// revertEdit is a revert in Git, or a GitOps tool's self-heal.
+func (w *world) revertEdit() bool {
+	if w.undo == nil || !slices.Equal(w.undo.resources, w.resources()) {
+		return false
+	}
+	w.giveCause()
+	w.undo.revert()
+	w.undo = nil
 	return true
 }
 

@@ -42,6 +42,10 @@ type kind interface {
 	// view returns what a user sees of a resource.
 	view(o object) view
 	clearStatus(o object)
+	// nameOfOwn points to the name of the user's Secret in a spec that has one.
+	nameOfOwn(o object) *string
+	// labelSecret asks for a label on the connection Secret.
+	labelSecret(o object, value string)
 }
 
 type view struct {
@@ -94,6 +98,24 @@ func (subscriptions) view(o object) view {
 }
 
 func (subscriptions) clearStatus(o object) { asSubscription(o).Status = v1alpha1.SubscriptionStatus{} }
+
+func (subscriptions) nameOfOwn(o object) *string {
+	return &asSubscription(o).Spec.ForProvider.SubscriptionTokenSecretRef.Name
+}
+
+func (keys) nameOfOwn(o object) *string { return &asKey(o).Spec.ForProvider.APIKeySecretRef.Name }
+
+func (subscriptions) labelSecret(o object, value string) {
+	asSubscription(o).Spec.ConnectionSecretMetadata = secretLabel(value)
+}
+
+func (keys) labelSecret(o object, value string) {
+	asKey(o).Spec.ConnectionSecretMetadata = secretLabel(value)
+}
+
+func secretLabel(value string) *v1alpha1.ConnectionSecretMetadata {
+	return &v1alpha1.ConnectionSecretMetadata{Labels: map[string]string{"asked": value}}
+}
 
 func (keys) scheduled() (string, scenario.ScheduledKind) {
 	return v1alpha1.ApiKeyKind, scenario.Scheduled(apikey.Kind)

@@ -62,15 +62,15 @@ func shiftSeed(t *testing.T, offset uint64) {
 
 func live(t *rapid.T) {
 	w := newWorld(t, drawSetup(t))
-	actions := map[string]func(*rapid.T){"": func(*rapid.T) { w.judge() }}
+	all := map[string]func(*rapid.T){"": func(*rapid.T) { w.judge() }}
 	for name, step := range steps {
-		actions[name] = func(t *rapid.T) {
+		all[name] = func(t *rapid.T) {
 			if !step(w) {
 				t.Skip("the step does not apply")
 			}
 		}
 	}
-	t.Repeat(actions)
+	t.Repeat(all)
 }
 
 // TestShortLives keeps lives that once failed, because fifty random lives need not meet them again. Each

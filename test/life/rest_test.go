@@ -89,7 +89,7 @@ func (w *world) isValid(c *consumer) bool {
 }
 
 // wantValidToRest checks that a valid resource is Ready once the faults have stopped, and that it sends no
-// further write, not even one that the gateway refuses.
+// further write, not even one that the gateway refuses. Waking it must change nothing, or an event was missed.
 func (w *world) wantValidToRest(c *consumer) {
 	if w.isValid(c) && !isReady(w.get(c)) {
 		w.Advance(time.Hour) // The provider pauses after a change was undone several times.
@@ -101,11 +101,22 @@ func (w *world) wantValidToRest(c *consumer) {
 	if !isReady(w.get(c)) {
 		w.fail(c, "a valid resource does not become Ready")
 	}
-	before := c.writes
+	writes, before := c.writes, w.stateOf(c)
 	w.wake(c)
-	if w.step(); c.writes > before {
+	if w.step(); c.writes > writes {
 		w.fail(c, "a valid resource goes on writing")
 	}
+	if w.stateOf(c) != before {
+		w.fail(c, "waking a settled resource has changed it from "+before)
+	}
+}
+
+// stateOf describes a consumer's resource, without its labels, and its connection Secret.
+func (w *world) stateOf(c *consumer) string {
+	o := w.get(c)
+	o.SetLabels(nil)
+	o.SetResourceVersion("")
+	return fmt.Sprintf("%s %q", transitionTime.ReplaceAllString(w.describe(o), ""), w.secret(c.api).Data)
 }
 
 func isTokenCheck(s emulator.Subscription) bool {

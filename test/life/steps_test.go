@@ -55,6 +55,9 @@ var steps = map[string]func(*world) bool{
 	"forbid Delete":             func(w *world) bool { return w.switchPolicies(noDelete) },
 	"manage all":                func(w *world) bool { return w.switchPolicies(manageAll) },
 	"apply the manifest again":  (*world).applyAgain,
+	"revert the last edit":      (*world).revertEdit,
+	"name another Secret":       (*world).nameAnotherSecret,
+	"act during a reconcile":    (*world).actDuringReconcile,
 	"import":                    (*world).importAgain,
 	"rename":                    (*world).rename,
 	"wait":                      (*world).wait,
@@ -90,6 +93,9 @@ var steps = map[string]func(*world) bool{
 func (w *world) flip(name string) bool { return rapid.Bool().Draw(w.t, name) }
 
 func (w *world) drawConsumer() *consumer {
+	if w.chosen != nil {
+		return w.chosen
+	}
 	return w.consumers[rapid.IntRange(0, len(w.consumers)-1).Draw(w.t, "consumer")]
 }
 
@@ -103,7 +109,7 @@ func (w *world) rotate() bool {
 	if w.Own {
 		w.setOwn(w.newValue())
 	} else {
-		w.commit(w.consumers[0], RequestRotation(w.newName("request")))
+		w.edit(RequestRotation(w.newName("request")), w.consumers[0])
 	}
 	return true
 }
@@ -117,9 +123,20 @@ func (w *world) revertSecret() bool {
 }
 
 func (w *world) setOwn(value string) {
-	s := w.secret(ownSecret)
-	s.Data[w.kind.SecretKey()] = []byte(value)
-	framework.Must(w.t, w.Kube.Update(w.t.Context(), s))
+	w.editSecret(w.ownName(), value)
+}
+
+// nameAnotherSecret rotates a user's value by a new Secret, and keeps the former Secret.
+func (w *world) nameAnotherSecret() bool {
+	if !w.Own {
+		return false
+	}
+	w.giveCause()
+	s := w.newOwnSecret(w.newValue())
+	s.Name = w.newName(ownSecret)
+	w.Add(s)
+	w.edit(func(o object) { *w.kind.nameOfOwn(o) = s.Name }, w.consumers...)
+	return true
 }
 
 func (w *world) labelSecrets() bool {
@@ -136,7 +153,7 @@ func (w *world) changePlan() bool {
 	}
 	c := w.drawConsumer()
 	other := plans[1-slices.Index(plans, *asSubscription(c.git).Spec.ForProvider.SubscriptionPlanName)]
-	w.commit(c, func(o object) { asSubscription(o).Spec.ForProvider.SubscriptionPlanName = &other })
+	w.edit(func(o object) { asSubscription(o).Spec.ForProvider.SubscriptionPlanName = &other }, c)
 	return true
 }
 
@@ -144,7 +161,7 @@ func (w *world) suspend() bool {
 	c := w.drawConsumer()
 	c.good = nil
 	suspended := !w.kind.view(w.get(c)).closed
-	w.commit(c, func(o object) { w.kind.Suspend(o, suspended) })
+	w.edit(func(o object) { w.kind.Suspend(o, suspended) }, c)
 	return true
 }
 
@@ -155,7 +172,7 @@ func (w *world) expire() bool {
 	if !w.kind.view(w.get(c)).closed {
 		at = new(metav1.NewTime(w.Now()))
 	}
-	w.commit(c, func(o object) { w.kind.expire(o, at) })
+	w.edit(func(o object) { w.kind.expire(o, at) }, c)
 	return true
 }
 
@@ -424,7 +441,7 @@ func (w *world) rebuild() bool {
 	secrets, withSecrets := w.secrets(), w.flip("with connection Secrets")
 	w.loseCluster()
 	for _, s := range secrets {
-		if withSecrets || s.Name == ownSecret {
+		if withSecrets || s.Name == w.ownName() {
 			w.recreate(&s)
 		}
 	}

@@ -140,6 +140,11 @@ type world struct {
 	// stall is the last withdrawal that Crossplane has not put into a resource, or nil.
 	stall *stall
 
+	// undo reverts the last edit, unless it is nil.
+	undo *undo
+	// chosen is the consumer of all steps, or nil if each step draws one.
+	chosen *consumer
+
 	clusterBackup  *clusterBackup
 	restoreGateway func()
 	// expect holds the checks that the last steps have asked of the next judgement.
@@ -266,6 +271,7 @@ func (w *world) specOf(o object) string {
 
 // commit changes a resource in Git and in the cluster.
 func (w *world) commit(c *consumer, change func(object)) {
+	w.undo = nil
 	change(c.git)
 	w.patch(c, change)
 }
@@ -289,11 +295,19 @@ func (w *world) published(c *consumer) string {
 }
 
 // own returns the value in the user's Secret, or "".
-func (w *world) own() string { return string(w.secret(ownSecret).Data[w.kind.SecretKey()]) }
+func (w *world) own() string { return string(w.secret(w.ownName()).Data[w.kind.SecretKey()]) }
+
+// ownName returns the name of the user's Secret, which all manifests share.
+func (w *world) ownName() string {
+	if !w.Own {
+		return ownSecret
+	}
+	return *w.kind.nameOfOwn(w.consumers[0].git)
+}
 
 // inSecrets returns the values that a consumer's Secrets hold.
 func (w *world) inSecrets(c *consumer) (values []string) {
-	for _, name := range []string{c.api, ownSecret} {
+	for _, name := range []string{c.api, w.ownName()} {
 		data := w.secret(name).Data
 		for _, key := range []string{w.kind.SecretKey(), "previousToken", "previousApiKey", "nextApiKey"} {
 			if len(data[key]) > 0 {
@@ -375,7 +389,8 @@ func (w *world) checkReconcile(kind string, key client.ObjectKey, reconcile func
 	}
 	w.noteValues(c)
 	w.WantNoFalseSuccess(o)
-	w.wantNoSuspension(c, granted)
+	// A step during the reconcile may have given a cause.
+	w.wantNoSuspension(c, slices.DeleteFunc(granted, func(value string) bool { return !slices.Contains(c.good, value) }))
 }
 
 func (w *world) noteValues(c *consumer) {

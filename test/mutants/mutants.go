@@ -70,6 +70,11 @@ var mutants = []mutant{
 		test: "TestWaitingDeletionFollowsItsInputs", testPkg: "internal/cli/diff",
 	},
 	{
+		name: "edit-drops-status", promise: "A19",
+		pkg: "internal/reconciler/shims", fn: "KeepStatus", edit: returns("c"),
+		test: "TestEditDuringReconcile", testPkg: "test/life",
+	},
+	{
 		name: "waiting-deletion-opens-access", promise: "A17",
 		pkg: scheduling, fn: "opensAccess", edit: returns("false"),
 		test: "TestWaitingDeletionCreatesAndOpensNothing", testPkg: "internal/cli/diff",

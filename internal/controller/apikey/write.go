@@ -167,9 +167,10 @@ func (e *external) putExpiry(ctx context.Context, s step) (done, unknown bool, e
 	if key == nil || !worksAt(e.Now())(*key) || staleEntry(e.cr, key.Name) != nil {
 		return false, false, nil
 	}
-	// Status misses the new expiry if the response is lost, or if an edit makes the last write of status fail.
-	// Without this record, wasOverwritten would then take the PUT for another client's POST.
-	if err := persist.RecordExpiryChanging(ctx, e.Kube, e.cr); err != nil {
+	// Status misses the new expiry after a lost response or a crash. Without this record, wasOverwritten would then
+	// take the PUT for another client's POST.
+	e.cr.Status.AtProvider.ExpiryChanging = true
+	if err := persist.RecordKey(ctx, e.Kube, e.cr); err != nil {
 		return false, false, err
 	}
 	if key.Holder == "" {

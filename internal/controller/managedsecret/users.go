@@ -111,9 +111,10 @@ func desiredBackends(user v1alpha1.SecretUser) []string {
 // retryWithUsers retries a ManagedSecret that awaitBackends has refused as soon as a resource in its
 // namespace that can use secrets gets a new status. Until that retry, the new upstream receives the old value.
 func retryWithUsers(k *scheduling.Kind[managed], kube client.Reader) {
+	reason := func(mg managed) []string { return []string{string(mg.GetCondition(v1alpha1.TypeApplied).Reason)} }
 	for _, kind := range userKinds {
 		k.Needs = append(k.Needs, kind.GroupVersionKind)
-		k.AddWatch(kind.New(), func(ctx context.Context, user client.Object) []reconcile.Request {
+		k.AddWatchByStatus(kind.New(), reason, func(ctx context.Context, user client.Object) []reconcile.Request {
 			return k.Select(ctx, kube, func(mg managed) bool {
 				return mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonRefused
 			}, client.InNamespace(user.GetNamespace()))

@@ -70,7 +70,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.RestApi] {
 		return adapter{env}
 	})
 	// While an edit is not applied, the gateway's API may accept a CA that the spec no longer names.
-	k.AddWatch(&v1alpha1.Certificate{}, func(ctx context.Context, c client.Object) []reconcile.Request {
+	reason := func(mg *v1alpha1.RestApi) []string { return []string{string(mg.GetCondition(xpv2.TypeSynced).Reason)} }
+	k.AddWatchByStatus(&v1alpha1.Certificate{}, reason, func(ctx context.Context, c client.Object) []reconcile.Request {
 		return k.Select(ctx, kube, func(mg *v1alpha1.RestApi) bool {
 			return mg.Status.Deployed && mg.GetCondition(xpv2.TypeSynced).Reason == xpv2.ReasonReconcileError
 		}, client.InNamespace(c.GetNamespace()))

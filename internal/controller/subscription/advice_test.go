@@ -17,19 +17,20 @@ limitations under the License.
 package subscription
 
 import (
-	"context"
 	"strings"
-	"sync"
 	"testing"
 	"time"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -93,31 +94,58 @@ func TestEndedAccessToAnUnprotectedAPI(t *testing.T) {
 }
 
 // After a restore, a RestApi and its Subscriptions get their status at the same time.
-func TestWarningFromAnAPIThatChangesDuringAReconcile(t *testing.T) {
-	for want, s := range map[string]v1alpha1.SubscriptionStatusValue{
-		"GET /health":          v1alpha1.SubscriptionRevoked,
-		"move to another plan": v1alpha1.SubscriptionActive,
+//
+// contract: A19
+func TestAPIChangesDuringAReconcile(t *testing.T) {
+	type observation = v1alpha1.RestApiObservation
+	open, closed := observation{PublicOperations: []string{"GET /health"}}, observation{SubscriptionPlans: []string{"bronze"}}
+	for name, c := range map[string]struct {
+		status        v1alpha1.SubscriptionStatusValue
+		before, after observation
+		// The result is the condition's message, and the connection Secret's apiUrl.
+		has, lacks string
+	}{
+		"Opened":     {status: v1alpha1.SubscriptionRevoked, after: open, has: "GET /health"},
+		"Protected":  {status: v1alpha1.SubscriptionRevoked, before: open, lacks: "GET /health"},
+		"PlanClosed": {status: v1alpha1.SubscriptionActive, after: closed, has: "move to another plan"},
+		"PlanOpened": {status: v1alpha1.SubscriptionActive, before: closed, lacks: "move to another plan"},
+		"Moved":      {status: v1alpha1.SubscriptionActive, before: observation{Context: "/old"}, after: observation{Context: "/new"}, has: "/new", lacks: "/old"},
 	} {
-		t.Run(string(s), func(t *testing.T) {
-			api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "other-tenant", Name: "their-name"}}
-			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken), api)
-			w.add(subscription("s", status(s), planName(w.addPlan("gold").PlanName)))
-			w.settle("s")
-			w.loseStatus("s")
-			m := w.h.Schedule(scenario.Scheduled(Kind))
-			report := sync.OnceFunc(func() {
-				api.Status.AtProvider = v1alpha1.RestApiObservation{ID: "books", Endpoint: w.Endpoint(), PublicOperations: []string{"GET /health"}, SubscriptionPlans: []string{"bronze"}}
-				if err := w.kube.Status().Update(t.Context(), api); err != nil {
-					t.Error(err)
+		t.Run(name, func(t *testing.T) {
+			for moment := 1; ; moment++ {
+				api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "other-tenant", Name: "their-name"}}
+				api.Spec.ForProvider.Context = "/asked"
+				w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken), api)
+				w.h.EditConfig(func(c *configs.ClusterProviderConfig) {
+					c.Spec.Gateway = &configs.GatewaySettings{InvocationURL: "https://api.example.org"}
+				})
+				report := func(o observation) {
+					o.ID, o.Endpoint = "books", w.Endpoint()
+					api.Status.AtProvider, api.Status.Deployed = o, true
+					framework.Must(t, w.kube.Status().Update(t.Context(), api))
 				}
-				m.Step(v1alpha1.RestApiKind) // This only delivers the event.
-			})
-			w.h.Intercept(interceptor.Funcs{SubResourceUpdate: func(ctx context.Context, c client.Client, _ string, o client.Object, opts ...client.SubResourceUpdateOption) error {
-				report()
-				return c.Status().Update(ctx, o, opts...)
-			}})
-			m.RunOnePoll()
-			wantNote(t, w.stored("s"), want)
+				report(c.before)
+				s := subscription("s", status(c.status), planName(w.addPlan("gold").PlanName))
+				s.Spec.Invocation, s.Spec.WriteConnectionSecretToReference = &v1alpha1.Invocation{Path: "/asked"}, &xpv2.LocalSecretReference{Name: "published"}
+				w.add(s)
+				w.settle("s")
+				w.loseStatus("s")
+
+				m := w.h.Schedule(scenario.Scheduled(Kind))
+				cancel := m.During(moment, func() { report(c.after) })
+				if m.Run(time.Second); !cancel() {
+					if moment == 1 {
+						t.Fatal("no reconcile was interrupted")
+					}
+					return
+				}
+				published := &corev1.Secret{}
+				framework.Must(t, w.kube.Get(t.Context(), client.ObjectKey{Namespace: s.Namespace, Name: "published"}, published))
+				got := w.stored("s").GetCondition(v1alpha1.TypeApplied).Message + " " + string(published.Data["apiUrl"])
+				if !strings.Contains(got, c.has) || c.lacks != "" && strings.Contains(got, c.lacks) {
+					t.Errorf("after a change at moment %d, the Subscription shows %q", moment, got)
+				}
+			}
 		})
 	}
 }

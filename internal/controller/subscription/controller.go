@@ -86,6 +86,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, giv
 	e.references = references.Resolver{Env: env}
 	e.records = kubestore.Writer{Env: env}
 	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)
+	e.tokens.Ledger.Resume()
 	e.owners = owner.NewJudge(env, &c.registry, e.tokens, c.started)
 	e.leaks = leakguard.NewGuard(env, e.owners, e.tokens, &m.leaks)
 	e.updater = update.NewUpdater(env, e.owners, e.tokens, &m.updates)

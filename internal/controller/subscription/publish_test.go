@@ -165,3 +165,24 @@ func TestSecretThatIsPassedOnAfterTheReadKeepsItsToken(t *testing.T) {
 		})
 	}
 }
+
+// Status still names the first Secret, which the spec names again, but the gateway has the token of the second.
+//
+// contract: A19
+func TestRevertAfterALostWriteOfStatus(t *testing.T) {
+	w := newUnrecordedWorldOf(t, tokenSecret("tok", secretToken), tokenSecret("other", "the-other-token"), subscription("s"))
+	w.settle("s")
+	name := func(secret string) {
+		w.h.Edit(w.stored("s"), func(s *v1alpha1.Subscription) { s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = secret })
+	}
+	name("other")
+	w.h.RefuseWrites(func() bool { return true })
+	if w.h.ReconcileTimes(1, w.stored("s")); !w.LetThrough("books", "the-other-token") {
+		t.Fatal("the gateway did not get the other token")
+	}
+	w.h.RefuseWrites(nil)
+	name("tok")
+	if w.settle("s"); !w.LetThrough("books", secretToken) {
+		t.Error("the spec's token is refused")
+	}
+}

@@ -79,7 +79,6 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)
-	references.WatchMissedWarnings(k, kube)
 	kubestore.WatchInvocations(k, kube)
 	return k
 }

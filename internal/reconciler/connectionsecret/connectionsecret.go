@@ -120,7 +120,8 @@ func noteAPISeen(s *corev1.Secret, at time.Time) bool {
 
 // Write applies a change to the Secret that Read returned, which must belong to the resource, or
 // creates the Secret if that was nil. It also applies the resource's spec.connectionSecretMetadata. It
-// returns the result, and sends no request that changes nothing.
+// returns the result, and sends no request that changes nothing. It fails with a conflict if the Secret has changed
+// since the read, because the caller would otherwise take another client's value for its own.
 func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, gvk schema.GroupVersionKind, was *corev1.Secret, c Change) (*corev1.Secret, error) {
 	fresh := resource.LocalConnectionSecretFor(mg, gvk)
 	if was == nil {
@@ -142,7 +143,7 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 	} else {
 		noteAPISeen(s, c.APISeenAt)
 	}
-	return s, unwritable(kube.Patch(ctx, s, client.MergeFrom(was)), Name(mg))
+	return s, unwritable(kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{})), Name(mg))
 }
 
 func (c Change) apply(s *corev1.Secret) {

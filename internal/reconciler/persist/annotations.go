@@ -51,11 +51,20 @@ func OwnAnnotations() []string {
 	}
 }
 
+// SharedAnnotations are those of OwnAnnotations that users edit as well.
+func SharedAnnotations() []string {
+	return []string{meta.AnnotationKeyExternalName, gatewayv1alpha1.AnnotationFormerGateways}
+}
+
 // ForceAnnotations makes the provider's annotations at the API server equal to those of
-// o, and removes the ones that o lacks. It leaves all other fields unchanged, in o and at the API
-// server.
-func ForceAnnotations(ctx context.Context, c client.Client, o client.Object) error {
-	return errors.Wrap(PatchMetadata(ctx, c, o, map[string]any{"annotations": ownAnnotationsPatch(o)}), "cannot update annotations")
+// o, and removes the ones that o lacks. It leaves the excepted annotations and all other fields unchanged, in o and
+// at the API server.
+func ForceAnnotations(ctx context.Context, c client.Client, o client.Object, except ...string) error {
+	annotations := ownAnnotationsPatch(o)
+	for _, k := range except {
+		delete(annotations, k)
+	}
+	return errors.Wrap(PatchMetadata(ctx, c, o, map[string]any{"annotations": annotations}), "cannot update annotations")
 }
 
 // StoreAnnotations is ForceAnnotations for an update, and fails if o is out of date.

@@ -59,12 +59,13 @@ type Handler struct {
 
 // NewController wires the controller. It uses only the manager's client and scheme.
 func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder event.Recorder, log logging.Logger, o Options) *Controller {
-	connect := k.Connector(mgr.GetClient(), cache, recorder, shims.NewUsageTracker(mgr.GetClient()), o)
+	kube := shims.KeepStatus(mgr.GetClient())
+	connect := k.Connector(kube, cache, recorder, shims.NewUsageTracker(mgr.GetClient()), o)
 	r := &reconciler[T]{
 		environmentBuilder: connect.environmentBuilder,
 
 		kind:      k,
-		client:    mgr.GetClient(),
+		client:    kube,
 		runtime:   k.newRuntime(mgr, connect, log),
 		clock:     o.Clock,
 		conclude:  connect.conclude,
@@ -86,6 +87,9 @@ func (r *reconciler[T]) handlers() []Handler {
 	}
 	if r.kind.Composable != nil && r.options.SelfService != nil {
 		all = append(all, Handler{Object: r.kind.New(), EventHandler: r.enqueueOutdatedGrant()})
+	}
+	if len(r.kind.statusKeys) > 0 {
+		all = append(all, Handler{Object: r.kind.New(), EventHandler: r.kind.enqueueMissed()})
 	}
 	for _, w := range slices.Concat(r.commonWatches(), r.kind.Watches) {
 		enqueue := handler.EnqueueRequestsFromMapFunc(func(ctx context.Context, o client.Object) []reconcile.Request {

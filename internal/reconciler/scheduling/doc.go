@@ -32,7 +32,7 @@ limitations under the License.
 //   - keeps what is remembered of each resource (memory.go).
 //
 // With or without a problem, a resource is enqueued when it is edited (edits.go),
-// when its Secrets, provider config or references change (watch.go),
+// when its Secrets, provider config or references change (watch.go, bystatus.go),
 // when its gateway object changes (enqueue.go), when its APIProduct or APIAccess changes its veto (veto.go),
 // and at the times that it names (next.go).
 //

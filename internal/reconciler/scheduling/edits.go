@@ -20,6 +20,7 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/util/resourceversion"
@@ -63,8 +64,7 @@ func lostFinalizer(e event.UpdateEvent) bool {
 func isEdit(e event.UpdateEvent) bool {
 	was, is := maps.Clone(e.ObjectOld.GetAnnotations()), maps.Clone(e.ObjectNew.GetAnnotations())
 	for _, k := range persist.OwnAnnotations() {
-		// Users edit these two as well.
-		if k != meta.AnnotationKeyExternalName && k != v1alpha1.AnnotationFormerGateways {
+		if !slices.Contains(persist.SharedAnnotations(), k) {
 			delete(was, k)
 			delete(is, k)
 		}

@@ -242,6 +242,9 @@ type Kind[T resource.ModernManaged] struct {
 	// Watches are the kind's inputs besides its Secrets and its provider config. Optional.
 	Watches []Watch
 
+	// statusKeys are those given to AddWatchByStatus.
+	statusKeys []func(mg T) []string
+
 	memories memories
 }
 

@@ -61,5 +61,5 @@ func (k *Kind[T]) newRuntime(mgr ctrl.Manager, connect *Connector[T], log loggin
 	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
 		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))
 	}
-	return shims.NewReconciler(mgr, k.GroupVersionKind, connect.confirm, connect.conclude, ro...)
+	return shims.NewReconciler(shims.WithClient(mgr, connect.kube), k.GroupVersionKind, connect.confirm, connect.conclude, ro...)
 }

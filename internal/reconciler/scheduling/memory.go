@@ -34,6 +34,8 @@ type Memory struct {
 	inputChanged, edited atomic.Bool
 	// blockedVersion is the resource version with which the last reconcile ended in a problem. It is nil during a reconcile.
 	blockedVersion atomic.Pointer[string]
+	// searches is the kind's count of them when the last reconcile began.
+	searches atomic.Uint64
 
 	// demand is that of the last reconcile.
 	demand  demand
@@ -75,6 +77,9 @@ func (m *Memory) WhenGone(index string, remove func()) {
 type memories struct {
 	mu     sync.Mutex
 	byName map[types.NamespacedName]*Memory
+
+	// searches counts how often a watch has looked for resources by their status.
+	searches atomic.Uint64
 }
 
 // memoryOf returns the Memory of a resource. It first forgets an earlier resource that had the same name.

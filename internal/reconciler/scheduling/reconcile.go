@@ -154,6 +154,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 	state.edited = memory.edited.Swap(false) && memory.pause.admitEarlyTry()
 	state.inputChanged = memory.inputChanged.Swap(false)
 	memory.blockedVersion.Store(nil)
+	memory.searches.Store(r.kind.memories.searches.Load())
 	state.held = memory.backoff.problem.heldFinding(state)
 
 	r.options.Gateways.BeginRead(r.kind.subscriber(req.NamespacedName))
@@ -173,6 +174,10 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 		retryAt := r.clock.Now().Add(time.Second)
 		memory.pause.update(state, retryAt, retryAt)
 		return reconcile.Result{}, err
+	}
+	if state.Edited {
+		// An edit of the provider's records wakes no resource that is being reconciled.
+		ReconcileAt(ctx, r.clock.Now())
 	}
 	if state.isBlocked(mg) {
 		memory.blockedVersion.Store(new(latest(mg, state).GetResourceVersion()))

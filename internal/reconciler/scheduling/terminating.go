@@ -190,7 +190,7 @@ func (r *reconciler[T]) storeWaitingStatus(ctx context.Context, stored T, state 
 	r.conclude(ctx, mg)
 	err := r.client.Status().Update(ctx, mg)
 	if kerrors.IsConflict(err) || kerrors.IsNotFound(err) {
-		// Most likely the other controller has just removed its finalizer. The resource is reconciled again anyway.
+		// The other controller has just removed its finalizer, or another replica has written status.
 		return nil
 	}
 	return errors.Wrap(err, "cannot update the status of a deleted resource")

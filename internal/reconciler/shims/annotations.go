@@ -21,6 +21,7 @@ import (
 
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
 
@@ -35,5 +36,10 @@ type annotationUpdater struct {
 
 // UpdateCriticalAnnotations stores the provider's annotations.
 func (a *annotationUpdater) UpdateCriticalAnnotations(ctx context.Context, o client.Object) error {
+	const key = v1alpha1.AnnotationFormerGateways
+	if state := stateFrom(ctx); state.hasRead(o) && state.read.GetAnnotations()[key] == o.GetAnnotations()[key] {
+		// A user may have removed this annotation during the create.
+		return persist.ForceAnnotations(ctx, a.client, o, key)
+	}
 	return persist.ForceAnnotations(ctx, a.client, o)
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package shims
 
 import (
+	"errors"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -75,5 +76,20 @@ func TestAnnotations(t *testing.T) {
 	}
 	if _, ok := o.Annotations["new"]; ok {
 		t.Error("more of the answer was taken over than its version")
+	}
+}
+
+// contract: A19
+func TestRemovalOfFormerGatewaysDuringACreate(t *testing.T) {
+	const key = gatewayv1alpha1.AnnotationFormerGateways
+	s := fakeapi.New(t, fakeapi.Subscription(func(o subscription) { o.Annotations = map[string]string{key: "former"} }))
+	o, edited := fakeapi.Stored(t, s), fakeapi.Stored(t, s)
+	ctx := WithState(t.Context(), &State{read: o.DeepCopy()})
+	delete(edited.Annotations, key)
+	if err := errors.Join(s.Update(ctx, edited), (&annotationUpdater{client: s}).UpdateCriticalAnnotations(ctx, o)); err != nil {
+		t.Fatal(err)
+	}
+	if got := fakeapi.Stored(t, s).Annotations[key]; got != "" {
+		t.Errorf("the annotation is back, with %q", got)
 	}
 }

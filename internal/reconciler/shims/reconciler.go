@@ -38,7 +38,10 @@ type State struct {
 	// Finalizing is true if the runtime is done with the gateway, and has begun to remove its finalizer.
 	Finalizing bool
 
-	// read is the managed resource as the runtime read it.
+	// Edited is true if another client has changed the resource during the reconcile.
+	Edited bool
+
+	// read is the managed resource as the runtime read it, with the status that the reconcile has stored since.
 	read resource.Managed
 }
 
@@ -76,12 +79,15 @@ func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.Gr
 		managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()),
 	}, options...)
 	concluding := concludingClient[T]{Client: patchingClient{backgroundClient{kube}}, conclude: conclude}
-	wrapped := runtimeManager{Manager: mgr, client: secretlessClient{ConfirmCreates(concluding, confirm)}}
+	wrapped := WithClient(mgr, secretlessClient{ConfirmCreates(concluding, confirm)})
 	return finishDeletions(managed.NewReconciler(wrapped, resource.ManagedKind(kind), options...))
 }
 
-// A runtimeManager overrides a manager's client, which is the only way to give the runtime's
-// reconciler a different client.
+// WithClient overrides a manager's client, which is the only way to give the runtime's reconciler a different client.
+func WithClient(mgr manager.Manager, c client.Client) manager.Manager {
+	return runtimeManager{Manager: mgr, client: c}
+}
+
 type runtimeManager struct {
 	manager.Manager
 

@@ -98,5 +98,7 @@ func unpublish(ctx context.Context, kube client.Client, deleted resource.ModernM
 		return nil
 	}
 	// connectionsecret.Write would add an owner to a Secret that the user has orphaned in order to keep it.
-	return errors.Wrapf(client.IgnoreNotFound(kube.Patch(ctx, s, client.MergeFrom(was))), "cannot remove a leaked value from connection Secret %q", s.Name)
+	// The lock spares a value that has replaced the leaked value since the read.
+	patch := client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{})
+	return errors.Wrapf(client.IgnoreNotFound(kube.Patch(ctx, s, patch)), "cannot remove a leaked value from connection Secret %q", s.Name)
 }

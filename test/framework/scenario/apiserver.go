@@ -23,6 +23,7 @@ import (
 	"fmt"
 	"reflect"
 	"sync"
+	"sync/atomic"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -131,6 +132,10 @@ type providerClient struct {
 	clock *Clock
 	stale sync.Map
 
+	// Only a Manager sets these two.
+	reconciling  atomic.Bool
+	interruption atomic.Pointer[interruption]
+
 	mu                           sync.Mutex
 	refuseManaged, refuseSecrets func() bool
 }
@@ -141,6 +146,7 @@ type staleKey struct {
 }
 
 func (p *providerClient) admit(o client.Object) error {
+	p.passMoment()
 	var refuse func() bool
 	p.mu.Lock()
 	switch o.(type) {

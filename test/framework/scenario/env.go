@@ -169,6 +169,7 @@ func (e *Env) newPool() {
 		Enqueue: gatewaysecrets.Route(e.enqueuer.Enqueue),
 		Called: func(c gateway.Call, err error, _ time.Duration) {
 			e.Advance(e.requestTime)
+			e.provider.passMoment()
 			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonSkipped {
 				e.writes.Add(1)
 				if err != nil {

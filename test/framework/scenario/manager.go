@@ -258,6 +258,8 @@ func (m *Manager) Step(kinds ...string) {
 }
 
 func (m *Manager) reconcile(k runningKind, req reconcile.Request) {
+	m.provider.reconciling.Store(true)
+	defer m.provider.reconciling.Store(false)
 	if res, err := k.Reconcile(m.t.Context(), req); err != nil {
 		k.queue.AddAfter(req, time.Second)
 	} else if res.RequeueAfter > 0 {

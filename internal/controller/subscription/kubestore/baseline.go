@@ -80,7 +80,10 @@ func (w Writer) StoreReplacement(ctx context.Context, b *record.Baseline) error 
 	if err := w.Kube.Status().Update(ctx, stored); err != nil {
 		return errors.Wrap(err, "cannot record the replacement in status")
 	}
-	w.CR.SetResourceVersion(stored.GetResourceVersion())
+	// With its former version, the resource cannot overwrite an annotation that a user has edited meanwhile.
+	if !slices.ContainsFunc(persist.SharedAnnotations(), func(k string) bool { return stored.Annotations[k] != w.CR.Annotations[k] }) {
+		w.CR.SetResourceVersion(stored.GetResourceVersion())
+	}
 	return w.StoreAnnotations(ctx, b)
 }
 

@@ -61,13 +61,14 @@ func IndexHandles(ctx context.Context, indexer client.FieldIndexer) error {
 // WatchInvocations reconciles the Subscriptions for which a RestApi changes the result of Invocation. The watch
 // of references is not enough, because apiId can name the API of another namespace.
 func WatchInvocations(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
-	rules.AddIndex(k, indexInvokes, func(cr *v1alpha1.Subscription) []string {
+	keys := func(cr *v1alpha1.Subscription) []string {
 		if cr.Spec.Invocation == nil {
 			return nil
 		}
 		return []string{cr.Status.AtProvider.APIID}
-	})
-	k.AddWatch(&v1alpha1.RestApi{}, func(ctx context.Context, api client.Object) []reconcile.Request {
+	}
+	rules.AddIndex(k, indexInvokes, keys)
+	k.AddWatchByStatus(&v1alpha1.RestApi{}, keys, func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexInvokes, handleOf(api))
 	}, predicate.Funcs{
 		CreateFunc: func(event.CreateEvent) bool { return false },

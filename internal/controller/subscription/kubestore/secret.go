@@ -18,14 +18,18 @@ package kubestore
 
 import (
 	"context"
+	"maps"
 	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
+	"k8s.io/client-go/util/retry"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -50,11 +54,26 @@ const (
 // StoreSecret merges details into the connection Secret. issuedAt is zero unless details has a newly generated
 // token, or a token that replaces another. It returns the Secret's version before and after.
 func (w Writer) StoreSecret(ctx context.Context, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
-	was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
-	if err != nil {
-		return nil, nil, err
+	err = w.withSecret(ctx, func(was *corev1.Secret) error {
+		before, after, err = w.storeOver(ctx, was, details, issuedAt)
+		return err
+	})
+	return before, after, err
+}
+
+// withSecret reads the connection Secret for a write, and repeats both if another client has changed the Secret between
+// them. The gateway may already have a generated token, which a failed write would lose.
+func (w Writer) withSecret(ctx context.Context, write func(was *corev1.Secret) error) error {
+	isOutdated := func(err error) bool {
+		return kerrors.IsConflict(err) || kerrors.IsNotFound(err) || kerrors.IsAlreadyExists(err)
 	}
-	return w.storeOver(ctx, was, details, issuedAt)
+	return retry.OnError(wait.Backoff{Steps: 5}, isOutdated, func() error {
+		was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
+		if err != nil {
+			return err
+		}
+		return write(was)
+	})
 }
 
 // CreateSecret is StoreSecret for a Secret that was just found missing.
@@ -68,19 +87,19 @@ var ErrTokenGone = errors.New("the connection Secret lost its token during an up
 // RewriteSecret is StoreSecret for a token that was read from the connection Secret. It returns ErrTokenGone rather
 // than undo a user's change of that token.
 func (w Writer) RewriteSecret(ctx context.Context, details map[string][]byte, read token.Token) (after *v1alpha1.TokenVersion, err error) {
-	was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
-	if err != nil {
-		return nil, err
-	}
-	if was == nil || strings.TrimSpace(string(was.Data[KeyToken])) != read.Uncleaned.Reveal() {
-		return nil, ErrTokenGone
-	}
-	_, after, err = w.storeOver(ctx, was, details, time.Time{})
+	err = w.withSecret(ctx, func(was *corev1.Secret) error {
+		if was == nil || strings.TrimSpace(string(was.Data[KeyToken])) != read.Uncleaned.Reveal() {
+			return ErrTokenGone
+		}
+		_, after, err = w.storeOver(ctx, was, details, time.Time{})
+		return err
+	})
 	return after, err
 }
 
 // storeOver is StoreSecret for the Secret as just read, which is nil if it was missing.
 func (w Writer) storeOver(ctx context.Context, was *corev1.Secret, details map[string][]byte, issuedAt time.Time) (before, after *v1alpha1.TokenVersion, err error) {
+	details = maps.Clone(details) // The write may be repeated for another version.
 	w.addInvocation(ctx, was, details)
 	if before, after, err = writeSecret(ctx, w.Kube, w.CR, was, details, issuedAt); err != nil {
 		return nil, nil, err
@@ -91,11 +110,10 @@ func (w Writer) storeOver(ctx context.Context, was *corev1.Secret, details map[s
 
 // CheckSecretWritable is a dry run of StoreSecret.
 func (w Writer) CheckSecretWritable(ctx context.Context, details map[string][]byte) error {
-	was, err := connectionsecret.Read(ctx, w.Kube, w.CR)
-	if err == nil {
-		_, _, err = writeSecret(ctx, client.NewDryRunClient(w.Kube), w.CR, was, details, time.Time{})
-	}
-	return err
+	return w.withSecret(ctx, func(was *corev1.Secret) error {
+		_, _, err := writeSecret(ctx, client.NewDryRunClient(w.Kube), w.CR, was, details, time.Time{})
+		return err
+	})
 }
 
 // writeSecret merges details into the connection Secret, unless that is not this resource's. was is the Secret as

@@ -100,8 +100,8 @@ type State struct {
 // State returns the result of Observe.
 func (g *Guard) State() State { return g.found }
 
-// Store writes a newly reported leak to status at once. If a GitOps tool removed the annotation during this
-// reconcile, the runtime's write of status would fail with a conflict, and the report would be lost.
+// Store writes a newly reported leak to status at once. A GitOps tool may remove the annotation during this
+// reconcile, which a crash or a conflict before a create can end without a write of status.
 func (g *Guard) Store(ctx context.Context) {
 	if g.NewLeak && g.CR.Status.Deployed {
 		g.memory.unmatched = true

@@ -71,15 +71,16 @@ func IndexOffers(ctx context.Context, indexer client.FieldIndexer) error {
 // WatchOffers reconciles the Subscriptions whose plan may have closed or opened. The watch of references is not
 // enough, because a spec can name its API and plan by ID or name.
 func WatchOffers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
-	rules.AddIndex(k, indexOffer, func(cr *v1alpha1.Subscription) []string {
+	keys := func(cr *v1alpha1.Subscription) []string {
 		at := &cr.Status.AtProvider
 		if at.SubscriptionPlanID == "" {
 			return nil
 		}
 		return []string{offerKey(at.Endpoint, at.APIID), offerKey(at.Endpoint, at.SubscriptionPlanID)}
-	})
+	}
+	rules.AddIndex(k, indexOffer, keys)
 	for _, kind := range offerKinds() {
-		k.AddWatch(kind, func(ctx context.Context, o client.Object) []reconcile.Request {
+		k.AddWatchByStatus(kind, keys, func(ctx context.Context, o client.Object) []reconcile.Request {
 			key, _ := offerOf(o)
 			return k.Find(ctx, kube, indexOffer, key)
 		}, predicate.Funcs{

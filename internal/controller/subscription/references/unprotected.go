@@ -85,13 +85,14 @@ func IndexUnprotectedAPIs(ctx context.Context, indexer client.FieldIndexer) erro
 // WatchUnprotectedAPIs reconciles the Subscriptions that deny access when the result of ExplainUnprotectedAPI changes.
 // The watch of references is not enough, because apiId can name the API of another namespace.
 func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
-	rules.AddIndex(k, indexEndedOn, func(cr *v1alpha1.Subscription) []string {
+	keys := func(cr *v1alpha1.Subscription) []string {
 		if !deniesAccess(cr) {
 			return nil
 		}
 		return []string{offerKey(cr.Status.AtProvider.Endpoint, cr.Status.AtProvider.APIID)}
-	})
-	k.AddWatch(&v1alpha1.RestApi{}, func(ctx context.Context, api client.Object) []reconcile.Request {
+	}
+	rules.AddIndex(k, indexEndedOn, keys)
+	k.AddWatchByStatus(&v1alpha1.RestApi{}, keys, func(ctx context.Context, api client.Object) []reconcile.Request {
 		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
 	}, predicate.Funcs{
 		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && openCalls(e.Object) != "" },

@@ -19,6 +19,7 @@ package replacement
 import (
 	"context"
 	"slices"
+	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
@@ -227,7 +228,8 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 		// The published token has leaked, so the replacement is not finished with it.
 		return token.Token{}, false, nil
 	}
-	return token.Token{Value: gateway.Secret(s.Data[kubestore.KeyToken]), Version: state.Token}, true, nil
+	value := string(s.Data[kubestore.KeyToken])
+	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
 
 // tokenUnverifiable reports whether a create with this version of the token's Secret was refused.

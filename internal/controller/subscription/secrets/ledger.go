@@ -19,6 +19,7 @@ package secrets
 import (
 	"crypto/hmac"
 	"encoding/json"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
@@ -73,6 +74,27 @@ type Ledger struct {
 type ledgerMemory struct {
 	mac     []byte
 	trusted bool
+	// latest is the last version that this process has put into status, and outdated are the few before it.
+	latest   *v1alpha1.TokenVersion
+	outdated []v1alpha1.TokenVersion
+}
+
+// Resume begins a reconcile. If a write of status has failed, it puts the latest version into status again. A spec
+// that returns to the stored version would otherwise count as applied.
+func (l Ledger) Resume() {
+	if at := &l.cr.Status.AtProvider; at.Token != nil && slices.Contains(l.memory.outdated, *at.Token) {
+		at.Token = l.memory.latest
+	}
+}
+
+func (l Ledger) setStatus(version *v1alpha1.TokenVersion) {
+	const maxOutdated = 4
+	m, at := l.memory, &l.cr.Status.AtProvider
+	if at.Token != nil && !token.SameVersion(at.Token, version) {
+		m.outdated = append(m.outdated[max(len(m.outdated)+1-maxOutdated, 0):], *at.Token)
+	}
+	m.outdated = slices.DeleteFunc(m.outdated, func(v v1alpha1.TokenVersion) bool { return token.SameVersion(&v, version) })
+	m.latest, at.Token = version, version
 }
 
 // Sending is for a create that is about to be sent. A nil version changes nothing.
@@ -98,7 +120,8 @@ func (l Ledger) NotSent() (removed string) {
 
 // Accepted is for a token that the gateway has accepted or confirmed, and that a version of its Secret holds.
 func (l Ledger) Accepted(value gateway.Secret, version *v1alpha1.TokenVersion) {
-	l.memory.mac, l.memory.trusted, l.cr.Status.AtProvider.Token = l.key.MAC(value), true, version
+	l.memory.mac, l.memory.trusted = l.key.MAC(value), true
+	l.setStatus(version)
 }
 
 // Replaced is for a new subscription that a replacement has created, and that the resource now owns.
@@ -108,7 +131,7 @@ func (l Ledger) Replaced(version *v1alpha1.TokenVersion) {
 }
 
 // Republished is for a later version of the Secret that still has the gateway's token.
-func (l Ledger) Republished(version *v1alpha1.TokenVersion) { l.cr.Status.AtProvider.Token = version }
+func (l Ledger) Republished(version *v1alpha1.TokenVersion) { l.setStatus(version) }
 
 // Inherited is for the spec's token, if a restored connection Secret shows that a predecessor has sent it.
 func (l Ledger) Inherited(version *v1alpha1.TokenVersion) { l.Sending(version) }

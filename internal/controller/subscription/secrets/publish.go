@@ -166,8 +166,16 @@ func (k *Keeper) PublishReplacement(ctx context.Context, apiID, id string, t tok
 		if err != nil {
 			return nil, err
 		}
-		if details[kubestore.KeyPreviousToken] = nil; spec.Overlaps(k.CR) {
+		// A user may have put a token into the Secret that the gateway has never got.
+		neverSent := k.Ledger.hasMAC() && !k.Ledger.matches(previous.Value) && !token.SameVersion(k.CR.Status.AtProvider.Token, previous.Version)
+		if details[kubestore.KeyPreviousToken] = nil; spec.Overlaps(k.CR) && !neverSent {
 			details[kubestore.KeyPreviousToken] = []byte(previous.Value.Reveal())
+		}
+	} else if k.CR.Status.Replacement.Token != nil {
+		// The new token is a user's. The Secret's previous token is that of an earlier overlap, which has ended.
+		if details[kubestore.KeyPreviousToken] = nil; spec.GeneratesToken(k.CR) {
+			// The user has put the token into the connection Secret, and may have put another there since.
+			return k.records.RewriteSecret(ctx, details, t)
 		}
 	}
 	_, after, err := k.publish(ctx, details, issuedAt)
