@@ -84,6 +84,8 @@ type Routed struct {
 	Name     string
 	Deployed bool
 	Routes   []Route
+	// Spellings are the artifact's hosts as the router has them. An undeployed artifact has none.
+	Spellings []string
 }
 
 // Routed returns the artifact's routes. Its state is that in status, because a create ignores
@@ -93,10 +95,29 @@ func (a *AnyArtifact) Routed() Routed {
 	if a.Status != nil {
 		s.DeploymentState = cmp.Or(a.Status.State, s.DeploymentState)
 	}
-	return Routed{
+	r := Routed{
 		Kind: a.Kind(), Metadata: a.Metadata, Name: s.DisplayName + "/" + s.Version,
 		Deployed: s.DeploymentState != StateUndeployed, Routes: a.Spec.routes(),
 	}
+	if r.Deployed {
+		r.Spellings = Spellings(a.Spec)
+	}
+	return r
+}
+
+// Spellings returns the hosts of a spec as it spells them. It leaves out *, which the router always has, and those
+// with a template expression or a variable.
+func Spellings(spec AnySpec) (hosts []string) {
+	list := spec.Summary().Vhost
+	if api, ok := spec.(RestAPISpec); ok && api.Upstream.Sandbox != nil {
+		list += ";" + cmp.Or(cmp.Or(api.Vhosts, &Vhosts{}).Sandbox, "sandbox-*")
+	}
+	for host := range strings.SplitSeq(list, ";") {
+		if host = strings.TrimSpace(host); host != "" && host != anyHost && !strings.ContainsAny(host, "{}") {
+			hosts = append(hosts, host)
+		}
+	}
+	return hosts
 }
 
 // Routed returns the artifact's routes.

@@ -43,8 +43,9 @@ limitations under the License.
 // With GATEWAY_XDS, the router's checks read the controller's snapshots through
 // hack/tools/xds, and decide from them whether a call would pass, and with which
 // upstream, Host, timeouts and credential.
-// They run no Envoy and no policy, and need a gateway
-// that nobody else writes to. Two of them hold the provider's model of the
+// They fail on a snapshot that Envoy would refuse as a whole, unless they have
+// made one on purpose. They run no Envoy and no policy, and need a gateway
+// that nobody else writes to or calls. Two of them hold the provider's model of the
 // routes, and the emulator, to those snapshots; RAPID_SEED selects their cases.
 //
 // GATEWAY_OPENAPI names a copy of the gateway's management-openapi.yaml. With it,

@@ -81,6 +81,8 @@ type gatewayUnderTest struct {
 	client *http.Client
 	// snapshots is nil if there was a write since they were read.
 	snapshots atomic.Pointer[xds.Snapshots]
+	// refusedByEnvoy is that of the check that runs.
+	refusedByEnvoy bool
 
 	mu      sync.Mutex
 	n       int
@@ -187,6 +189,8 @@ type check struct {
 	emulator bool
 	// router marks a check that calls the router.
 	router bool
+	// refusedByEnvoy marks a check that writes what Envoy would refuse. Any other fails on such snapshots.
+	refusedByEnvoy bool
 }
 
 func newGatewayUnderTest(t *testing.T, to target) *gatewayUnderTest {
@@ -258,8 +262,12 @@ func run(t *testing.T, to target) {
 					case c.usages && !g.hasUsages, c.noUsages && g.hasUsages:
 						t.Skipf("the gateway's certificates have a usage: %t", g.hasUsages)
 					}
+					g.refusedByEnvoy = c.refusedByEnvoy
 					c.run(t, g)
 				})
+				if c.refusedByEnvoy && g.xds != "" {
+					g.awaitValidSnapshots(t)
+				}
 			}
 		})
 	}

@@ -37,7 +37,7 @@ import (
 )
 
 func guardChecks() []check {
-	return []check{{fact: "the provider finds a conflict where two objects take each other's calls, and nowhere else", run: checkRouteGuard}}
+	return []check{{fact: "the provider finds a conflict where two objects take each other's calls, and nowhere else", refusedByEnvoy: true, run: checkRouteGuard}}
 }
 
 // checkRouteGuard deploys pairs of objects whose routes are spelled alike, and compares the provider's

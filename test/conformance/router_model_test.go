@@ -39,7 +39,9 @@ func modelChecks() []check {
 		{fact: "the model finds the denials and policies that miss their calls", run: checkMisses},
 		{fact: "the model finds an open API below a protected one", run: checkHandover},
 		{fact: "the model finds a preflight without a route", run: checkPreflight},
-		{fact: "the model finds the expressions and hosts that Envoy would refuse", run: checkRefusedByEnvoy},
+		{fact: "the model finds the expressions and hosts that Envoy would refuse", refusedByEnvoy: true, run: checkRefusedByEnvoy},
+		{fact: "the provider refuses an odd spec if and only if Envoy would refuse an update", refusedByEnvoy: true, run: checkOddSpecs},
+		{fact: "the provider finds two spellings of a host if and only if Envoy would refuse them", refusedByEnvoy: true, run: checkSpellings},
 	}
 }
 

@@ -29,9 +29,22 @@ import (
 
 func (g *gatewayUnderTest) readSnapshots(t *testing.T) *xds.Snapshots {
 	t.Helper()
-	s, err := xds.Read(t.Context(), g.xds)
+	read := xds.Read
+	if g.refusedByEnvoy {
+		read = xds.ReadUnchecked
+	}
+	s, err := read(t.Context(), g.xds)
 	succeeded(t, err)
 	return s
+}
+
+// awaitValidSnapshots keeps the next check from reading what the last one has written and deleted.
+func (g *gatewayUnderTest) awaitValidSnapshots(t *testing.T) {
+	t.Helper()
+	framework.Eventually(t, framework.Wait{Timeout: time.Minute}, "Envoy would take the snapshots", func() error {
+		_, err := xds.Read(t.Context(), g.xds)
+		return err
+	})
 }
 
 // settledSnapshots returns the snapshots after all writes so far. Events are delivered in order,

@@ -249,6 +249,16 @@ var mutants = []mutant{
 		test: "TestSharedRouteIsNotSent", testPkg: restAPI,
 	},
 	{
+		name: "router-refuses-the-spec", promise: "O9",
+		pkg: routeguard, fn: "newRefusals", edit: returns("nil"),
+		test: "TestPortOutOfRange", testPkg: restAPI,
+	},
+	{
+		name: "host-has-two-spellings", promise: "O10",
+		pkg: routing, fn: "SpellingConflicts", edit: returns("nil"),
+		test: "TestSecondSpellingIsNotSent", testPkg: restAPI,
+	},
+	{
 		name: "graphql-has-no-route", promise: "Q1",
 		pkg: gateway, fn: "GraphQLAPISpec.routes", edit: returns("nil"),
 		test: "TestSharedRoute", testPkg: "internal/controller/graphqlapi",

@@ -21,12 +21,14 @@ import (
 	"fmt"
 
 	clusterv3 "github.com/envoyproxy/go-control-plane/envoy/config/cluster/v3"
+	listenerv3 "github.com/envoyproxy/go-control-plane/envoy/config/listener/v3"
 	routev3 "github.com/envoyproxy/go-control-plane/envoy/config/route/v3"
 )
 
 const (
-	clusterType = "type.googleapis.com/envoy.config.cluster.v3.Cluster"
-	routeType   = "type.googleapis.com/envoy.config.route.v3.RouteConfiguration"
+	clusterType  = "type.googleapis.com/envoy.config.cluster.v3.Cluster"
+	listenerType = "type.googleapis.com/envoy.config.listener.v3.Listener"
+	routeType    = "type.googleapis.com/envoy.config.route.v3.RouteConfiguration"
 )
 
 type host struct {
@@ -67,7 +69,7 @@ type match struct {
 }
 
 func readEnvoy(ctx context.Context, address string, out *output) error {
-	snapshots, err := fetch(ctx, address, "router-node", clusterType, routeType)
+	snapshots, err := fetch(ctx, address, "router-node", clusterType, listenerType, routeType)
 	if err != nil {
 		return err
 	}
@@ -77,13 +79,22 @@ func readEnvoy(ctx context.Context, address string, out *output) error {
 		if err := resource.UnmarshalTo(&c); err != nil {
 			return err
 		}
+		out.Refusals = append(out.Refusals, refusalsOf(&c)...)
 		out.Clusters[c.GetName()] = cluster{Upstream: firstEndpoint(&c), ConnectTimeoutSeconds: c.GetConnectTimeout().AsDuration().Seconds()}
+	}
+	for _, resource := range snapshots[listenerType].resources {
+		var l listenerv3.Listener
+		if err := resource.UnmarshalTo(&l); err != nil {
+			return err
+		}
+		out.Refusals = append(out.Refusals, refusalsOf(&l)...)
 	}
 	for _, resource := range snapshots[routeType].resources {
 		var c routev3.RouteConfiguration
 		if err := resource.UnmarshalTo(&c); err != nil {
 			return err
 		}
+		out.Refusals = append(out.Refusals, refusalsOf(&c)...)
 		for _, v := range c.GetVirtualHosts() {
 			h := host{Domains: v.GetDomains(), Routes: []route{}}
 			for _, r := range v.GetRoutes() {

@@ -15,9 +15,9 @@ limitations under the License.
 */
 
 // Command xds prints what a gateway controller tells its router, as JSON: Envoy's routes and clusters,
-// and the policy engine's chains, subscriptions and API keys. The output holds the
-// upstreams' credentials. It is a module of its own so that the provider does not depend on
-// Envoy's API.
+// the reasons for which Envoy would refuse them, and the policy engine's chains, subscriptions and API keys.
+// The output holds the upstreams' credentials. It is a module of its own so that the provider does not
+// depend on Envoy's API.
 //
 //	xds ENVOY_ADDRESS,POLICY_ADDRESS
 //
@@ -51,6 +51,9 @@ type output struct {
 	Hosts []host `json:"hosts"`
 	// Clusters by name.
 	Clusters map[string]cluster `json:"clusters"`
+	// Refusals say why Envoy would refuse all clusters, all listeners or all routes. They leave out the
+	// size of an expression, which test/framework/xds estimates.
+	Refusals []string `json:"refusals"`
 	// Chains by the name of their route.
 	Chains        map[string]chain  `json:"chains"`
 	Subscriptions []json.RawMessage `json:"subscriptions"`

@@ -138,7 +138,7 @@ func (j routeJudge) after(s *site) routeTable {
 func (j routeJudge) refuseHeld() {
 	for again := true; again; {
 		again = j.refuse(func(s *site, c routing.Conflict) bool {
-			return slices.Contains(s.routes[routing.IDOf(c.With)].Routes, c.Route)
+			return c.IsHeldBy(s.routes[routing.IDOf(c.With)])
 		})
 	}
 }
@@ -157,6 +157,7 @@ func (j routeJudge) refuse(counts func(*site, routing.Conflict) bool) (refused b
 			}
 			id := routing.IDOf(it.routes().After)
 			found := after.conflicts(id, routing.Added(it.routes().After, it.routes().Before))
+			found = append(found, routing.SpellingConflicts(id, routing.NewSpellings(it.routes().After, maps.Values(s.routes)), maps.Values(after.artifacts))...)
 			if found = slices.DeleteFunc(found, func(c routing.Conflict) bool { return !counts(s, c) }); len(found) > 0 {
 				it.addRivals(found)
 				j.explain(it, routeProblem(it.routes().After, found))
@@ -175,13 +176,13 @@ func (it *item) addRivals(found []routing.Conflict) {
 
 func routeProblem(desired gateway.Routed, found []routing.Conflict) *rules.Problem {
 	for _, c := range found {
-		if c.With.Kind == desired.Kind && c.With.Name == desired.Name {
+		if c.Spelling == "" && c.With.Kind == desired.Kind && c.With.Name == desired.Name {
 			// That usually is the same artifact under another handle, as the provider says too.
 			return rules.Problemf(v1alpha1.ReasonConflict, "the object %s at the gateway has the displayName and version %q too; change one of the two", c.With.Metadata.Name, desired.Name)
 		}
 	}
 	c := found[0]
-	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s; %s", routing.IDOf(c.With), c.Route, c.Remedy())
+	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has %s; %s", routing.IDOf(c.With), c.Subject(), c.Remedy())
 }
 
 // reportSharedRoutes reports the routes that artifacts share already, and still would after all writes. It

@@ -185,3 +185,40 @@ func BenchmarkCrossingPaths(b *testing.B) {
 		}
 	}
 }
+
+// contract: O9, O10
+func TestRefusedByRouter(t *testing.T) {
+	type lines = []string
+	mcp := func(url string) string { return artifactLine("Mcp", "own", `upstream: {url: "`+url+`"}`) }
+	onHost := func(name, host string) string {
+		return withField(apiAt(name, "/"+name, openGet("/")), "vhosts: {main: "+host+"}")
+	}
+	for name, tc := range map[string]struct {
+		before, after lines
+		kind, want    string
+	}{
+		"Port":           {nil, lines{apiCalling("own", "http://b:80800", "")}, "RestApi", "port above 65535"},
+		"PortOfMcp":      {lines{mcp("http://b")}, lines{mcp("http://b:80800")}, "Mcp", "port above 65535"},
+		"Undeploy":       {lines{mcp("http://b")}, lines{withField(mcp("http://b:80800"), "deploymentState: undeployed")}, "Mcp", ""},
+		"SecondSpelling": {lines{onHost("other", "A.test")}, lines{onHost("other", "A.test"), onHost("own", "a.test")}, "RestApi", "in the spelling A.test"},
+		"BothNew":        {nil, lines{onHost("other", "A.test"), onHost("own", "a.test")}, "RestApi", "in the spelling A.test"},
+		"OneRespells":    {lines{onHost("other", "A.test"), onHost("own", "A.test")}, lines{onHost("other", "A.test"), onHost("own", "a.test")}, "RestApi", "in the spelling A.test"},
+		"AllRespell":     {lines{onHost("other", "A.test"), onHost("own", "A.test")}, lines{onHost("other", "a.test"), onHost("own", "a.test")}, "RestApi", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t, emulator.Legacy)
+			w.sync("", documents(tc.before))
+			predicted := w.predict(documents(tc.after))[tc.kind+"/own"]
+			w.sync("", documents(tc.after))
+			applied := w.get(tc.kind, "own").GetCondition(v1alpha1.TypeApplied)
+			if tc.want == "" {
+				if predicted.Action != Update || applied.Status != "True" {
+					t.Errorf("Applied is %+v, and diff says %+v", applied, predicted)
+				}
+			} else if predicted.Reason != string(applied.Reason) || !strings.Contains(fmt.Sprint(predicted), tc.want) || !strings.Contains(applied.Message, tc.want) {
+				t.Errorf("Applied is %+v, and diff says %+v", applied, predicted)
+			}
+		})
+	}
+}

@@ -68,9 +68,39 @@ func TestStoredBackendWithoutHost(t *testing.T) {
 	}
 }
 
+// contract: O9
 func TestSandboxWithoutHost(t *testing.T) {
-	mg := fixture.Resource(func(mg restAPI) { mg.Spec.ForProvider.Upstream.Sandbox = &v1alpha1.Upstream{URL: new(noHost)} })
-	if c := fixture.Start(t, mg).SettleReady(mg).GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "sandbox.url has no host") {
+	withSandbox := func(url string) func(restAPI) {
+		return func(mg restAPI) { mg.Spec.ForProvider.Upstream.Sandbox = &v1alpha1.Upstream{URL: &url} }
+	}
+	mg := fixture.Resource(withSandbox(noHost))
+	s := fixture.Start(t, mg)
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "sandbox.url has no host")
+	// The router takes a host that it cannot resolve.
+	s.Edit(mg, withSandbox("http://books..svc"))
+	if c := s.SettleReady(mg).GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "sandbox.url has a host name with an empty part") {
 		t.Errorf("Applied is %+v", c)
 	}
+}
+
+// contract: O9
+func TestPortOutOfRange(t *testing.T) {
+	const typo = "http://books:80800"
+	undeploy := func(mg restAPI) { mg.Spec.ForProvider.DeploymentState = new(v1alpha1.DeploymentStateUndeployed) }
+	// The gateway would deploy this API until the provider's second write.
+	mg := fixture.Resource(withBackend(typo), undeploy)
+	s := fixture.Start(t, mg)
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "has a port above 65535")
+	s.Edit(mg, func(mg restAPI) { withBackend("http://books:8080")(mg); mg.Spec.ForProvider.DeploymentState = nil })
+	s.SettleReady(mg)
+	s.Edit(mg, withBackend(typo))
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "has a port above 65535")
+	s.WantWrites(1)
+
+	s.Edit(mg, undeploy)
+	if state := s.SettleReady(mg).Status.AtProvider.State; state != "undeployed" {
+		t.Errorf("the state is %q", state)
+	}
+	s.Edit(mg, func(mg restAPI) { mg.Spec.ForProvider.DeploymentState = nil })
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "has a port above 65535")
 }

@@ -23,7 +23,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
@@ -36,10 +35,6 @@ import (
 func (a adapter) Validate(ctx context.Context, mg *v1alpha1.RestApi, desired gateway.RestAPIWrite, observed *connection.ObservedRestAPI) error {
 	if p := a.notServed(desired.Spec); p != nil {
 		return p
-	}
-	// The CRD must admit such an expression, or a stored resource could not be edited.
-	if notes := specnote.NewInvalidExpressions(desired.Spec, apiOf(observed)); len(notes) > 0 {
-		return rules.Problemf(v1alpha1.ReasonRefused, "%s", notes[0]).Final()
 	}
 	if err := a.checkExpressions(mg, desired, observed); err != nil {
 		return err

@@ -242,3 +242,33 @@ func TestRefusedAPIsOfOneRouteDoNotWakeEachOther(t *testing.T) {
 	s.Gateway.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.Status(http.StatusBadRequest, "refused")))
 	m.WantLongBackoff(first)
 }
+
+// contract: O10
+func TestSecondSpellingIsNotSent(t *testing.T) {
+	onHost := func(host string) func(restAPI) {
+		return func(mg restAPI) { mg.Spec.ForProvider.Vhosts = &v1alpha1.VirtualHosts{Main: host} }
+	}
+	first, second := routed("first", "/a", onHost("Shop.test")), routed("second", "/b", onHost("shop.test"))
+	s := startRouted(t, first)
+	s.Add(second)
+	s.Gateway.ResetJournal()
+	s.WantRefused(second, v1alpha1.ReasonRouteConflict, `RestApi "first" has the host shop.test in the spelling Shop.test`)
+	s.WantWrites(0)
+	s.Edit(second, onHost("Shop.test"))
+	s.SettleReady(second)
+
+	// Both ways out work: the other's spelling, and a change in all APIs.
+	s.Edit(first, onHost("shop.test"))
+	s.WantRefused(first, v1alpha1.ReasonRouteConflict, "change it in all APIs at once")
+	s.Edit(second, onHost("shop.test"))
+	s.SettleReady(second)
+	s.SettleReady(first)
+
+	s.Edit(second, func(mg restAPI) { onHost("SHOP.test")(mg); undeployed(mg) })
+	s.SettleReady(second)
+	s.Edit(second, deployed)
+	s.WantRefused(second, v1alpha1.ReasonRouteConflict, "in the spelling shop.test")
+	s.Edit(first, undeployed)
+	s.SettleReady(first)
+	s.SettleReady(second)
+}

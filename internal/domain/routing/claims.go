@@ -28,6 +28,8 @@ type watch struct {
 	added []gateway.Route
 	// desired has all routes of a write that waits for other artifacts to give up theirs, or is nil.
 	desired routeSet
+	// spellings has the hosts of a write that waits for other artifacts to spell one of them alike, or is nil.
+	spellings []string
 	// against is the kind of the artifact in the last conflict, if any.
 	against gateway.Kind
 }
@@ -88,6 +90,7 @@ func (t *Table[W]) endReservations(changed changes, ends func(*reservation) bool
 		// Only the routes that the write would have added become free. Those that it would have removed never were.
 		kept := t.artifacts[id].Routes
 		changed.add(id, slices.Concat(r.Routes, kept), kept)
+		changed.addSpellings(id, slices.Concat(r.Spellings, t.artifacts[id].Spellings), t.artifacts[id].Spellings)
 		return true
 	})
 }
@@ -97,7 +100,7 @@ func (t *Table[W]) check(watcher W, desired gateway.Routed, added []gateway.Rout
 	t.setWatch(watcher, w)
 	found := t.conflicts(w.id, added, t.reserved)
 	if len(found) == 0 {
-		return Verdict{}
+		return Verdict{Conflict: t.checkSpellings(watcher, desired, added)}
 	}
 	w.against = found[0].With.Kind
 	if i := slices.IndexFunc(found, func(c Conflict) bool { return c.With.Kind == desired.Kind && c.With.Name == desired.Name }); i >= 0 {
@@ -155,7 +158,7 @@ func (t *Table[W]) StopWaiting(watcher W) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	if w := t.watches[watcher]; w != nil {
-		w.desired = nil
+		w.desired, w.spellings = nil, nil
 	}
 }
 

@@ -57,3 +57,48 @@ func TestTableFollowsRoutes(t *testing.T) {
 		t.Errorf("the indexes keep %d routes", n)
 	}
 }
+
+// contract: O10
+func TestTableKeepsOneSpelling(t *testing.T) {
+	api := func(name string, hosts ...string) gateway.Routed {
+		return gateway.Routed{Kind: gateway.KindRestAPI, Metadata: gateway.Metadata{Name: name}, Name: name, Spellings: hosts}
+	}
+	var notified []string
+	table := NewTable(func(w string) { notified = append(notified, w) })
+	store := func(a gateway.Routed) { notified = nil; table.Store(table.Mark(time.Time{}), a) }
+	want := func(reason string, desired gateway.Routed, blocked bool) {
+		t.Helper()
+		if c := table.Check(desired.Name, desired, nil).Conflict; (c != nil) != blocked {
+			t.Errorf("%s, but the conflict is %+v", reason, c)
+		}
+	}
+	wantNotified := func(watchers ...string) {
+		t.Helper()
+		if slices.Sort(notified); !slices.Equal(notified, watchers) {
+			t.Errorf("notified %v, want %v", notified, watchers)
+		}
+	}
+
+	_, release := table.Reserve("a", api("a", "Shop"), nil)
+	want("A write that is under way holds its spelling", api("b", "shop"), true)
+	release(false)
+	wantNotified("b")
+
+	store(api("a", "Shop"))
+	want("An API may respell a host that it has alone", api("a", "shop"), false)
+	want("All ports are the same host", api("b", "Shop:*"), true)
+	want("One port is another host", api("b", "shop:443"), false)
+
+	store(api("b", "Shop"))
+	store(api("c", "Shop"))
+	want("Two others keep their spelling", api("a", "shop"), true)
+	want("One other keeps its spelling", api("b", "shop"), true)
+	table.StopWaiting("a")
+	want("A write that may no longer be wanted does not count", api("c", "shop"), true)
+	want("The last of three goes first", api("a", "shop"), false)
+	store(api("a", "shop"))
+	wantNotified("b", "c")
+	want("The others follow", api("b", "shop"), false)
+	want("Two spellings that exist block no edit", api("c", "Shop"), false)
+	want("A third spelling is new", api("d", "SHOP"), true)
+}

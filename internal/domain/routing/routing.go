@@ -47,15 +47,40 @@ func (id ID) compare(other ID) int {
 	return cmp.Or(cmp.Compare(id.Kind, other.Kind), cmp.Compare(id.Handle, other.Handle))
 }
 
-// A Conflict is a route that another artifact has too.
+// A Conflict is a route that another artifact has too, or a host that it spells in another way.
 type Conflict struct {
 	Route gateway.Route
 	With  gateway.Routed
+	// Spelling is the other artifact's, for a conflict over a host. Route then has only that host.
+	Spelling string
+}
+
+func (c Conflict) compare(other Conflict) int {
+	return cmp.Or(c.Route.Compare(other.Route), IDOf(c.With).compare(IDOf(other.With)))
+}
+
+// Subject says what the other artifact has.
+func (c Conflict) Subject() string {
+	if c.Spelling != "" {
+		return fmt.Sprintf("the host %s in the spelling %s", c.Route.Host, c.Spelling)
+	}
+	return "the route " + c.Route.String()
+}
+
+// IsHeldBy reports whether an artifact has the route, or the other spelling.
+func (c Conflict) IsHeldBy(a gateway.Routed) bool {
+	if c.Spelling != "" {
+		return slices.Contains(a.Spellings, c.Spelling)
+	}
+	return slices.Contains(a.Routes, c.Route)
 }
 
 // Remedy says how to end a conflict.
 func (c Conflict) Remedy() string {
 	const move = "give one of the two another context, host or path"
+	if c.Spelling != "" {
+		return "use that spelling, or change it in all APIs at once, because the router refuses the routes of all APIs if a host has two"
+	}
 	if !c.With.Deployed {
 		return move + ", or delete the other object, which is undeployed but keeps its policies. A deletion ends its tokens and keys for good"
 	}
@@ -100,6 +125,6 @@ func Conflicts(self ID, routes []gateway.Route, all iter.Seq[gateway.Routed]) (f
 			}
 		}
 	}
-	slices.SortFunc(found, func(a, b Conflict) int { return cmp.Or(a.Route.Compare(b.Route), IDOf(a.With).compare(IDOf(b.With))) })
+	slices.SortFunc(found, Conflict.compare)
 	return found
 }

@@ -104,6 +104,7 @@ func (t *Table[W]) StoreList(kind gateway.Kind, began Mark, listed []gateway.Rou
 		for id, e := range t.artifacts {
 			if id.Kind == kind && e.seq < began.seq {
 				changed.add(id, e.Routes, nil)
+				changed.addSpellings(id, e.Spellings, nil)
 				t.holders.move(id, e.Routes, nil)
 				delete(t.artifacts, id)
 			}
@@ -125,6 +126,7 @@ func (t *Table[W]) Store(at Mark, a gateway.Routed) {
 func (t *Table[W]) store(changed changes, id ID, e entry) {
 	if was := t.artifacts[id]; was.seq < e.seq {
 		changed.add(id, was.Routes, e.Routes)
+		changed.addSpellings(id, was.Spellings, e.Spellings)
 		t.holders.move(id, was.Routes, e.Routes)
 		t.artifacts[id] = e
 	}

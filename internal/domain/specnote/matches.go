@@ -17,47 +17,12 @@ limitations under the License.
 package specnote
 
 import (
-	"cmp"
-	"fmt"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
-
-func invalidExpressions(spec gateway.AnySpec) []Note {
-	s, _ := spec.(gateway.RestAPISpec)
-	return NewInvalidExpressions(s, nil)
-}
-
-// NewInvalidExpressions returns a note for each header match that the router cannot compile, and would get from a
-// write. One that the router has already must not hold back edits such as a new authentication policy.
-// Observed is nil for a create, which the gateway deploys whatever its deploymentState.
-func NewInvalidExpressions(desired gateway.RestAPISpec, observed *gateway.RestAPI) (notes []Note) {
-	if observed != nil && desired.DeploymentState == gateway.StateUndeployed {
-		return nil
-	}
-	deployed := map[string]bool{}
-	if observed != nil && observed.Routed().Deployed {
-		for _, o := range observed.Spec.Served() {
-			for _, h := range o.Headers {
-				deployed[h.Value] = deployed[h.Value] || h.Type == gateway.MatchExpression
-			}
-		}
-	}
-	for i, o := range desired.Operations {
-		for j, h := range cmp.Or(o.Match, &gateway.OperationMatch{}).Headers {
-			if fault := h.SyntaxError(); fault != "" && !deployed[h.Value] {
-				notes = append(notes, Note{
-					Effect:     "does not compile (" + fault + "), which makes the router refuse the routes of all APIs",
-					Correction: "use the syntax of RE2, which has no lookahead, lookbehind or backreference; to exclude a value, give it an operation of its own",
-				}.at(fmt.Sprintf("operations[%d].match.headers[%d].value", i, j)))
-			}
-		}
-	}
-	return notes
-}
 
 func misreadHosts(spec gateway.AnySpec) (notes []Note) {
 	check := func(field, hosts string) {

@@ -54,7 +54,7 @@ func (n Note) at(field string) Note {
 
 // checks need nothing but the spec. Those about access come first.
 var checks = []func(gateway.AnySpec) []Note{
-	invalidExpressions, openToAnybody, uncheckedSubscriptions, wideMutualTLS, misreadBases, misleadingRoutes, misreadHosts,
+	refusedByRouter, openToAnybody, uncheckedSubscriptions, wideMutualTLS, misreadBases, misleadingRoutes, misreadHosts,
 	evadableBudget, shadowedByJWKS, unfinishedBackend, alteredURLs, ignoredHost, idleBeforeTimeout,
 }
 

@@ -26,6 +26,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
+const (
+	hasNoHost   = "has no host"
+	completeURL = "complete the URL, or set the template's value for it"
+)
+
 var (
 	// hostAndPort is used in place of url.Parse, which refuses most of what a template leaves.
 	hostAndPort = regexp.MustCompile(`^[a-zA-Z]+://(?:[^/?#]*@)?(\[[^\]/]*\]|[^:/?#]*)(:[^/?#]*)?`)
@@ -45,7 +50,7 @@ func UnfinishedURL(field, address string) (note Note, unusable bool) {
 	var fault string
 	switch host, port := m[1], m[2]; {
 	case host == "", host == "[]":
-		fault, unusable = "has no host", true
+		fault, unusable = hasNoHost, true
 	case unreplaced.MatchString(host + port):
 		fault, unusable = "has a placeholder in its host or port", true
 	case strings.Contains("."+host, ".."):
@@ -57,7 +62,7 @@ func UnfinishedURL(field, address string) (note Note, unusable bool) {
 	default:
 		return Note{}, false
 	}
-	return Note{Field: field, Effect: fault, Correction: "complete the URL, or set the template's value for it"}, unusable
+	return Note{Field: field, Effect: fault, Correction: completeURL}, unusable
 }
 
 // UnfinishedBackend is UnfinishedURL for the backends of an artifact. Unusable is true only if that
@@ -89,7 +94,8 @@ func UnfinishedBackend(s gateway.Summary) (note Note, unusable bool) {
 }
 
 func unfinishedBackend(spec gateway.AnySpec) []Note {
-	if note, _ := UnfinishedBackend(spec.Summary()); note != (Note{}) {
+	// refusedBackends reports a missing host.
+	if note, _ := UnfinishedBackend(spec.Summary()); note != (Note{}) && note.Effect != hasNoHost {
 		return []Note{note}
 	}
 	return nil

@@ -16,7 +16,8 @@ limitations under the License.
 
 // Package routeguard keeps an artifact from sharing a route with another. The gateway would accept both,
 // and then give calls the policies of either: a live API would lose its authentication at random, or
-// send another artifact's credential to its backend.
+// send another artifact's credential to its backend. It also holds back a spec for which the router would
+// refuse the routes or backends of all artifacts.
 package routeguard
 
 import (
@@ -26,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -59,12 +61,29 @@ func HideUndeployed[S gateway.ArtifactSpec[S]](env lifecycle.Env, w gateway.Arti
 
 // Check returns a problem if a write must not be sent. Observed is nil before a create.
 func (g Guard[S]) Check(ctx context.Context, w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) error {
+	// The CRDs must admit such a spec, or a stored resource could not be edited.
+	if notes := newRefusals(w, observed); len(notes) > 0 {
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s", notes[0]).Final()
+	}
 	desired, added := change(w, observed)
 	v, err := g.routes().Check(ctx, desired, added)
 	if err != nil || v.Conflict == nil || v.Swap {
 		return rules.Unavailable(err)
 	}
 	return g.refusal(ctx, v, observed)
+}
+
+func newRefusals[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) []specnote.Note {
+	switch {
+	case observed == nil:
+		// The gateway deploys whatever it creates, also a spec that says undeployed.
+		return specnote.NewRefusals(w.Spec, nil)
+	case w.Spec.Summary().DeploymentState == gateway.StateUndeployed:
+		return nil
+	case !observed.Routed().Deployed:
+		return specnote.NewRefusals(w.Spec, nil)
+	}
+	return specnote.NewRefusals(w.Spec, observed.Spec)
 }
 
 // Write calls send, unless another of the provider's writes has taken a route since Check. The first
@@ -114,17 +133,20 @@ func (g Guard[S]) refusal(ctx context.Context, v routing.Verdict, observed *gate
 		effect += " and this object serves no calls"
 	}
 	other, remedy := g.describe(*v.Conflict)
-	if holder := g.Neighbour(v.Conflict.With.Metadata.Annotations[v1alpha1.AnnotationOwner]); holder != g.Read.Subscriber.Name {
+	if holder := g.Neighbour(v.Conflict.With.Metadata.Annotations[v1alpha1.AnnotationOwner]); holder != g.Read.Subscriber.Name && v.Conflict.Spelling == "" {
 		remedy = cmp.Or(g.ProductRemedy(ctx, string(v.Conflict.With.Kind), holder), remedy)
 	}
-	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has the route %s, so %s; %s", other, v.Conflict.Route, effect, remedy)
+	return rules.Problemf(v1alpha1.ReasonRouteConflict, "%s has %s, so %s; %s", other, v.Conflict.Subject(), effect, remedy)
 }
 
 // describe does not name an artifact that another namespace or cluster owns.
 func (g Guard[S]) describe(c routing.Conflict) (other, remedy string) {
 	owner := c.With.Metadata.Annotations[v1alpha1.AnnotationOwner]
-	if owner != "" && g.Neighbour(owner) == "" {
-		return "an object of another namespace or cluster", "give this object another context, host or path"
+	if owner == "" || g.Neighbour(owner) != "" {
+		return "the gateway's " + routing.IDOf(c.With).String(), c.Remedy()
 	}
-	return "the gateway's " + routing.IDOf(c.With).String(), c.Remedy()
+	if remedy = "give this object another context, host or path"; c.Spelling != "" {
+		remedy = c.Remedy()
+	}
+	return "an object of another namespace or cluster", remedy
 }

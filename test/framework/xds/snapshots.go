@@ -28,6 +28,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -42,6 +43,8 @@ type Snapshots struct {
 	Subscriptions []struct{ APIID, SubscriptionToken, Status string }
 	Keys          []Key
 	Bytes         map[string]int
+	// Refusals say why Envoy would refuse all clusters, all listeners or all routes.
+	Refusals []string
 
 	// Backend is the URL of a backend. Call takes any other upstream on 127.0.0.1 for the router's own listener.
 	Backend string `json:"-"`
@@ -93,8 +96,18 @@ func Replicas(addresses string) (pairs []string) {
 	return pairs
 }
 
-// Read returns the snapshots at the first pair of addresses. The working directory must be a folder in test.
+// Read returns the snapshots at the first pair of addresses, or an error if Envoy would refuse them. The working
+// directory must be a folder in test.
 func Read(ctx context.Context, addresses string) (*Snapshots, error) {
+	s, err := ReadUnchecked(ctx, addresses)
+	if err == nil && len(s.Refusals) > 0 {
+		return nil, fmt.Errorf("the router would refuse the update of all APIs: %s", strings.Join(s.Refusals, "; "))
+	}
+	return s, err
+}
+
+// ReadUnchecked is Read for a test that expects Refusals.
+func ReadUnchecked(ctx context.Context, addresses string) (*Snapshots, error) {
 	reader, err := buildReader()
 	if err != nil {
 		return nil, fmt.Errorf("hack/tools/build.sh xds: %w", err)
@@ -107,7 +120,29 @@ func Read(ctx context.Context, addresses string) (*Snapshots, error) {
 		return nil, fmt.Errorf("%w: %s", err, &problem)
 	}
 	s := &Snapshots{raw: out}
-	return s, json.Unmarshal(out, s)
+	if err := json.Unmarshal(out, s); err != nil {
+		return nil, err
+	}
+	s.Refusals = append(s.Refusals, s.refusedExpressions()...)
+	return s, nil
+}
+
+// refusedExpressions applies the limits of RE2 that Go's own parser lacks.
+func (s *Snapshots) refusedExpressions() (found []string) {
+	for _, h := range s.Hosts {
+		for _, r := range h.Routes {
+			expressions := []string{r.Path.Regex, r.Rewrite}
+			for _, m := range r.Headers {
+				expressions = append(expressions, m.Regex)
+			}
+			if slices.ContainsFunc(expressions, func(e string) bool {
+				return routing.ProgramSize(e) > routing.MaxProgramSize || routing.HasForeignClass(e)
+			}) {
+				found = append(found, fmt.Sprintf("route %s: an expression is too large for RE2, or has a class that RE2 lacks", r.Name))
+			}
+		}
+	}
+	return found
 }
 
 // RouterCredentials returns the keys and active tokens of the artifact with a handle.
