@@ -15,7 +15,8 @@ limitations under the License.
 */
 
 // Unwrap removes the line breaks that Go comments leave in the descriptions of CRDs. kubectl explain
-// wraps each line by itself, and so would print the last word of most lines on a line of its own.
+// wraps each line by itself, and so would print the last word of most lines on a line of its own. It also
+// replaces Crossplane's description of managementPolicies, which no marker in apis can reach.
 //
 // usage: unwrap FOLDER-OF-CRDS
 package main
@@ -74,6 +75,11 @@ func unwrapCRD(crd []byte) ([]byte, error) {
 	return append([]byte("---\n"), out...), err
 }
 
+// managementPolicies is where people look for the deletionPolicy of other providers.
+const managementPolicies = "Actions that the provider may take on the gateway. '*' allows all of them. With only Observe, the provider never writes to the gateway.\n\n" +
+	"There is no deletionPolicy. To orphan the gateway's object, so that it stays when you delete this resource, leave out Delete: [Observe, Create, Update, LateInitialize]. " +
+	"On a Subscription or ApiKey, do so only just before the deletion, because the provider needs Delete to replace a subscription or suspend a key."
+
 func unwrapDescriptions(v any) {
 	switch v := v.(type) {
 	case []any:
@@ -83,6 +89,9 @@ func unwrapDescriptions(v any) {
 	case map[string]any:
 		if text, ok := v["description"].(string); ok {
 			v["description"] = unwrap(text)
+		}
+		if field, ok := v["managementPolicies"].(map[string]any); ok {
+			field["description"] = managementPolicies
 		}
 		for _, value := range v {
 			unwrapDescriptions(value)

@@ -20,6 +20,7 @@ import (
 	"bytes"
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 )
 
@@ -42,6 +43,23 @@ func TestOnlyDescriptionsChange(t *testing.T) {
 	const want = "---\nproperties:\n  description:\n    default: |-\n      a\n      b\n    description: c d\n    maximum: 9007199254740992\n"
 	if got, err := unwrapCRD([]byte(before)); err != nil || string(got) != want {
 		t.Errorf("got %q, %v", got, err)
+	}
+}
+
+func TestShippedCRDsSayHowToOrphan(t *testing.T) {
+	files, err := filepath.Glob(filepath.Join("..", "..", "package", "crds", "gateway.*.yaml"))
+	if err != nil || len(files) == 0 {
+		t.Fatalf("no CRDs: %v", err)
+	}
+	for _, f := range files {
+		crd, err := os.ReadFile(f)
+		if err != nil {
+			t.Fatal(err)
+		}
+		text := strings.Join(strings.Fields(string(crd)), " ")
+		if !strings.Contains(text, "no deletionPolicy") || !strings.Contains(text, "[Observe, Create, Update, LateInitialize]") || strings.Contains(text, "BETA FIELD") {
+			t.Errorf("managementPolicies in %s does not say how to orphan", f)
+		}
 	}
 }
 
