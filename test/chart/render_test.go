@@ -71,6 +71,8 @@ deploymentAnnotations: {example.org/deployment: "yes"}
 strategy: {type: Recreate}
 priorityClassName: system-cluster-critical
 nodeSelector: {disk: ssd}
+hostAliases: [{ip: 192.0.2.1, hostnames: [gateway.example.org]}]
+podDnsConfig: {options: [{name: ndots, value: "2"}]}
 tolerations: [{key: dedicated, operator: Exists}]
 affinity: {nodeAffinity: {requiredDuringSchedulingIgnoredDuringExecution: {nodeSelectorTerms: [{matchExpressions: [{key: zone, operator: Exists}]}]}}}
 topologySpreadConstraints: [{maxSkew: 1, topologyKey: zone, whenUnsatisfiable: DoNotSchedule}, {maxSkew: 1, topologyKey: host, whenUnsatisfiable: DoNotSchedule, labelSelector: {matchLabels: {a: b}}}]
@@ -79,7 +81,7 @@ volumes: [{name: more, emptyDir: {}}]
 volumeMounts: [{name: more, mountPath: /more}]
 metrics:
   service: {port: 9000, annotations: {prometheus.io/scrape: "true"}}
-  podMonitor: {enabled: true, labels: {prometheus: main}, interval: 15s}
+  podMonitor: {enabled: true, labels: {prometheus: main}, interval: 15s, endpointAdditionalProperties: {relabelings: [{targetLabel: cluster, replacement: prod}]}}
   prometheusRule: {enabled: true, labels: {prometheus: main}}
   dashboard: {enabled: true, annotations: {folder: Gateways}}
 networkPolicy:
@@ -104,8 +106,9 @@ func render(t *testing.T, values string, flags ...string) objects {
 	flags = append([]string{"template", release, shared.chart, "--namespace", namespace, "--values", valuesFile(t, values)}, flags...)
 	for document := range strings.SplitSeq(mustHelm(t, flags...), "\n---") {
 		o := &unstructured.Unstructured{}
-		if err := kyaml.Unmarshal([]byte(document), &o.Object); err != nil {
-			t.Fatalf("%v:\n%s", err, document)
+		// Helm takes a key that occurs twice, but kustomize and Flux do not.
+		if err := kyaml.UnmarshalStrict([]byte(document), &o.Object); err != nil {
+			t.Fatalf("%v:\n%.2000s", err, document)
 		}
 		if len(o.Object) == 0 {
 			continue
@@ -435,6 +438,7 @@ func TestValuesRefused(t *testing.T) {
 		"NoSuchPort":        {reason: "Nothing can listen there.", values: `provider: {metricsBindAddress: ":99999"}`, want: []string{"/provider/metricsBindAddress"}},
 		"Restless":          {reason: "Nothing is asked without a pause.", values: "provider: {poll: 0s}", want: []string{"/provider/poll"}},
 		"NoSuchCIDR":        {reason: "No address is meant by that.", values: "networkPolicy: {gateways: [{cidr: 999.1.1.1/99, ports: [9090]}]}", want: []string{"/networkPolicy/gateways/0"}},
+		"NoScraper":         {reason: "The policy would keep Prometheus out.", values: "{metrics: {podMonitor: {enabled: true}}, networkPolicy: {enabled: true, gateways: [{cidr: 10.0.0.0/8, ports: [9090]}]}}", want: []string{"networkPolicy.metricsFrom"}},
 		"NoGateway":         {reason: "The provider would be shut in.", values: "networkPolicy: {enabled: true}", want: []string{"networkPolicy.gateways"}},
 	}
 	for name, tc := range cases {

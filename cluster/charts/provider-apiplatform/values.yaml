@@ -1,13 +1,16 @@
 # Default values. The table in README.md is generated from these comments.
 # See docs/install.md for how to install, upgrade and uninstall the chart.
 
+# Ignored by this chart. An umbrella chart can use it as the `condition` of its dependency.
+enabled: true
+
 # Replaces the chart's name in the names of the created objects.
 nameOverride: ""
 
 # Replaces the whole generated name of the created objects.
 fullnameOverride: ""
 
-# Labels added to every object that the chart creates.
+# Labels added to every object that the chart creates, except for `extraObjects`. They replace the chart's own, but not those that select the pods.
 commonLabels: {}
 
 image:
@@ -162,6 +165,12 @@ terminationGracePeriodSeconds: 30
 # Priority class of the pods.
 priorityClassName: ""
 
+# Entries for the pods' /etc/hosts, as `[{ip: …, hostnames: […]}]`.
+hostAliases: []
+
+# The pods' `dnsConfig`.
+podDnsConfig: {}
+
 # Node selector of the pods.
 nodeSelector:
   kubernetes.io/os: linux
@@ -187,6 +196,9 @@ volumes: []
 # Extra volume mounts for the provider's container.
 volumeMounts: []
 
+# Extra manifests, as strings or objects. Helm renders each as a template. The provider's own kinds need their CRDs first, so add those after the first install.
+extraObjects: []
+
 podDisruptionBudget:
   # Create a PodDisruptionBudget that allows one eviction at a time. It is skipped with a single replica, so that it never blocks a node drain.
   enabled: true
@@ -206,6 +218,8 @@ metrics:
     labels: {}
     # Scrape interval. Default: the interval configured in Prometheus.
     interval: ""
+    # More fields of the PodMonitor's endpoint, such as `relabelings` and `metricRelabelings`.
+    endpointAdditionalProperties: {}
   prometheusRule:
     # Create a PrometheusRule with the alerts in cluster/monitoring/alerts.yaml. Requires the Prometheus operator's CRDs.
     enabled: false
@@ -241,7 +255,7 @@ networkPolicy:
           k8s-app: kube-dns
     # Ports on which the DNS pods listen.
     ports: [53]
-  # Clients that may scrape the metrics, as NetworkPolicy peers. Default: none.
+  # Clients that may scrape the metrics, as NetworkPolicy peers. Default: none. `metrics.podMonitor.enabled` requires this or `extraIngress`.
   metricsFrom: []
   # Extra egress rules for the NetworkPolicy.
   extraEgress: []

@@ -14,19 +14,32 @@
 {{- end }}
 
 {{- define "provider-apiplatform.selectorLabels" -}}
-app.kubernetes.io/name: {{ include "provider-apiplatform.name" . }}
-app.kubernetes.io/instance: {{ .Release.Name }}
+app.kubernetes.io/name: {{ include "provider-apiplatform.name" . | quote }}
+app.kubernetes.io/instance: {{ .Release.Name | quote }}
+{{- end }}
+
+{{- /* Takes a list of maps, and prints them as one. A later map replaces the keys of an earlier one,
+because kustomize refuses a key that occurs twice. */ -}}
+{{- define "provider-apiplatform.merged" -}}
+{{- $merged := dict }}
+{{- range . }}
+{{- range $key, $value := . }}{{ $_ := set $merged $key $value }}{{ end }}
+{{- end }}
+{{- toYaml $merged }}
 {{- end }}
 
 {{- define "provider-apiplatform.labels" -}}
-helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-" }}
-{{ include "provider-apiplatform.selectorLabels" . }}
-app.kubernetes.io/version: {{ .Chart.AppVersion | quote }}
-app.kubernetes.io/managed-by: {{ .Release.Service }}
-app.kubernetes.io/part-of: provider-apiplatform
-{{- with .Values.commonLabels }}
-{{ toYaml . }}
+{{- $own := dict
+  "helm.sh/chart" (printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | trunc 63 | trimSuffix "-")
+  "app.kubernetes.io/version" .Chart.AppVersion
+  "app.kubernetes.io/managed-by" .Release.Service
+  "app.kubernetes.io/part-of" "provider-apiplatform" }}
+{{- include "provider-apiplatform.merged" (list $own (include "provider-apiplatform.selectorLabels" . | fromYaml) .Values.commonLabels) }}
 {{- end }}
+
+{{- /* Takes a list of the root, and of an object's further labels. */ -}}
+{{- define "provider-apiplatform.labelsWith" -}}
+{{- include "provider-apiplatform.merged" (prepend (rest .) (include "provider-apiplatform.labels" (first .) | fromYaml)) }}
 {{- end }}
 
 {{- define "provider-apiplatform.serviceAccountName" -}}
@@ -117,6 +130,9 @@ where lookup finds nothing, not even kube-system. Helm can create the release's 
 {{- with .Values.networkPolicy }}
 {{- if and .enabled (not .gateways) (not .extraEgress) }}
 {{- fail "networkPolicy.enabled is true, but there are neither networkPolicy.gateways nor networkPolicy.extraEgress: the provider could not reach any gateway" }}
+{{- end }}
+{{- if and .enabled $.Values.metrics.podMonitor.enabled (not .metricsFrom) (not .extraIngress) }}
+{{- fail "networkPolicy.enabled and metrics.podMonitor.enabled are true, but the policy would keep Prometheus out: name its pods in networkPolicy.metricsFrom, as in [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]" }}
 {{- end }}
 {{- end }}
 {{- end }}

@@ -26,15 +26,10 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "provider-apiplatform.labels" . | nindent 8 }}
-        {{- with .Values.podLabels }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- /* The selector's labels come last, so that it always finds the pods. */}}
+        {{- include "provider-apiplatform.labelsWith" (list . .Values.podLabels (include "provider-apiplatform.selectorLabels" . | fromYaml)) | nindent 8 }}
       annotations:
-        kubectl.kubernetes.io/default-container: provider
-        {{- with .Values.podAnnotations }}
-        {{- toYaml . | nindent 8 }}
-        {{- end }}
+        {{- include "provider-apiplatform.merged" (list (dict "kubectl.kubernetes.io/default-container" "provider") .Values.podAnnotations) | nindent 8 }}
     spec:
       serviceAccountName: {{ include "provider-apiplatform.serviceAccountName" . }}
       automountServiceAccountToken: true
@@ -50,6 +45,14 @@ spec:
       terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds }}
       {{- with .Values.priorityClassName }}
       priorityClassName: {{ . | quote }}
+      {{- end }}
+      {{- with .Values.hostAliases }}
+      hostAliases:
+        {{- toYaml . | nindent 8 }}
+      {{- end }}
+      {{- with .Values.podDnsConfig }}
+      dnsConfig:
+        {{- toYaml . | nindent 8 }}
       {{- end }}
       {{- with .Values.nodeSelector }}
       nodeSelector:

@@ -31,20 +31,15 @@ metadata:
   name: {{ $name }}
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "provider-apiplatform.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "provider-apiplatform.labelsWith" (list $ .labels) | nindent 4 }}
 spec:
   selector:
     matchLabels:
       {{- include "provider-apiplatform.selectorLabels" $ | nindent 6 }}
   podMetricsEndpoints:
-    - port: metrics
-      path: /metrics
-      {{- with .interval }}
-      interval: {{ . }}
-      {{- end }}
+    {{- $endpoint := dict "port" "metrics" "path" "/metrics" }}
+    {{- with .interval }}{{ $_ := set $endpoint "interval" . }}{{ end }}
+    - {{ include "provider-apiplatform.merged" (list $endpoint .endpointAdditionalProperties) | indent 6 | trim }}
 {{- end }}
 {{- end }}
 {{- with .Values.metrics.prometheusRule }}
@@ -56,10 +51,7 @@ metadata:
   name: {{ $name }}
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "provider-apiplatform.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "provider-apiplatform.labelsWith" (list $ .labels) | nindent 4 }}
 spec:
   {{- $spec := ($.Files.Get "files/monitoring/alerts.yaml" | fromYaml).spec }}
   {{- /* After helm upgrade --reuse-values, the value may be unset. */}}
@@ -86,10 +78,7 @@ metadata:
   name: {{ $name }}-dashboard
   namespace: {{ $.Release.Namespace }}
   labels:
-    {{- include "provider-apiplatform.labels" $ | nindent 4 }}
-    {{- with .labels }}
-    {{- toYaml . | nindent 4 }}
-    {{- end }}
+    {{- include "provider-apiplatform.labelsWith" (list $ .labels) | nindent 4 }}
   {{- with .annotations }}
   annotations:
     {{- toYaml . | nindent 4 }}

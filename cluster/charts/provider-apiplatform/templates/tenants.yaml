@@ -10,10 +10,9 @@ kind: ClusterRole
 metadata:
   name: {{ $name }}-tenant-{{ $role }}
   labels:
-    {{- include "provider-apiplatform.labels" $ | nindent 4 }}
-    {{- if $.Values.tenantRoles.aggregate }}
-    rbac.authorization.k8s.io/aggregate-to-{{ $role }}: "true"
-    {{- end }}
+    {{- $aggregation := dict }}
+    {{- if $.Values.tenantRoles.aggregate }}{{ $aggregation = dict (print "rbac.authorization.k8s.io/aggregate-to-" $role) "true" }}{{ end }}
+    {{- include "provider-apiplatform.labelsWith" (list $ $aggregation) | nindent 4 }}
 rules:
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: {{ include "provider-apiplatform.managedResources" (dict "root" $) }}
