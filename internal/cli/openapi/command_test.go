@@ -216,7 +216,7 @@ spec:
 }
 
 func TestUpstreamWithoutHost(t *testing.T) {
-	if r := run(t, pets, "--upstream", "http://:8080"); r.Code != 0 || !strings.Contains(r.Stderr, "spec.forProvider.upstream has no host") {
+	if r := run(t, pets, "--upstream", "http://:8080"); r.Code != 0 || !strings.Contains(r.Stderr, "spec.forProvider.upstream.main.url has no host") {
 		t.Errorf("got %+v", r)
 	}
 }
