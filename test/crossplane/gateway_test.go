@@ -31,7 +31,7 @@ import (
 func gatewayFromEnvironment(t *testing.T) *emulator.Server {
 	t.Helper()
 	if os.Getenv("GATEWAY_URL") != "" {
-		if _, err := xds.Read(t.Context(), os.Getenv("GATEWAY_XDS")); err != nil {
+		if _, err := xds.ReadUnchecked(t.Context(), os.Getenv("GATEWAY_XDS")); err != nil {
 			t.Fatalf("set GATEWAY_XDS to the controller's two xDS addresses, such as localhost:18000,localhost:18001: %v", err)
 		}
 		return nil

@@ -106,7 +106,7 @@ func Read(ctx context.Context, addresses string) (*Snapshots, error) {
 	return s, err
 }
 
-// ReadUnchecked is Read for a test that expects Refusals.
+// ReadUnchecked is Read for a test that expects Refusals, or only tries the addresses.
 func ReadUnchecked(ctx context.Context, addresses string) (*Snapshots, error) {
 	reader, err := buildReader()
 	if err != nil {
