@@ -18,15 +18,20 @@ package selfservice
 
 import (
 	"context"
+	"strconv"
 	"sync/atomic"
 	"testing"
 	"testing/synctest"
 	"time"
 
 	"github.com/go-logr/logr"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	utilruntime "k8s.io/apimachinery/pkg/util/runtime"
+	"k8s.io/client-go/dynamic"
 	dynamicfake "k8s.io/client-go/dynamic/fake"
 	"k8s.io/utils/clock"
 	"sigs.k8s.io/yaml"
@@ -89,4 +94,74 @@ func TestWatchFollowsAccesses(t *testing.T) {
 		want(3, "a suspension", kube.Tracker().Update(claims, claimWith(t, `spec: {suspended: true}`), "shop"))
 		want(4, "the deletion", kube.Tracker().Delete(claims, "shop", "app"))
 	})
+}
+
+// A pagingClient answers lists itself, because the fake client drops their options.
+type pagingClient struct {
+	*dynamicfake.FakeDynamicClient
+
+	list func(metav1.ListOptions) (*unstructured.UnstructuredList, error)
+}
+
+func (c pagingClient) Resource(r schema.GroupVersionResource) dynamic.NamespaceableResourceInterface {
+	return pagingResource{NamespaceableResourceInterface: c.FakeDynamicClient.Resource(r), client: c}
+}
+
+type pagingResource struct {
+	dynamic.NamespaceableResourceInterface
+
+	client pagingClient
+}
+
+func (r pagingResource) List(_ context.Context, o metav1.ListOptions) (*unstructured.UnstructuredList, error) {
+	return r.client.list(o)
+}
+
+// The API server forgets a list between two pages. No access may then be taken for deleted, or stay unknown.
+//
+// contract: R17
+func TestWatchListsInPages(t *testing.T) {
+	const total = 2*pageSize + 1
+	// One of the handlers waits for a time on the real clock, which is decades away on synctest's.
+	handlers := utilruntime.ErrorHandlers
+	utilruntime.ErrorHandlers = nil
+	t.Cleanup(func() { utilruntime.ErrorHandlers = handlers })
+	for name, expires := range map[string]bool{"Whole": false, "Expired": true} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				kube := pagingClient{FakeDynamicClient: dynamicfake.NewSimpleDynamicClient(runtime.NewScheme())}
+				kube.list = func(o metav1.ListOptions) (*unstructured.UnstructuredList, error) {
+					page := &unstructured.UnstructuredList{}
+					if o.Limit != pageSize || o.ResourceVersion != "" {
+						t.Errorf("a request would get all accesses at once: %+v", o)
+					}
+					first, _ := strconv.Atoi(o.Continue)
+					if first > 0 && expires {
+						expires = false
+						return nil, kerrors.NewResourceExpired("too old")
+					}
+					for i := first; i < min(first+pageSize, total); i++ {
+						claim := claimWith(t, `spec: {suspended: true}`)
+						claim.SetName(strconv.Itoa(i))
+						page.Items = append(page.Items, *claim)
+					}
+					if first+pageSize < total {
+						page.SetContinue(strconv.Itoa(first + pageSize))
+					}
+					return page, nil
+				}
+				c, heard := NewCache(nil, clock.RealClock{}), &atomic.Int64{}
+				c.OnChange(func(Key) { heard.Add(1) })
+				run := c.Watch(kube, func(_ context.Context, r schema.GroupVersionResource) bool { return r == AccessResources()[1] }, logr.Discard())
+				go func() {
+					if err := run(t.Context()); err != nil {
+						t.Error(err)
+					}
+				}()
+				if time.Sleep(time.Minute); heard.Load() != total {
+					t.Errorf("the listeners have heard of %d of %d accesses", heard.Load(), total)
+				}
+			})
+		})
+	}
 }
