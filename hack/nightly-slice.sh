@@ -1,17 +1,21 @@
 #!/usr/bin/env bash
-# Runs one line of test/framework/nightly/slices.txt: the line SLICE, or else the line that the commit chooses.
+# Runs one line of test/framework/nightly/slices.txt: the line SLICE, or else the line of the day.
+# Without a command, it prints that line's number.
 #
-# usage: [SLICE=number] hack/nightly-slice.sh go test [FLAG...]
+# usage: [SLICE=number] hack/nightly-slice.sh [go test [FLAG...]]
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 slices=$(grep -vE '^(#|$)' test/framework/nightly/slices.txt)
 total=$(grep -c '' <<<"$slices")
-slice=${SLICE:-$((16#$(git rev-parse HEAD | cut -c1-7) % total + 1))}
+# A fix changes neither the date nor the releases, so the next run repeats the slice that has failed.
+day=$(($(date +%s) / 86400)) releases=$(grep -c '^v' hack/releases.txt)
+slice=${SLICE:-$(((day + releases) % total + 1))}
 if [[ ! $slice =~ ^[1-9][0-9]{0,3}$ ]] || ((slice > total)); then
   echo "SLICE=$slice is not a slice of the nightly tier; use a number from 1 to $total" >&2
   exit 2
 fi
+if ((!$#)); then echo "$slice"; exit; fi
 read -r run packages < <(sed -n "${slice}p" <<<"$slices")
 
 skip=
