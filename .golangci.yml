@@ -302,6 +302,12 @@ linters:
           allow:
             - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries
             - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process
+        binaries-compile-quickly:
+          list-mode: strict
+          files: ["**/internal/sandbox/binaries/**", "**/hack/binaries/**", "!$test"]
+          allow:
+            - $gostd
+            - github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/binaries
 
         # Libraries.
         everywhere:

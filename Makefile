@@ -10,8 +10,8 @@ MAKEFLAGS += --no-print-directory
 VERSION ?= $(shell git describe --tags --always --dirty 2>/dev/null || echo devel)
 LDFLAGS := -s -w -X main.version=$(VERSION)
 # The compiler is faster when it collects less garbage.
-# The other settings are those of hack/xpkg.sh, so that the demo, the plugin and the packages share Go's build cache.
-GOBUILD := GOGC=400 CGO_ENABLED=0 hack/gobuild.sh -trimpath -ldflags '$(LDFLAGS)'
+# Nothing here may change how packages are compiled, so that the demo, the tests and a bare go command share Go's build cache.
+GOBUILD := GOGC=400 hack/gobuild.sh -ldflags '$(LDFLAGS)'
 TOOL    := hack/tools/build.sh
 ARGS    ?=
 CHART   := cluster/charts/provider-apiplatform
@@ -194,7 +194,7 @@ test-nightly: ## Run make test-all with the repeats on other gateway generations
 	@NIGHTLY=1 $(MAKE) test-all TIMEOUT=2h
 
 .PHONY: test-slice
-test-slice: tools-e2e precompile ## Run a few minutes of the nightly cases: SLICE=1, or else the slice that the commit chooses
+test-slice: tools-e2e precompile ## Run a few minutes of the nightly cases: SLICE=1, or else the slice of the day
 	@$(TESTENV) SLICE='$(SLICE)' hack/nightly-slice.sh go $(GOTEST) -timeout $(TIMEOUT) -count=1 $(TESTFLAGS)
 
 .PHONY: test-long

@@ -16,8 +16,8 @@ case "$name" in
   # These come prebuilt where possible, by the code that an installed sandbox uses too.
   etcd | kube-apiserver | kube-controller-manager | kubectl) exec go -C "$here/../.." run ./hack/binaries "$name" ;;
 
-  # These have no module here: fetch.sh installs them.
-  cosign | mkdocs | mermaid | node) module= ;;
+  # fetch.sh installs these.
+  actionlint | cosign | mkdocs | mermaid | node) module= ;;
 
   golangci-lint)           module=golangci-lint; package=github.com/golangci/golangci-lint/v2/cmd/golangci-lint ;;
   crossplane-core)         module=crossplane-core; package=github.com/crossplane/crossplane/v2/cmd/crossplane ;;
@@ -31,7 +31,6 @@ case "$name" in
   xpkg)                    module=xpkg;          package=. ;;
   helm)                    module=helm;          package=helm.sh/helm/v4/cmd/helm ;;
   govulncheck)             module=govulncheck;   package=golang.org/x/vuln/cmd/govulncheck ;;
-  actionlint)              module=actionlint;    package=github.com/rhysd/actionlint/cmd/actionlint ;;
   *) echo "build.sh: no tool named $name under hack/tools" >&2; exit 2 ;;
 esac
 

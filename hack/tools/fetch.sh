@@ -2,12 +2,13 @@
 # Prints the path of a tool that a package manager installs, and installs the tool first
 # if it is not cached. hack/tools/build.sh runs this script.
 #
-# usage: hack/tools/fetch.sh cosign|mkdocs|mermaid|node CACHE
+# usage: hack/tools/fetch.sh actionlint|cosign|mkdocs|mermaid|node CACHE
 set -euo pipefail
 
 cd "$(dirname "${BASH_SOURCE[0]}")"
 name=${1:?usage: fetch.sh TOOL CACHE} cache=${2:?usage: fetch.sh TOOL CACHE}
 
+actionlint_version=$(awk '$1 == "github.com/rhysd/actionlint" {print substr($2, 2)}' actionlint/go.mod)
 cosign_version=3.0.4
 node_conda=(kubernetes-server=1.34 kubernetes-node=1.34 kubernetes-client=1.34 etcd=3.4 coredns)
 node_debian=(containerd runc containernetworking-plugins nftables libnftables1 catatonit)
@@ -18,6 +19,11 @@ fail() { echo "fetch.sh: $*" >&2; exit 1; }
 from_conda_forge() {
   command -v micromamba >/dev/null &&
     micromamba create --yes --quiet --prefix "$folder" --override-channels --channel conda-forge "$@"
+}
+
+install_actionlint() {
+  from_conda_forge --no-deps "actionlint==$actionlint_version" && return
+  go -C actionlint build -buildvcs=false -o "$folder/bin/" github.com/rhysd/actionlint/cmd/actionlint
 }
 
 install_cosign() {
@@ -52,6 +58,7 @@ install_node() {
 }
 
 case "$name" in
+  actionlint) pins=$actionlint_version;        file=bin/actionlint ;;
   cosign)  pins=$cosign_version;               file=bin/cosign ;;
   mkdocs)  pins=$(<mkdocs/requirements.txt);   file=bin/mkdocs ;;
   mermaid) pins=$(<mermaid/package-lock.json); file=node_modules/@mermaid-js/tiny/dist/mermaid.tiny.js ;;

@@ -29,8 +29,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
 // Names of the binaries.
@@ -64,7 +62,7 @@ func FindBuilt(ctx context.Context, name string) (string, error) { return lookUp
 
 func lookUp(ctx context.Context, name string, mayBuild bool) (string, error) {
 	if !slices.Contains(Names, name) {
-		return "", errors.Errorf("%q is none of %s", name, strings.Join(Names, ", "))
+		return "", fmt.Errorf("%q is none of %s", name, strings.Join(Names, ", "))
 	}
 	assets := os.Getenv("KUBEBUILDER_ASSETS")
 	if assets != "" && executable(filepath.Join(assets, name)) {
@@ -102,7 +100,7 @@ func cacheDir() (string, error) {
 	}
 	dir, err := os.UserCacheDir()
 	if err != nil {
-		return "", errors.Wrap(err, "cannot find your cache folder; set TOOLS_CACHE to a folder for downloads")
+		return "", fmt.Errorf("cannot find your cache folder; set TOOLS_CACHE to a folder for downloads: %w", err)
 	}
 	return filepath.Join(dir, "provider-apiplatform", "tools"), nil
 }
@@ -118,7 +116,7 @@ func find(ctx context.Context, name, cache string, sources []source, log io.Writ
 		}
 	}
 	if err := os.MkdirAll(cache, 0o750); err != nil {
-		return "", errors.Wrap(err, "cannot create the cache folder; set TOOLS_CACHE to a folder that you can write to")
+		return "", fmt.Errorf("cannot create the cache folder; set TOOLS_CACHE to a folder that you can write to: %w", err)
 	}
 	var reasons []string
 	for _, s := range sources {
@@ -137,7 +135,7 @@ func find(ctx context.Context, name, cache string, sources []source, log io.Writ
 		_, _ = fmt.Fprintf(log, "  that failed: %v\n", err)
 		reasons = append(reasons, s.action+" failed")
 	}
-	return "", errors.Errorf("cannot get %s: %s. Set KUBEBUILDER_ASSETS to a folder that has it", name, strings.Join(reasons, "; "))
+	return "", fmt.Errorf("cannot get %s: %s. Set KUBEBUILDER_ASSETS to a folder that has it", name, strings.Join(reasons, "; "))
 }
 
 // withProgress shows that a silent download or build is still running.
@@ -168,7 +166,7 @@ func install(ctx context.Context, s source, cache, name string) error {
 		return err
 	}
 	if !executable(filepath.Join(from, "bin", name)) {
-		return errors.Errorf("the result has no %s", name)
+		return fmt.Errorf("the result has no %s", name)
 	}
 	err = os.Rename(from, to)
 	if err == nil || executable(filepath.Join(to, "bin", name)) { // A concurrent run was first.

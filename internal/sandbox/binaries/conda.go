@@ -19,10 +19,9 @@ package binaries
 import (
 	"bytes"
 	"context"
+	"fmt"
 	"os/exec"
 	"strings"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
 // The newest versions that conda-forge has.
@@ -57,5 +56,5 @@ func run(cmd *exec.Cmd) error {
 		return nil
 	}
 	lines := strings.Split(string(bytes.TrimSpace(out)), "\n")
-	return errors.Errorf("%s: %v: %s", cmd.Args[0], err, strings.Join(lines[max(0, len(lines)-shown):], "\n    "))
+	return fmt.Errorf("%s: %w: %s", cmd.Args[0], err, strings.Join(lines[max(0, len(lines)-shown):], "\n    "))
 }

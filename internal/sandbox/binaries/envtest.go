@@ -22,6 +22,7 @@ import (
 	"context"
 	"crypto/sha512"
 	"encoding/hex"
+	"errors"
 	"fmt"
 	"io"
 	"net/http"
@@ -30,8 +31,6 @@ import (
 	"path/filepath"
 	"slices"
 	"time"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 )
 
 const (
@@ -68,7 +67,7 @@ func envtest(releases, platform string, checksums map[string]string) source {
 				return err
 			}
 			if sum != checksums[platform] {
-				return errors.Errorf("%s does not have the expected SHA-512 checksum", url)
+				return fmt.Errorf("%s does not have the expected SHA-512 checksum", url)
 			}
 			return errors.Join(unpack(archive, bin), os.Remove(archive))
 		},
@@ -83,7 +82,7 @@ func envtest(releases, platform string, checksums map[string]string) source {
 func download(ctx context.Context, url, to string, silence time.Duration) (string, error) {
 	ctx, cancel := context.WithCancelCause(ctx)
 	defer cancel(nil)
-	timer := time.AfterFunc(silence, func() { cancel(errors.Errorf("no data for %s", silence)) })
+	timer := time.AfterFunc(silence, func() { cancel(fmt.Errorf("no data for %s", silence)) })
 	defer timer.Stop()
 
 	req, err := http.NewRequestWithContext(ctx, http.MethodGet, url, http.NoBody)
@@ -96,11 +95,11 @@ func download(ctx context.Context, url, to string, silence time.Duration) (strin
 	}
 	defer rsp.Body.Close()
 	if rsp.StatusCode != http.StatusOK {
-		return "", errors.Errorf("%s answered %s", url, rsp.Status)
+		return "", fmt.Errorf("%s answered %s", url, rsp.Status)
 	}
 	sum := sha512.New()
 	if err := writeFile(to, io.TeeReader(rsp.Body, io.MultiWriter(sum, resetOnWrite{timer, silence})), 0o600); err != nil {
-		return "", errors.Wrapf(err, "cannot download %s", url)
+		return "", fmt.Errorf("cannot download %s: %w", url, err)
 	}
 	return hex.EncodeToString(sum.Sum(nil)), nil
 }
