@@ -57,7 +57,7 @@ func (d *dispatcher) acquire(ctx context.Context, r *request) (release func(), e
 	stop := context.AfterFunc(ctx, func() {
 		d.change(func() {
 			if slices.Contains(d.waiting, r) {
-				d.decide(r, false)
+				d.answer(r, false)
 			}
 		})
 	})
@@ -86,7 +86,7 @@ func (d *dispatcher) change(edit func()) {
 	for len(d.waiting) > 0 {
 		send, skip := d.decideNext()
 		for _, r := range skip {
-			d.decide(r, false)
+			d.answer(r, false)
 		}
 		if send != nil {
 			d.start(send)
@@ -105,10 +105,10 @@ func (d *dispatcher) start(r *request) {
 		r.unordered = slices.ContainsFunc(d.writes, func(w *request) bool { return canLoseEvent(w.event, r.event) })
 		d.writes, d.lastLimit, d.lastEvent = append(d.writes, r), r.limit, r.event
 	}
-	d.decide(r, true)
+	d.answer(r, true)
 }
 
-func (d *dispatcher) decide(r *request, send bool) {
+func (d *dispatcher) answer(r *request, send bool) {
 	d.waiting = slices.DeleteFunc(d.waiting, func(w *request) bool { return w == r })
 	r.decided <- send
 }

@@ -113,7 +113,7 @@ func (c *cleanup) describeKept(ctx context.Context) ([]string, error) {
 	}
 	for _, s := range secrets {
 		if resource := written[s.Name]; resource != "" {
-			kept = append(kept, fmt.Sprintf("secret %q of %s; delete it only if no API uses it, or the gateway cannot start", s.Name, resource))
+			kept = append(kept, fmt.Sprintf("secret %q of %s; check that no API uses it before you delete it, because a missing secret keeps the gateway from starting", s.Name, resource))
 		}
 	}
 	return kept, errors.Wrap(err, "cannot list the secrets that the sandbox has written")
