@@ -114,7 +114,7 @@ func (w *world) interleave(c *consumer, first, second string, moment int) (appli
 	}
 	cancel := w.During(moment, func() {
 		w.t.Logf("  at moment %d: %s", moment, second)
-		interrupted = take(second)
+		interrupted, w.interrupted = take(second), true
 	})
 	w.Run(round)
 	cancel()
@@ -125,8 +125,11 @@ func (w *world) interleave(c *consumer, first, second string, moment int) (appli
 		if len(w.values) > known {
 			w.fail(c, "the provider has generated a value that nobody has asked for", w.values[known:]...)
 		}
+		// A legacy gateway cannot show which token it has, and the resource says so (S47).
+		o := w.get(c)
+		unknown := w.Legacy && o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown"
 		for _, value := range w.inSecrets(c) {
-			if !w.kind.view(w.get(c)).closed && !c.reported[value] && !w.passes(c, value) {
+			if v := w.kind.view(o); v.active && !v.closed && !unknown && !c.reported[value] && !w.passes(c, value) {
 				w.fail(c, "a value in a Secret is refused", value)
 			}
 		}
@@ -170,6 +173,7 @@ func TestEditDuringReconcile(t *testing.T) {
 		"ValueDuringLeakInOverlap":   {setup: setup{Overlap: true}, before: []string{rotate}, first: "commit a report", second: overwrite},
 		"ValueDuringUpdate":          {first: overwrite, second: overwrite},
 		"SecretEditedDuringOverlap":  {setup: setup{Overlap: true}, first: rotate, second: overwrite},
+		"LabelDuringLeakOfAnImport":  {setup: setup{Imported: true}, before: []string{"forbid Delete"}, first: "commit a report", second: label},
 		"SecondOverlapReverted":      {setup: setup{Overlap: true}, before: []string{rotate}, first: rotate, second: revert},
 		"SecondOverlapOfOwnReverted": {setup: setup{Overlap: true, Own: true}, before: []string{rotate}, first: rotate, second: revert},
 	} {

@@ -246,7 +246,7 @@ func (w *world) expectOthersSpared(c *consumer, reported string) {
 	if w.hasForeignSecret(c) || w.kind.view(w.get(c)).closed {
 		return
 	}
-	if mayRecreate := mayDelete(w.get(c)) && !w.isTaken(c, w.own()); w.needsDeleteToTell(c) && !mayRecreate {
+	if mayRecreate := mayDelete(w.get(c)) && !w.isTaken(c, w.own()) && !c.reported[w.own()]; w.needsDeleteToTell(c) && !mayRecreate {
 		return
 	}
 	spared := w.inSecrets(c)

@@ -238,6 +238,7 @@ func (w *world) rename() bool {
 	w.awaitGone(old)
 	w.expectLeaksToStayEnded(c)
 	w.noteLostReports(c)
+	w.notePassedReports()
 	return true
 }
 
@@ -278,7 +279,20 @@ func (w *world) recreateInOutage() bool {
 		w.expectLeaksToStayEnded(c)
 	}
 	w.noteLostReports(c)
+	w.notePassedReports()
 	return true
+}
+
+// notePassedReports follows a deletion, which also reports its leaks to another resource that reads the same Secret.
+func (w *world) notePassedReports() {
+	for _, c := range w.consumers {
+		known, _ := leak.Parse(w.get(c).GetAnnotations()[v1alpha1.AnnotationLeaked])
+		for _, value := range w.values {
+			if !c.reported[value] && slices.Contains(known, leak.Fingerprint(value)) {
+				c.reported[value], c.good = true, nil
+			}
+		}
+	}
 }
 
 // expectLeaksToStayEnded expects a consumer's new resource to bring back no value that was reported to the old one.

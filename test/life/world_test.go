@@ -144,6 +144,8 @@ type world struct {
 	undo *undo
 	// chosen is the consumer of all steps, or nil if each step draws one.
 	chosen *consumer
+	// interrupted is true if a step was taken during the present reconcile.
+	interrupted bool
 
 	clusterBackup  *clusterBackup
 	restoreGateway func()
@@ -377,6 +379,7 @@ func (w *world) checkReconcile(kind string, key client.ObjectKey, reconcile func
 	c := w.consumers[i]
 	granted := slices.DeleteFunc(slices.Clone(c.good), func(value string) bool { return !w.passes(c, value) })
 	before := w.Gateway.Writes()
+	w.interrupted = false
 	reconcile()
 	c.reconciles++
 	at, o := w.Now().Format(time.TimeOnly), w.get(c)
@@ -388,7 +391,9 @@ func (w *world) checkReconcile(kind string, key client.ObjectKey, reconcile func
 		w.t.Logf("  %s %s: %s", at, key.Name, failure)
 	}
 	w.noteValues(c)
-	w.WantNoFalseSuccess(o)
+	if !w.interrupted {
+		w.WantNoFalseSuccess(o) // Otherwise status is that of the resource before the step.
+	}
 	// A step during the reconcile may have given a cause.
 	w.wantNoSuspension(c, slices.DeleteFunc(granted, func(value string) bool { return !slices.Contains(c.good, value) }))
 }

@@ -112,6 +112,16 @@ func (w Writer) StoreBaseline(ctx context.Context, b *record.Baseline, obsolete 
 	return errors.Wrapf(persist.PatchMetadata(ctx, w.Kube, w.CR, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
 }
 
+// StoreSuspension stores a baseline whose SuspendedForLeak has changed, and no other annotation. It also succeeds if
+// the resource is out of date, because no later reconcile can tell that the provider has suspended the subscription.
+func (w Writer) StoreSuspension(ctx context.Context, b *record.Baseline) error {
+	changed := w.CR.DeepCopy()
+	setBaseline(changed, b)
+	annotations := map[string]string{v1alpha1.AnnotationBaseline: changed.Annotations[v1alpha1.AnnotationBaseline]}
+	meta.AddAnnotations(w.CR, annotations)
+	return persist.PatchMetadata(ctx, w.Kube, w.CR, map[string]any{"annotations": annotations})
+}
+
 // setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.
 func setBaseline(cr *v1alpha1.Subscription, b *record.Baseline, obsolete ...string) {
 	stored := *b

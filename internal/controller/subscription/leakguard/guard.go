@@ -192,7 +192,7 @@ func (g *Guard) resumeImport(ctx context.Context, in spec.Inputs, live *gateway.
 	}
 	if b.SuspendedForLeak != in.Baseline.SuspendedForLeak && g.Policies.ShouldUpdate() {
 		in.Baseline = &b
-		_ = g.records.StoreAnnotations(ctx, &b) // If this write fails, the token is closed all the same.
+		_ = g.records.StoreSuspension(ctx, &b) // If this write fails, the token is closed all the same.
 	}
 	if b.SuspendedForLeak && in.Desired.Status == "" {
 		in.Desired.Status = gateway.SubscriptionActive
