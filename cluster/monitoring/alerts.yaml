@@ -101,6 +101,8 @@ spec:
       for: 15m
       labels:
         severity: warning
+        # Users' routes and silences may match this label.
+        outcome: '{{ if eq $labels.reason "Forbidden" }}forbidden{{ else }}no_credentials{{ end }}'
       annotations:
         summary: "{{ $labels.config_kind }} {{ $labels.config_name }} reports {{ $labels.reason }}."
         description: >-
@@ -168,6 +170,8 @@ spec:
       for: 30m
       labels:
         severity: warning
+        # Users' routes and silences may match this label.
+        gvk: gateway.apiplatform.crossplane.io/v1alpha1, Kind={{ $labels.kind }}
       annotations:
         summary: >-
           {{ $value }} resources of kind {{ $labels.kind }}

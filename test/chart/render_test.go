@@ -438,7 +438,6 @@ func TestValuesRefused(t *testing.T) {
 		"NoSuchPort":        {reason: "Nothing can listen there.", values: `provider: {metricsBindAddress: ":99999"}`, want: []string{"/provider/metricsBindAddress"}},
 		"Restless":          {reason: "Nothing is asked without a pause.", values: "provider: {poll: 0s}", want: []string{"/provider/poll"}},
 		"NoSuchCIDR":        {reason: "No address is meant by that.", values: "networkPolicy: {gateways: [{cidr: 999.1.1.1/99, ports: [9090]}]}", want: []string{"/networkPolicy/gateways/0"}},
-		"NoScraper":         {reason: "The policy would keep Prometheus out.", values: "{metrics: {podMonitor: {enabled: true}}, networkPolicy: {enabled: true, gateways: [{cidr: 10.0.0.0/8, ports: [9090]}]}}", want: []string{"networkPolicy.metricsFrom"}},
 		"NoGateway":         {reason: "The provider would be shut in.", values: "networkPolicy: {enabled: true}", want: []string{"networkPolicy.gateways"}},
 	}
 	for name, tc := range cases {

@@ -116,13 +116,13 @@ extraObjects:
 	}
 }
 
-// A rule of the user's own may admit Prometheus, and the chart does not judge it.
-func TestScrapeByExtraIngress(t *testing.T) {
-	all := render(t, `
-metrics: {podMonitor: {enabled: true}}
-networkPolicy: {enabled: true, gateways: [{cidr: 10.0.0.0/8, ports: [9090]}], extraIngress: [{ports: [{port: metrics}]}]}
-`, withoutCRDs)
-	if all["PodMonitor "+release] == nil || all["NetworkPolicy "+release] == nil {
-		t.Error("the PodMonitor or the NetworkPolicy is missing")
+// A rule or a policy of the user's own may admit Prometheus, so the chart only warns.
+func TestBlockedScrape(t *testing.T) {
+	for ingress, warns := range map[string]bool{"": true, "metricsFrom: [{podSelector: {}}]": false, "extraIngress: [{ports: [{port: metrics}]}]": false} {
+		values := valuesFile(t, `{metrics: {podMonitor: {enabled: true}}, networkPolicy: {enabled: true, gateways: [{cidr: 10.0.0.0/8, ports: [9090]}], `+ingress+`}}`)
+		printed := mustHelm(t, "install", "scraped", shared.chart, "--dry-run=client", "--namespace", namespace, "--values", values, withoutCRDs)
+		if _, notes, _ := strings.Cut(printed, "NOTES:"); strings.Contains(notes, "networkPolicy.metricsFrom") != warns {
+			t.Errorf("with %q, the notes are:%s", ingress, notes)
+		}
 	}
 }

@@ -255,7 +255,7 @@ networkPolicy:
           k8s-app: kube-dns
     # Ports on which the DNS pods listen.
     ports: [53]
-  # Clients that may scrape the metrics, as NetworkPolicy peers. Default: none. `metrics.podMonitor.enabled` requires this or `extraIngress`.
+  # Clients that may scrape the metrics, as NetworkPolicy peers. Default: none. Set this with `metrics.podMonitor.enabled`, or Prometheus cannot scrape.
   metricsFrom: []
   # Extra egress rules for the NetworkPolicy.
   extraEgress: []

@@ -54,6 +54,16 @@ func TestInvalidExpression(t *testing.T) {
 	s.WantRefused(mg, v1alpha1.ReasonRefused, "does not compile")
 }
 
+// The gateway's operator may have raised the router's limit.
+//
+// contract: O9
+func TestLargeExpression(t *testing.T) {
+	mg := fixture.Resource(matchingHeader(".{1,64}"))
+	if c := fixture.Start(t, mg).SettleReady(mg).GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "400 instructions") {
+		t.Errorf("Applied is %+v", c)
+	}
+}
+
 // An earlier release has sent the expression. The API stays Ready, and takes edits.
 //
 // contract: O9

@@ -81,6 +81,10 @@ func NewRefusals(desired, deployed gateway.AnySpec) (notes []Note) {
 
 var tooLarge = fmt.Sprintf("compiles to more than the %d instructions that RE2 may have by default%s", routing.MaxProgramSize, refusesRoutes)
 
+// DependsOnRouter reports whether a note from NewRefusals rests on a limit that the gateway's operator can raise. The
+// management API does not show that limit, so the spec may work.
+func DependsOnRouter(n Note) bool { return n.Effect == tooLarge }
+
 func refusedHeaders(spec gateway.AnySpec) (found []refusal) {
 	api, _ := spec.(gateway.RestAPISpec)
 	for i, o := range api.Operations {

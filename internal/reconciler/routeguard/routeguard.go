@@ -23,6 +23,7 @@ package routeguard
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -62,7 +63,7 @@ func HideUndeployed[S gateway.ArtifactSpec[S]](env lifecycle.Env, w gateway.Arti
 // Check returns a problem if a write must not be sent. Observed is nil before a create.
 func (g Guard[S]) Check(ctx context.Context, w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) error {
 	// The CRDs must admit such a spec, or a stored resource could not be edited.
-	if notes := newRefusals(w, observed); len(notes) > 0 {
+	if notes := slices.DeleteFunc(newRefusals(w, observed), specnote.DependsOnRouter); len(notes) > 0 {
 		return rules.Problemf(v1alpha1.ReasonRefused, "%s", notes[0]).Final()
 	}
 	desired, added := change(w, observed)

@@ -131,9 +131,6 @@ where lookup finds nothing, not even kube-system. Helm can create the release's 
 {{- if and .enabled (not .gateways) (not .extraEgress) }}
 {{- fail "networkPolicy.enabled is true, but there are neither networkPolicy.gateways nor networkPolicy.extraEgress: the provider could not reach any gateway" }}
 {{- end }}
-{{- if and .enabled $.Values.metrics.podMonitor.enabled (not .metricsFrom) (not .extraIngress) }}
-{{- fail "networkPolicy.enabled and metrics.podMonitor.enabled are true, but the policy would keep Prometheus out: name its pods in networkPolicy.metricsFrom, as in [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: monitoring}}}]" }}
-{{- end }}
 {{- end }}
 {{- end }}
 
