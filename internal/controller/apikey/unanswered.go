@@ -19,12 +19,14 @@ package apikey
 import (
 	"context"
 	"slices"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
 
 // If a DELETE gets no response and the key is gone, a router may have kept the key: see gateway.MayLackEvent. A second
@@ -47,6 +49,10 @@ func (e *external) deleteKey(ctx context.Context, s step, name string) error {
 		d.ValueChecksum = ownChecksum(e.cr, s.value)
 	}
 	at.UnansweredDeletes = append(at.UnansweredDeletes, d)
+	// An edit during the request would make the reconcile's own write of status fail.
+	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
+	defer cancel()
+	_ = persist.RecordKey(ctx, e.Kube, e.cr) // If this fails, the reconcile's update of status stores it.
 	return err
 }
 

@@ -71,7 +71,8 @@ func TestLogOfALife(t *testing.T) {
 	accept := s.refuse(http.MethodPut)
 	s.Edit(s.mg, withContext("/other"))
 	s.ReconcileTimes(1, s.mg)
-	if got := s.log.String(); strings.Count(got, "the context is reserved") != 2 || !strings.Contains(got, `"namespace":"team-a"`) {
+	// Only the condition may quote the gateway, because its message for a withdrawal can hold a secret.
+	if got := s.log.String(); strings.Count(got, "the context is reserved") != 1 || !strings.Contains(got, `"httpStatus":400`) || !strings.Contains(got, `"namespace":"team-a"`) {
 		t.Errorf("the log lacks the cause or the namespace:\n%s", got)
 	}
 	s.wantLog(

@@ -63,7 +63,7 @@ type problemLog struct {
 func decideProblem(mg resource.Managed, outage func() bool) (problem, bool) {
 	applied, synced := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeSynced)
 	unavailable := applied.Reason == v1alpha1.ReasonGatewayUnavailable
-	intended := progress.EndsAccess(applied.Reason) || applied.Reason == v1alpha1.ReasonReplacing
+	intended := progress.EndsAccess(applied.Reason) || applied.Reason == v1alpha1.ReasonReplacing || applied.Reason == v1alpha1.ReasonNothingToTakeOver
 	switch {
 	case synced.Reason == xpv2.ReasonReconcilePaused:
 		return problem{}, false

@@ -106,7 +106,11 @@ func (e environmentBuilder) logWrite(ctx context.Context, mg resource.ModernMana
 		fields = append(fields, "changes", changes)
 	}
 	if fields = append(fields, "outcome", outcome); err != nil {
-		e.log.Info("A write to the gateway failed", append(fields, "error", err.Error())...)
+		// The gateway's message can quote a secret. The line of the resource's problem has the condition, which holds none.
+		if failed := gateway.AsError(err); failed != nil && failed.HTTPStatus != 0 {
+			fields = append(fields, "httpStatus", failed.HTTPStatus)
+		}
+		e.log.Info("A write to the gateway failed", fields...)
 		return
 	}
 	e.log.Info("Wrote to the gateway", fields...)

@@ -21,11 +21,16 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// answeredPause is the delay of the reconcile that ends the leaks which have waited for an answer.
-const answeredPause = 100 * time.Millisecond
+const (
+	// storePatience limits how long the API server can hold up the revocation of a second subscription.
+	storePatience = 2 * time.Second
+	// answeredPause is the delay of the reconcile that ends the leaks which have waited for an answer.
+	answeredPause = 100 * time.Millisecond
+)
 
 // NoteWrite keeps status.unansweredWrite up to date with the result of a write. Any successful write makes up for
 // an unanswered one, because its event has each replica load all subscriptions from the database again.
@@ -36,8 +41,12 @@ func (w Writer) NoteWrite(ctx context.Context, err error) {
 	case err == nil && status.UnansweredWrite:
 		status.UnansweredWrite = false
 		scheduling.ReconcileAt(ctx, w.Now().Add(answeredPause))
-	case gateway.MayLackEvent(err):
+	case gateway.MayLackEvent(err) && !status.UnansweredWrite:
 		status.UnansweredWrite = true
+		// An edit during the request would make the reconcile's own write of status fail.
+		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storePatience)
+		defer cancel()
+		_ = persist.StoreUnansweredWrite(ctx, w.Kube, w.CR) // If this fails, the reconcile's update of status stores it.
 	}
 }
 

@@ -157,7 +157,7 @@ spec:
       # The first part has the namespace and the reason, by which the alert can go to a team. It leaves out the reasons
       # that a user has asked for. The second part counts the other resources that are not Synced, such as paused ones.
       expr: >-
-        max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing"})
+        max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing|NothingToTakeOver"})
         or
         sum by (kind) (
         label_replace(
@@ -165,7 +165,7 @@ spec:
         - max by (gvk) (crossplane_managed_resource_synced{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"}),
         "kind", "$1", "gvk", ".*Kind=(.*)")
         or
-        -max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing"})
+        -max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing|NothingToTakeOver"})
         ) > 0
       for: 30m
       labels:
