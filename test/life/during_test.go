@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"maps"
 	"slices"
+	"strings"
 	"testing"
 
 	"pgregory.net/rapid"
@@ -184,6 +185,22 @@ func TestEditDuringReconcile(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// One reconcile writes the connection Secret twice, and the second write is conditional on the first.
+//
+// contract: A19
+func TestRotationWithANewLabel(t *testing.T) {
+	for name, s := range map[string]setup{"Token": {}, "Key": {Keys: true}} {
+		liveOnce(t, name, s, func(w *world, c *consumer) {
+			w.chosen = c
+			w.relabelPublished()
+			w.rotate()
+			if w.judge(); strings.Contains(fmt.Sprint(w.Events.All()), "Warning") {
+				w.t.Errorf("there is a warning: %v", w.Events.All())
+			}
+		})
 	}
 }
 

@@ -139,7 +139,10 @@ func (e *external) followParent(ctx context.Context, s step) {
 		return // The first publication reads the parent again.
 	}
 	c := connectionsecret.Change{Data: details}
-	if _, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c); err != nil {
+	written, err := connectionsecret.Write(ctx, e.Kube, e.cr, v1alpha1.ApiKeyGroupVersionKind, s.value.connection, c)
+	if err != nil {
 		scheduling.KeepPolling(ctx) // An error would hold up the end of an old value.
+		return
 	}
+	*s.value.connection = *written // The step's next write would conflict with this one.
 }

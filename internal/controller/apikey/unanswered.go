@@ -49,7 +49,7 @@ func (e *external) deleteKey(ctx context.Context, s step, name string) error {
 		d.ValueChecksum = ownChecksum(e.cr, s.value)
 	}
 	at.UnansweredDeletes = append(at.UnansweredDeletes, d)
-	// An edit during the request would make the reconcile's own write of status fail.
+	// A shutdown may have cancelled the request, and then cancels the reconcile's own write of status too.
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), 2*time.Second)
 	defer cancel()
 	_ = persist.RecordKey(ctx, e.Kube, e.cr) // If this fails, the reconcile's update of status stores it.

@@ -25,8 +25,8 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// A reconcile stores its status at its end. The functions in this file store a field before the request that needs
-// it, so that a crash cannot lose the field. They also succeed if the resource is out of date.
+// A reconcile stores its status at its end. The functions in this file store a field at once, so that a crash
+// or a shutdown cannot lose the field. They also succeed if the resource is out of date.
 
 // StoreLeaks patches status.leaks. A GitOps tool may remove the annotation that has reported a leak at any time.
 func StoreLeaks(ctx context.Context, c client.Client, o client.Object, leaks []gatewayv1alpha1.Leak) error {
@@ -36,6 +36,11 @@ func StoreLeaks(ctx context.Context, c client.Client, o client.Object, leaks []g
 // StoreTokenCheck patches a Subscription's status.tokenCheck.
 func StoreTokenCheck(ctx context.Context, c client.Client, s *gatewayv1alpha1.Subscription) error {
 	return errors.Wrap(patchStatus(ctx, c, s, map[string]*gatewayv1alpha1.TokenCheck{"tokenCheck": s.Status.TokenCheck}), "cannot record the token check in status")
+}
+
+// StoreUnansweredWrite patches a Subscription's status.unansweredWrite.
+func StoreUnansweredWrite(ctx context.Context, c client.Client, s *gatewayv1alpha1.Subscription) error {
+	return errors.Wrap(patchStatus(ctx, c, s, map[string]bool{"unansweredWrite": s.Status.UnansweredWrite}), "cannot record the unanswered write in status")
 }
 
 // RecordKey patches the fields of an ApiKey's status.atProvider that are set.

@@ -34,7 +34,7 @@ type Memory struct {
 	inputChanged, edited atomic.Bool
 	// blockedVersion is the resource version with which the last reconcile ended in a problem. It is nil during a reconcile.
 	blockedVersion atomic.Pointer[string]
-	// searches is the kind's count of them when the last reconcile began.
+	// searches is the value of memories.searches when the last reconcile began.
 	searches atomic.Uint64
 
 	// demand is that of the last reconcile.

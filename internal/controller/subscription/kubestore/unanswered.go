@@ -43,7 +43,7 @@ func (w Writer) NoteWrite(ctx context.Context, err error) {
 		scheduling.ReconcileAt(ctx, w.Now().Add(answeredPause))
 	case gateway.MayLackEvent(err) && !status.UnansweredWrite:
 		status.UnansweredWrite = true
-		// An edit during the request would make the reconcile's own write of status fail.
+		// A shutdown may have cancelled the request, and then cancels the reconcile's own write of status too.
 		ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), storePatience)
 		defer cancel()
 		_ = persist.StoreUnansweredWrite(ctx, w.Kube, w.CR) // If this fails, the reconcile's update of status stores it.

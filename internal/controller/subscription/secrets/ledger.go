@@ -47,6 +47,7 @@ import (
 //	Accepted                       set      set      yes
 //	Replaced           set         set
 //	Republished                    set
+//	Resume                         set
 //	Inherited          set
 //	Learnt                                  set
 //	Verified                                         yes
