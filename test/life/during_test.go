@@ -65,7 +65,9 @@ func (w *world) overwritePublished() bool {
 		return false
 	}
 	w.giveCause()
-	w.editSecret(c.api, w.newValue())
+	value := w.newValue()
+	w.editSecret(c.api, value)
+	w.overwrites = append(w.overwrites, value)
 	w.undo = nil // Only the provider writes the Secret back.
 	return true
 }
@@ -199,6 +201,19 @@ func TestRotationWithANewLabel(t *testing.T) {
 			w.rotate()
 			if w.judge(); strings.Contains(fmt.Sprint(w.Events.All()), "Warning") {
 				w.t.Errorf("there is a warning: %v", w.Events.All())
+			}
+		})
+	}
+}
+
+// contract: S47
+func TestObserverWithAnOverwrittenToken(t *testing.T) {
+	for name, s := range map[string]setup{"InPlace": {}, "Legacy": {Legacy: true}} {
+		liveOnce(t, name, s, func(w *world, c *consumer) {
+			w.switchPolicies(onlyObserve)
+			w.overwritePublished()
+			if w.catchUp(); isReady(w.get(c)) {
+				w.fail(c, "the resource is Ready, and the gateway lacks its published token")
 			}
 		})
 	}

@@ -183,6 +183,8 @@ func (w *world) wantReadyToWork(c *consumer) {
 	case !isReady(o) || v.closed && may(o, xpv2.ManagementActionUpdate):
 	case !v.active && may(o, xpv2.ManagementActionUpdate):
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
+	case w.Legacy && slices.Contains(w.overwrites, value) && doubtsToken(o):
+		// Without the former token, the provider cannot tell this edit from a new label on the Secret (S47).
 	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.secretWorks(c):
 		w.fail(c, "the resource is Ready, and a call with its Secret's URL, header and value is refused", value)
 	case w.Legacy && c.hadValue[value] && value == w.own() && o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown":
@@ -191,6 +193,10 @@ func (w *world) wantReadyToWork(c *consumer) {
 		// Only a takeover may count any subscription's 409 as proof.
 		w.fail(c, "the resource is Ready, and has published a stranger's value", value)
 	}
+}
+
+func doubtsToken(o object) bool {
+	return o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown" || strings.Contains(o.GetCondition(v1alpha1.TypeDrifted).Message, "may have another subscriptionToken")
 }
 
 // wantOpenWithdrawalsShown checks that a withdrawn value that passes raises the alert, and keeps kstatus from

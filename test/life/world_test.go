@@ -129,6 +129,8 @@ type world struct {
 	// down is true while the provider is stopped.
 	down bool
 
+	// overwrites are the values that a user has put into a connection Secret.
+	overwrites []string
 	// strangers are the values of subscriptions and keys that other clients have made.
 	strangers []string
 	// ahead is how far the clock of the gateway's replica that takes the next write is ahead.

@@ -48,7 +48,11 @@ func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
 	neverSent := c.Token.State == token.Missing && u.tokens.LastApplied(c.Inputs, &c.Live) == nil
 	unsure := restored || neverSent || u.HistoryOf(&c.Live).Changed()
 	changed := c.Token.State == token.Changed
-	if u.Gateway.UpdatesOnlyStatus() || connectionsecret.Name(u.CR) == "" || !unsure && !changed {
+	if u.Gateway.UpdatesOnlyStatus() {
+		// No update can have changed the token, so only a user's edit of a generated token counts.
+		unsure, changed = false, changed && spec.GeneratesToken(u.CR)
+	}
+	if connectionsecret.Name(u.CR) == "" || !unsure && !changed {
 		return nil
 	}
 	s, err := connectionsecret.Read(ctx, u.Kube, u.CR)
