@@ -93,7 +93,7 @@ spec:
         description: >-
           The gateway of {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
           has more configuration than its router accepts. Changes, including revocations, may not take effect, although
-          their resources show Applied. Delete what the condition HasCapacity names:
+          their resources show Applied. The condition HasCapacity says which kind of object to delete:
           `kubectl describe {{ $labels.config_kind }}.apiplatform.crossplane.io {{ $labels.config_name }}{{ with $labels.config_namespace }} -n {{ . }}{{ end }}`.
 
     - alert: ApiPlatformCredentialsInsufficient

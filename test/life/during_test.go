@@ -145,6 +145,8 @@ type race struct {
 	setup         setup
 	before        []string
 	first, second string
+	// noEventWith is a text that no event may have, or empty.
+	noEventWith string
 }
 
 // runAtEachMoment returns how many moments the race has.
@@ -160,6 +162,9 @@ func (r race) runAtEachMoment(t *testing.T) (moments int) {
 			}
 			if _, interrupted = w.interleave(w.consumers[0], r.first, r.second, moments+1); interrupted {
 				w.judge()
+			}
+			if events := fmt.Sprint(w.Events.All()); r.noEventWith != "" && strings.Contains(events, r.noEventWith) {
+				t.Errorf("the events are %s", events)
 			}
 		})
 	}
@@ -237,6 +242,19 @@ func TestEachPairOfEdits(t *testing.T) {
 					}
 				}
 			}
+		}
+	}
+}
+
+// An edit must not make a replacement wait for a create that was never sent. A label must not delay it at all.
+//
+// contract: A19
+func TestEditDoesNotDelayARotation(t *testing.T) {
+	for name, s := range map[string]setup{"InPlace": {Own: true, Overlap: true}, "Legacy": {Own: true, Legacy: true, Replacement: v1alpha1.ReplaceZeroDowntime}} {
+		for second, harm := range map[string]string{label: "Warning", revert: "did not answer"} {
+			t.Run(name+"/"+second, func(t *testing.T) {
+				race{setup: s, first: nameAnother, second: second, noEventWith: harm}.runAtEachMoment(t)
+			})
 		}
 	}
 }

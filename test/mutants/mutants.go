@@ -71,7 +71,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "edit-drops-status", promise: "A19",
-		pkg: "internal/reconciler/shims", fn: "KeepStatus", edit: returns("c"),
+		pkg: "internal/reconciler/shims", fn: "OutlastEdits", edit: returns("c"),
 		test: "TestEditDuringReconcile", testPkg: "test/life",
 	},
 	{

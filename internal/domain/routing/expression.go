@@ -19,6 +19,7 @@ package routing
 import (
 	"regexp"
 	"regexp/syntax"
+	"slices"
 	"strings"
 	"unicode"
 	"unicode/utf8"
@@ -122,8 +123,8 @@ func repetition(re *syntax.Regexp) (item *syntax.Regexp, least int) {
 func classInstructions(ranges []rune) (n int) {
 	var upper, lower uint32
 	upperRanges := 0
-	for i := 0; i < len(ranges); i += 2 {
-		first, last := ranges[i], ranges[i+1]
+	for pair := range slices.Chunk(ranges, 2) {
+		first, last := pair[0], pair[len(pair)-1]
 		if first < utf8.RuneSelf {
 			n++
 		}

@@ -59,7 +59,7 @@ type Handler struct {
 
 // NewController wires the controller. It uses only the manager's client and scheme.
 func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder event.Recorder, log logging.Logger, o Options) *Controller {
-	kube := shims.KeepStatus(mgr.GetClient())
+	kube := shims.OutlastEdits(mgr.GetClient())
 	connect := k.Connector(kube, cache, recorder, shims.NewUsageTracker(mgr.GetClient()), o)
 	r := &reconciler[T]{
 		environmentBuilder: connect.environmentBuilder,

@@ -46,7 +46,9 @@ func (c patchingClient) Get(ctx context.Context, key client.ObjectKey, o client.
 		return err
 	}
 	if mg, ok := o.(resource.Managed); ok {
-		stateFrom(ctx).read, _ = mg.DeepCopyObject().(resource.Managed)
+		state := stateFrom(ctx)
+		state.read, _ = mg.DeepCopyObject().(resource.Managed)
+		state.known = state.read
 	}
 	return nil
 }

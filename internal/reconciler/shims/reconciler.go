@@ -41,8 +41,9 @@ type State struct {
 	// Edited is true if another client has changed the resource during the reconcile.
 	Edited bool
 
-	// read is the managed resource as the runtime read it, with the status that the reconcile has stored since.
-	read resource.Managed
+	// read is the managed resource as the runtime read it, and known as the last read or write returned it.
+	read  resource.Managed
+	known client.Object
 }
 
 type stateKey struct{}

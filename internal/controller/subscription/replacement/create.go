@@ -23,6 +23,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -129,7 +130,17 @@ func (r *Replacer) endCreate() {
 // forgetCreate removes a create that made nothing, or whose result is recorded.
 func (r *Replacer) forgetCreate(ctx context.Context, b *record.Baseline) error {
 	r.endCreate()
-	return r.records.StoreAnnotations(ctx, b)
+	return r.storeEndOfCreate(ctx, b)
+}
+
+// storeEndOfCreate outlasts an edit. A create that stayed pending would hold up the next one until it has expired.
+func (r *Replacer) storeEndOfCreate(ctx context.Context, b *record.Baseline) error {
+	err := r.records.StoreAnnotations(ctx, b)
+	if kerrors.IsConflict(err) {
+		// The write of status shows that no other replica has a create under way.
+		return r.records.StoreReplacement(ctx, b)
+	}
+	return err
 }
 
 func (r *Replacer) postReplacement(ctx context.Context, step Step, planID string) (*gateway.Subscription, error) {
@@ -181,7 +192,7 @@ func (r *Replacer) giveUpOnSecond(ctx context.Context, step Step) error {
 	if r.endCreate(); r.Gateway.UpdatesOnlyStatus() {
 		kubestore.SetReplacementRefused(r.CR, step.Attempt.Replaces)
 	}
-	if err := r.records.StoreAnnotations(ctx, step.Baseline); err != nil || r.Gateway.UpdatesOnlyStatus() {
+	if err := r.storeEndOfCreate(ctx, step.Baseline); err != nil || r.Gateway.UpdatesOnlyStatus() {
 		return err
 	}
 	_, err := r.updater.PutAll(ctx, step.Change)

@@ -56,7 +56,9 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 	next := decideReplacement(f)
 	if next == stepForgetCreate {
 		// Do this in Observe: a successful Update would reset the back-off of a create that keeps failing.
-		if err := r.forgetCreate(ctx, in.Baseline); err != nil {
+		// A conflict ends the reconcile here, before another create is sent for an outdated spec.
+		r.endCreate()
+		if err := r.records.StoreAnnotations(ctx, in.Baseline); err != nil {
 			return in, nil, err
 		}
 		in.Attempt, f.Create, f.DeletesFirst = nil, createNone, false

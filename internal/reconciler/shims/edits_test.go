@@ -19,16 +19,20 @@ package shims
 import (
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // contract: A19
-func TestKeepStatus(t *testing.T) {
+func TestStatusOutlastsEdits(t *testing.T) {
 	edit := func(t *testing.T, api client.Client) {
 		t.Helper()
 		o := fakeapi.Stored(t, api)
@@ -62,7 +66,7 @@ func TestKeepStatus(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			api := fakeapi.New(t, fakeapi.Subscription())
-			ctx, kube, o := WithState(t.Context(), &State{}), patchingClient{KeepStatus(api)}, fakeapi.Subscription()
+			ctx, kube, o := WithState(t.Context(), &State{}), patchingClient{OutlastEdits(api)}, fakeapi.Subscription()
 			framework.Must(t, kube.Get(ctx, client.ObjectKeyFromObject(o), o))
 			if tc.patches {
 				framework.Must(t, kube.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status":{"deployed":true}}`))))
@@ -77,6 +81,38 @@ func TestKeepStatus(t *testing.T) {
 			got := fakeapi.Stored(t, api)
 			if got.Status.AtProvider.ID != tc.want || kerrors.IsConflict(err) != (tc.want != "ours") || (got.Spec.ForProvider.APIID == nil) != (spec == nil) {
 				t.Errorf("%s The error is %v, and the resource %+v", tc.reason, err, got)
+			}
+		})
+	}
+}
+
+// contract: A19
+func TestPatchOutlastsOnlyLabels(t *testing.T) {
+	annotate := func(key string) func(subscription) {
+		return func(o subscription) { o.Annotations = map[string]string{key: "set"} }
+	}
+	for name, tc := range map[string]struct {
+		edit      func(subscription)
+		conflicts bool
+	}{
+		"Label":           {edit: func(o subscription) { o.Labels = map[string]string{"a": "b"} }},
+		"OtherAnnotation": {edit: annotate("example.org/synced")},
+		"Leak":            {edit: annotate(gatewayv1alpha1.AnnotationLeaked), conflicts: true},
+		"Record":          {edit: annotate(gatewayv1alpha1.AnnotationCreateAttempt), conflicts: true},
+		"Spec":            {edit: func(o subscription) { o.Generation++ }, conflicts: true},
+		"Finalizer":       {edit: func(o subscription) { o.Finalizers = []string{"example.org/hold"} }, conflicts: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			api := fakeapi.New(t, fakeapi.Subscription())
+			ctx, kube, o := WithState(t.Context(), &State{}), patchingClient{OutlastEdits(api)}, fakeapi.Subscription()
+			framework.Must(t, kube.Get(ctx, client.ObjectKeyFromObject(o), o))
+			edited := fakeapi.Stored(t, api)
+			tc.edit(edited)
+			framework.Must(t, api.Update(ctx, edited))
+
+			err := persist.AddFinalizer(ctx, kube, o)
+			if added := meta.FinalizerExists(fakeapi.Stored(t, api), managed.FinalizerName); kerrors.IsConflict(err) != tc.conflicts || added == tc.conflicts {
+				t.Errorf("the error is %v, and the finalizer was added: %t", err, added)
 			}
 		})
 	}
