@@ -210,7 +210,10 @@ func (d *deletions) maintain(ctx context.Context, stage int) {
 		live := *it
 		live.mg = deepCopy(it.mg)
 		live.mg.SetDeletionTimestamp(nil)
-		if d.observe(ctx, &live) == nil && live.action() == Update && live.result != nil {
+		if d.observe(ctx, &live) == nil && live.action() == Update {
+			d.settle(ctx, []*item{&live}) // An earlier edit may still want a name or a route that is taken.
+		}
+		if live.action() == Update && live.result != nil {
 			stored = live.result.Resource
 			stored.SetDeletionTimestamp(it.mg.GetDeletionTimestamp())
 		}
