@@ -35,12 +35,17 @@ import (
 func TestLedgerTable(t *testing.T) {
 	old, next := &v1alpha1.TokenVersion{UID: "old"}, &v1alpha1.TokenVersion{UID: "next"}
 	events := map[string]func(Ledger){
-		"Sending":           func(l Ledger) { l.Sending(next) },
-		"Created":           func(l Ledger) { l.Created(token.Token{Value: "next", Version: next}) },
-		"NotSent":           func(l Ledger) { l.NotSent() },
-		"Accepted":          func(l Ledger) { l.Accepted("next", next) },
-		"Replaced":          func(l Ledger) { l.Replaced(next) },
-		"Republished":       func(l Ledger) { l.Republished(next) },
+		"Sending":     func(l Ledger) { l.Sending(next) },
+		"Created":     func(l Ledger) { l.Created(token.Token{Value: "next", Version: next}) },
+		"NotSent":     func(l Ledger) { l.NotSent() },
+		"Accepted":    func(l Ledger) { l.Accepted("next", next) },
+		"Replaced":    func(l Ledger) { l.Replaced(next) },
+		"Republished": func(l Ledger) { l.Republished(next) },
+		"Resume": func(l Ledger) {
+			l.Republished(next)
+			l.cr.Status.AtProvider.Token = old // The write of status has failed.
+			l.Resume()
+		},
 		"Inherited":         func(l Ledger) { l.Inherited(next) },
 		"Learnt":            func(l Ledger) { l.Learnt("next") },
 		"Verified":          Ledger.Verified,
