@@ -63,7 +63,11 @@ func setup(mgr ctrl.Manager, o scheduling.Options, changes *Changes, of string, 
 	}
 	kube := mgr.GetClient()
 	name := "providerconfig/" + of
-	recorder := xpevent.NewAPIRecorder(mgr.GetEventRecorderFor(name), o.EventFilterFunctions...) //nolint:staticcheck // The runtime takes this kind of recorder only.
+	var recorder xpevent.Recorder = xpevent.NewAPIRecorder(mgr.GetEventRecorderFor(name), o.EventFilterFunctions...) //nolint:staticcheck // The runtime takes this kind of recorder only.
+	if of == v1alpha1.ClusterProviderConfigKind && !o.Reconciles(corev1.NamespaceDefault) {
+		// The events of a cluster-scoped object go to that namespace, in which the chart then allows no write.
+		recorder = xpevent.NewNopRecorder()
+	}
 	r := &reconciler{
 		kind:       of,
 		new:        newConfig,
