@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
 // contract: A17
@@ -101,6 +102,11 @@ func TestWaitingDeletionCreatesAndOpensNothing(t *testing.T) {
 		w.wantPasses(false)
 		w.credential = w.published()
 	}
+	addingCA := func(w *accessWorld) {
+		w.change(fmt.Sprintf(`{spec: {forProvider: {certificate: %q}}}`, certtest.CA(w.issuer)+certtest.CA("next")))
+		w.wantPasses(true)
+		w.issuer = "next"
+	}
 	for name, tc := range map[string]struct {
 		of     grantor
 		change func(*accessWorld)
@@ -112,6 +118,7 @@ func TestWaitingDeletionCreatesAndOpensNothing(t *testing.T) {
 		"LeakedKey":     {keyGrantor(false), leaking},
 		"LostToken":     {tokenGrantor(false), func(w *accessWorld) { w.Gateway.DeleteSubscription(w.resource().CommonStatus().ID) }},
 		"LostAPI":       {apiGrantor(), func(w *accessWorld) { w.Gateway.DeleteAPI("books") }},
+		"AddedCA":       {caGrantor(), addingCA},
 		"Redeployed":    {apiGrantor(), changing(`{spec: {forProvider: {deploymentState: undeployed}}}`, `{spec: {forProvider: {deploymentState: deployed}}}`)},
 		"Unprotected":   {apiGrantor(), changing(`{spec: {forProvider: {`+checksTokens[1:]+`}}}`, `{spec: {forProvider: {policies: null}}}`)},
 	} {
@@ -127,6 +134,17 @@ func TestWaitingDeletionCreatesAndOpensNothing(t *testing.T) {
 			}
 		})
 	}
+}
+
+// contract: A17
+func TestHeldCAHoldsUpNoRemoval(t *testing.T) {
+	t.Parallel()
+	w := newAccessWorld(t, caGrantor(), false)
+	w.holdDeletion()
+	w.change(fmt.Sprintf(`{spec: {forProvider: {certificate: %q}}}`, certtest.CA(w.issuer)+certtest.CA("next")))
+	w.wantCondition(v1alpha1.TypeApplied, xpv2.ReasonDeleting, "would let more calls pass")
+	w.change(fmt.Sprintf(`{spec: {forProvider: {certificate: %q}}}`, certtest.CA("next")))
+	w.wantPasses(false)
 }
 
 // The runtime removes its finalizer at once if it may not delete, and the resource may have a successor by now.

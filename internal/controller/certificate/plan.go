@@ -117,4 +117,5 @@ func (f facts) decideSteps(w writes, may managed.ManagementPoliciesChecker) []wr
 // choose sets the writes of this reconcile.
 func (e *external) choose(f facts, w writes) {
 	e.facts, e.writes, e.plan = f, w, writeplan.Plan{ID: f.planID(), Steps: f.decideSteps(w, e.Policies)}
+	e.plan.OnlyAddsCAs = f.usage == gateway.UsageDownstream && len(w.upload) > 0 && len(f.superseded()) == 0
 }

@@ -54,6 +54,8 @@ type Plan struct {
 	// Resumes is true if the steps make the gateway accept a token or key that the resource had, and that
 	// the gateway refuses now. A new value resumes nothing.
 	Resumes bool
+	// OnlyAddsCAs is true if the steps make the gateway trust further CAs, and remove none.
+	OnlyAddsCAs bool
 
 	// Result is what other resources can notice once the steps are carried out. Optional.
 	Result *Result

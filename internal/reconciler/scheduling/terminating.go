@@ -149,7 +149,7 @@ func opensAccess(p writeplan.Plan, v withdrawal.Verdict) bool {
 	}
 	// A new value resumes nothing, but opens a token or key that has ended just as well.
 	replacesEnded := v.State == grant.Inactive && v.End.Reason == ""
-	return !p.EndsLeak && (p.Resumes || replacesEnded)
+	return !p.EndsLeak && (p.Resumes || replacesEnded || p.OnlyAddsCAs)
 }
 
 const noObject = "the resource has no external resource at the gateway"
