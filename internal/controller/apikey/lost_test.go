@@ -59,3 +59,20 @@ func TestARecreateSaysThatTheValueIsLost(t *testing.T) {
 	w.wantCalls(false, old)
 	w.wantEvents("TokenLost", 1)
 }
+
+// contract: Y7
+func TestAnEndedLeakHidesNoLostValue(t *testing.T) {
+	k := newKey()
+	w := startWith(t, scenario.Options{Unrecorded: true}, k)
+	w.report(k, w.ready(k, 1))
+	w.Settle(k)
+	old := w.published()
+	w.wantCalls(true, old)
+	w.wantEvents("TokenLost", 0)
+
+	w.loseKeys()
+	framework.Must(t, w.Kube.Delete(t.Context(), w.secret("shop")))
+	w.Settle(k)
+	w.wantCalls(false, old)
+	w.wantEvents("TokenLost", 1)
+}

@@ -341,8 +341,9 @@ func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, err
 	}
 	_, err := e.writeSecret(ctx, s, s.keys.name, change)
 	replacesKey := len(s.keys.old) > 0 && !s.keys.onlyPrevious
-	// After a leak, the provider itself has deleted the key and its value.
-	keyIsLostToo := len(s.keys.old) == 0 && s.baseline.ID != "" && len(e.cr.Status.Leaks) == 0 && !e.reportedTokenLost
+	// After a leak, the provider itself has deleted the key, and has removed its value from the Secret.
+	droppedLeak := len(e.cr.Status.Leaks) > 0 && s.value.connection != nil
+	keyIsLostToo := len(s.keys.old) == 0 && s.baseline.ID != "" && !droppedLeak && !e.reportedTokenLost
 	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && (replacesKey || keyIsLostToo) {
 		e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated value, "+
 			"as after its deletion or a new name in spec.writeConnectionSecretToRef; a new value replaces it", connectionsecret.Name(e.cr))))
