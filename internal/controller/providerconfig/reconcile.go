@@ -128,6 +128,8 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: r.poll}, nil
 }
 
+const reasonMisconfigured = "Misconfigured"
+
 // failingPoll is how soon a gateway that answers 5xx is probed again, because the provider config
 // is not Ready until a probe succeeds.
 const failingPoll = 5 * time.Second
@@ -165,10 +167,16 @@ func (r *reconciler) probe(ctx context.Context, ref connection.Ref) error {
 // their managed resources.
 func (r *reconciler) delete(ctx context.Context, ref connection.Ref, pc config, users int) (reconcile.Result, error) {
 	if users > 0 {
-		r.reporter.setConditions(ref, pc, xpv2.Condition{
-			Type: xpv2.TypeReady, Status: corev1.ConditionFalse, LastTransitionTime: metav1.Now(), Reason: xpv2.ReasonDeleting,
-			Message: inUse(users, r.kind),
-		})
+		// The users' deletions need the gateway, so the conditions keep saying whether it can be used.
+		_, cause := r.gateways.ForConfig(ctx, ref)
+		health, _ := r.gateways.Health(ref)
+		all := conditions(pc.GetGeneration(), health, cause)
+		ready, message := &all[0], inUse(users, r.kind)
+		if cause != nil {
+			message += ". The provider config is also misconfigured: " + ready.Message
+		}
+		ready.Status, ready.Reason, ready.Message = corev1.ConditionFalse, xpv2.ReasonDeleting, message
+		r.reporter.setConditions(ref, pc, withoutUninformed(pc, all)...)
 		if err := r.client.Status().Update(ctx, pc); err != nil {
 			return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
 		}
@@ -217,7 +225,7 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 	}
 	ready := usable(h)
 	if cause != nil {
-		ready = connection.Check{Status: connection.StatusFalse, Reason: "Misconfigured", Message: remedy.Complete(cause).Error()}
+		ready = connection.Check{Status: connection.StatusFalse, Reason: reasonMisconfigured, Message: remedy.Complete(cause).Error()}
 	}
 	return []xpv2.Condition{
 		of(xpv2.TypeReady, ready),

@@ -86,7 +86,7 @@ func (r *reporter) setConditions(ref connection.Ref, pc config, cs ...xpv2.Condi
 		if i := slices.IndexFunc(last.conditions, func(o xpv2.Condition) bool { return o.Type == c.Type }); i >= 0 {
 			was = last.conditions[i]
 		}
-		if decideNews(was, c) {
+		if isWorthReporting(was, c) {
 			r.logCondition("A provider config's condition has changed", ref, c)
 			r.recorder.Event(pc, eventOf(ref, c))
 		} else if !known && isProblem(c) {
@@ -107,9 +107,9 @@ func (r *reporter) forget(ref connection.Ref) {
 // isProblem is false for a condition that only says that nothing is known yet.
 func isProblem(c xpv2.Condition) bool { return c.Status != corev1.ConditionTrue && c.Message != "" }
 
-// decideNews reports whether a condition's change is worth a line and an event. Of the checks that
+// isWorthReporting reports whether a condition's change is worth a line and an event. Of the checks that
 // pass for the first time, only Ready is.
-func decideNews(was, is xpv2.Condition) bool {
+func isWorthReporting(was, is xpv2.Condition) bool {
 	if was.Status == is.Status && was.Reason == is.Reason && was.Message == is.Message {
 		return false
 	}
@@ -126,9 +126,9 @@ func (r *reporter) logCondition(line string, ref connection.Ref, c xpv2.Conditio
 
 // eventOf returns an event with the condition's own reason.
 func eventOf(ref connection.Ref, c xpv2.Condition) event.Event {
-	if ref.Namespace == "" && c.Reason == xpv2.ConditionReason(gateway.ReasonUnauthorized) {
-		// The message names the user and the Secret, and this event goes to the namespace default, which tenants may read.
-		c.Message = "the credentials are rejected; read the condition's message"
+	if ref.Namespace == "" && slices.Contains([]xpv2.ConditionReason{xpv2.ConditionReason(gateway.ReasonUnauthorized), reasonMisconfigured, xpv2.ReasonDeleting}, c.Reason) {
+		// These messages can name the user and the Secret, and this event goes to the namespace default, which tenants may read.
+		c.Message = "read the condition's message"
 	}
 	message := fmt.Sprintf("%s is %s", c.Type, c.Status)
 	if c.Message != "" {

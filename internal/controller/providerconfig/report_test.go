@@ -33,6 +33,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -100,7 +101,7 @@ func TestReports(t *testing.T) {
 
 	end := e.Gateway.Inject(emulator.Always(emulator.Match{}, emulator.Denied(http.StatusUnauthorized)))
 	want(2, changed+"Ready | False | Unauthorized", changed+"Authenticated | False | Unauthorized")
-	if got := e.Events.All()[2]; got.Type != "Warning" || got.Reason != "Unauthorized" || got.Message != "Authenticated is False: the credentials are rejected; read the condition's message" {
+	if got := e.Events.All()[2]; got.Type != "Warning" || got.Reason != "Unauthorized" || got.Message != "Authenticated is False: read the condition's message" {
 		t.Errorf("the event is %+v", got)
 	}
 	if got := exported(t, m); len(got) != 5 || !slices.Contains(got, "ClusterProviderConfig/default//Unauthorized/False/Authenticated") {
@@ -118,5 +119,36 @@ func TestReports(t *testing.T) {
 	want(0)
 	if got := exported(t, m); len(got) > 0 {
 		t.Errorf("the deleted provider config has the series %q", got)
+	}
+}
+
+// The resources leave an outage to their provider config, also while its deletion waits for them.
+//
+// contract: A18
+func TestReportsWhileADeletionWaits(t *testing.T) {
+	e, log := scenario.NewEnv(t, scenario.Options{}), &logtest.Log{}
+	r, ref := newReconciler(e, log.Logger(), metrics.New("test")), connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: scenario.ConfigName}
+	pc := &v1alpha1.ClusterProviderConfig{}
+	want := func(text string) {
+		t.Helper()
+		framework.Must(t, e.Kube.Get(t.Context(), types.NamespacedName{Name: ref.Name}, pc))
+		_, err := r.delete(t.Context(), ref, pc, 1)
+		framework.Must(t, err)
+		if got := log.String(); !strings.Contains(got, text) {
+			t.Errorf("the log lacks %s:\n%s", text, got)
+		}
+	}
+	e.Gateway.Inject(emulator.Always(emulator.Match{}, emulator.Denied(http.StatusUnauthorized)))
+	framework.Must(t, r.probe(t.Context(), ref))
+	want(`"reason":"Unauthorized"`)
+
+	const login = "gateway-admin"
+	framework.Must(t, e.Kube.Patch(t.Context(), pc, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"credentials": {"source": "Basic",
+		"basic": {"username": "admin", "passwordSecretRef": {"namespace": "system", "name": "`+login+`", "key": "password"}}}}}`))))
+	want(login)
+	for _, event := range e.Events.All() {
+		if strings.Contains(event.Message, login) {
+			t.Errorf("tenants may read the event %+v", event)
+		}
 	}
 }

@@ -123,6 +123,18 @@ func TestLogLeavesAnOutageToTheProviderConfig(t *testing.T) {
 	}
 }
 
+// A provider config stays Ready while its gateway throttles.
+// contract: A18
+func TestLogOfAFailureThatNoProviderConfigReports(t *testing.T) {
+	s := startLogged(t)
+	s.SettleReady(s.mg)
+	s.log.Take()
+	end := s.Gateway.Inject(emulator.Always(emulator.Match{}, emulator.HTML(http.StatusTooManyRequests)))
+	s.wantLog("A resource has a problem | books | GatewayUnavailable")
+	end()
+	s.wantLog("A resource's problem has ended | books | GatewayUnavailable")
+}
+
 // No provider config can report this problem. It is no news at first, because the config may be in the same commit.
 // contract: A18
 func TestLogOfAMissingProviderConfig(t *testing.T) {

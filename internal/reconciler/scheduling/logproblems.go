@@ -26,15 +26,13 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // The default log has a line when a resource's problem begins, and one when it ends. A new process logs the problems
 // that it finds once more, because the former pod's log is usually gone.
 
-// A problem is the news of a resource's conditions. The zero value is no problem.
+// A problem is the condition that says why the gateway lacks a resource's spec. The zero value is no problem.
 type problem struct {
 	reason     xpv2.ConditionReason
 	message    string
@@ -79,14 +77,11 @@ func decideProblem(mg resource.Managed, outage func() bool) (problem, bool) {
 	return problem{synced.Reason, synced.Message, mg.GetGeneration(), true}, true
 }
 
-// isOutage reports whether a reconcile's error is one that all resources of the provider config get.
+// isOutage reports whether the provider config's conditions explain a reconcile's error.
 func isOutage(pool *connection.Pool, config connection.Ref, err error) bool {
 	if p := connection.ProblemOf(err); p != "" {
 		// No provider config can report that a resource names a missing one, or one that it may not use.
 		return p != connection.ProblemConfigMissing && p != connection.ProblemNotAllowed
-	}
-	if r := gateway.ReasonOf(err); gatewaycache.IsShared(err) || r == gateway.ReasonSkipped || r == gateway.ReasonRateLimited {
-		return true
 	}
 	h, ok := pool.Health(config)
 	return ok && (h.Reachable.Status != connection.StatusTrue || h.Authenticated.Status != connection.StatusTrue || h.Authorized.Status == connection.StatusFalse)
