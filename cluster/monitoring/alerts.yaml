@@ -55,7 +55,8 @@ spec:
         summary: Prometheus scrapes no provider-apiplatform.
         description: >-
           Prometheus has not scraped provider-apiplatform for ten minutes. If the provider is down, gateways keep serving,
-          but receive no changes, including revocations. Check that the pod is running and that Prometheus scrapes it.
+          but receive no changes, including revocations. Check that the pod is running and that Prometheus scrapes it. The
+          chart's NetworkPolicy admits only the clients in networkPolicy.metricsFrom.
 
     - alert: ApiPlatformGatewayUnreachable
       expr: min by (config_kind, config_namespace, config_name) (apiplatform_gateway_reachable) == 0
@@ -155,7 +156,7 @@ spec:
 
     - alert: ApiPlatformNotSynced
       # The first part has the namespace and the reason, by which the alert can go to a team. It leaves out the reasons
-      # that a user has asked for. The second part counts the other resources that are not Synced, such as paused ones.
+      # that a user has asked for. The second part counts all resources that are not Synced, such as paused ones.
       expr: >-
         max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing|NothingToTakeOver"})
         or
@@ -164,8 +165,6 @@ spec:
         max by (gvk) (crossplane_managed_resource_exists{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"})
         - max by (gvk) (crossplane_managed_resource_synced{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"}),
         "kind", "$1", "gvk", ".*Kind=(.*)")
-        or
-        -max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing|NothingToTakeOver"})
         ) > 0
       for: 30m
       labels:

@@ -134,9 +134,10 @@ func TestNotSyncedNamesTheTeam(t *testing.T) {
 	}{
 		"Healthy":   {},
 		"OnPurpose": {reasons: []xpv2.ConditionReason{gatewayv1alpha1.ReasonSuspended, gatewayv1alpha1.ReasonExpired, gatewayv1alpha1.ReasonWithdrawn, gatewayv1alpha1.ReasonReplacing, gatewayv1alpha1.ReasonNothingToTakeOver}},
-		"Refused":   {[]xpv2.ConditionReason{gatewayv1alpha1.ReasonRefused, gatewayv1alpha1.ReasonRefused}, 2, 1, "2 resources of kind ApiKey in namespace team have reported Refused"},
+		"Refused":   {[]xpv2.ConditionReason{gatewayv1alpha1.ReasonRefused, gatewayv1alpha1.ReasonRefused}, 0, 1, "2 resources of kind ApiKey in namespace team have reported Refused"},
 		"Paused":    {[]xpv2.ConditionReason{gatewayv1alpha1.ReasonSuspended}, 1, 1, "1 resources of kind ApiKey have not been Synced"},
-		"Both":      {[]xpv2.ConditionReason{gatewayv1alpha1.ReasonRefused}, 2, 2, "1 resources of kind ApiKey"},
+		// The failing resource may be Synced, and must not hide the one that is not.
+		"Both": {[]xpv2.ConditionReason{gatewayv1alpha1.ReasonRefused}, 1, 2, "1 resources of kind ApiKey"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			all := []resource.Managed{&gatewayv1alpha1.ApiKey{}}
