@@ -36,6 +36,7 @@ import (
 
 // TestManyDecisions measures an approval, a denial and a deprecation in a product whose accesses are all approved,
 // for docs/performance.md. It takes CORE_ARGS and PROFILES as TestManyAccesses does, and runs alone too.
+// For the peak memory, use a bare go test: the provider would inherit the Makefile's GOGC.
 //
 //	APPROVED   the product's sizes: 100,1000
 //	BASELINE   a folder with a release's packages. The test repeats the decisions with that release's function,

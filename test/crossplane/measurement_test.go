@@ -72,11 +72,11 @@ func (c counts) String() string {
 
 // costs are a step's duration, CPU seconds by process, stored writes and write requests by resource, Crossplane's
 // reconciles by resource, and its function calls. Stored writes include the API server's attempts
-// that etcd refuses as outdated.
+// that etcd refuses as outdated. peakMiB is each process's largest resident memory since its start.
 type costs struct {
 	took time.Duration
 
-	cpu, writes, requests, reconciles, calls counts
+	cpu, writes, requests, reconciles, calls, peakMiB counts
 }
 
 // measure logs how long a step takes, and what it costs until the cluster has calmed down.
@@ -94,11 +94,11 @@ func (m *measurement) measure(step string, do func()) costs {
 	calmed, after := time.Since(started), m.costs()
 	used := costs{
 		took, after.cpu.since(before.cpu), after.writes.since(before.writes), after.requests.since(before.requests),
-		after.reconciles.since(before.reconciles), after.calls.since(before.calls),
+		after.reconciles.since(before.reconciles), after.calls.since(before.calls), after.peakMiB,
 	}
 	load, _ := os.ReadFile("/proc/loadavg")
-	m.t.Logf("%s: %.1f s, calm after %.0f s, load %.5s\nCPU seconds:    %s\nstored writes:  %s\nwrite requests: %s\nreconciles:     %s\nfunction calls: %s",
-		step, took.Seconds(), calmed.Seconds(), load, used.cpu, used.writes, used.requests, used.reconciles, used.calls)
+	m.t.Logf("%s: %.1f s, calm after %.0f s, load %.5s\nCPU seconds:    %s\nstored writes:  %s\nwrite requests: %s\nreconciles:     %s\nfunction calls: %s\npeak MiB:       %s",
+		step, took.Seconds(), calmed.Seconds(), load, used.cpu, used.writes, used.requests, used.reconciles, used.calls, used.peakMiB)
 	return used
 }
 
@@ -123,7 +123,7 @@ func (m *measurement) costs() costs {
 	c, core := m.apiServerCosts(), m.fetch(http.DefaultClient, m.core.MetricsURL())
 	c.reconciles = sum(core, "controller_runtime_reconcile_total", `controller="(?:composite|usage)/(\w+)`)
 	c.calls = sum(core, `\w+_run_function_request_total`, `function_name="([^"]+)`)
-	c.cpu = m.cpu()
+	c.cpu, c.peakMiB = m.processes()
 	return c
 }
 
@@ -188,15 +188,15 @@ func (m *measurement) download(c *http.Client, url string) ([]byte, error) {
 	return io.ReadAll(rsp.Body)
 }
 
-// cpu returns the CPU seconds of the test, which runs the gateway, and of the processes that it
-// has started, by the names of their commands.
-func (m *measurement) cpu() counts {
+// processes returns the CPU seconds and the peak memory of the test, which runs the gateway, and of the
+// processes that it has started, by the names of their commands.
+func (m *measurement) processes() (seconds, peakMiB counts) {
 	m.t.Helper()
 	files, err := filepath.Glob("/proc/[0-9]*/stat")
 	if err != nil {
 		m.t.Fatal(err)
 	}
-	self, seconds := strconv.Itoa(os.Getpid()), counts{}
+	self, seconds, peakMiB := strconv.Itoa(os.Getpid()), counts{}, counts{}
 	for _, file := range files {
 		// See proc_pid_stat(5). A process that has just ended has no file.
 		stat, _ := os.ReadFile(file)
@@ -209,8 +209,14 @@ func (m *measurement) cpu() counts {
 		user, _ := strconv.ParseFloat(fields[11], 64)
 		system, _ := strconv.ParseFloat(fields[12], 64)
 		seconds[command] += (user + system) / 100
+
+		status, _ := os.ReadFile(filepath.Join(filepath.Dir(file), "status"))
+		if _, peak, found := strings.Cut(string(status), "VmHWM:"); found {
+			kib, _ := strconv.ParseFloat(strings.Fields(peak)[0], 64)
+			peakMiB[command] += kib / 1024
+		}
 	}
-	return seconds
+	return seconds, peakMiB
 }
 
 // profile writes the CPU profiles of Crossplane and the API server to the folder PROFILES until it
