@@ -17,6 +17,7 @@ limitations under the License.
 package crossplane
 
 import (
+	"cmp"
 	"fmt"
 	"os"
 	"strconv"
@@ -41,6 +42,7 @@ import (
 //	APPROVED   the product's sizes: 100,1000
 //	BASELINE   a folder with a release's packages. The test repeats the decisions with that release's function,
 //	           in place of the deprecation
+//	PACKAGES   a folder with a release's packages, which the test measures in place of the current ones
 func TestManyDecisions(t *testing.T) {
 	if os.Getenv("APPROVED") == "" {
 		t.Skip("APPROVED gives no number of accesses")
@@ -56,7 +58,7 @@ func TestManyDecisions(t *testing.T) {
 		}
 		t.Run(size, func(t *testing.T) {
 			// The setup would open the product's circuit breaker for five minutes, which a decision does not.
-			m := startAsInProduction(t, shared.packages, "--circuit-breaker-burst=1000000")
+			m := startAsInProduction(t, cmp.Or(os.Getenv("PACKAGES"), shared.packages), "--circuit-breaker-burst=1000000")
 			e := m.offerToMany(n)
 			holders, waiting := e.asks[:n-2], e.asks[n-2:]
 			m.approveAll(e.product, holders, waiting)
