@@ -200,10 +200,15 @@ var ephemeral = []*regexp.Regexp{
 	regexp.MustCompile(`\[[0-9a-fA-F:]+\]:\d+->`),
 }
 
+// urlError matches the error of Go's url.Parse and all text after it. The error quotes the URL, and its reason can
+// quote a part of the URL's password.
+var urlError = regexp.MustCompile(`(?s)\bparse "(?:[^"\\]|\\.)*":.*`)
+
 // clean prepares a server's text for a message: redacted, on one line, truncated, and the same for
 // the same failure.
 func (r redactor) clean(text string, volatile []*regexp.Regexp) string {
-	text = r.redact(text[:min(len(text), maxScanned)])
+	text = urlError.ReplaceAllString(text[:min(len(text), maxScanned)], "check the URL's host and port, and percent-encode any password")
+	text = r.redact(text)
 	for _, re := range volatile {
 		text = re.ReplaceAllString(text, "")
 	}

@@ -107,6 +107,24 @@ func TestLogOfARefusedCreate(t *testing.T) {
 }
 
 // contract: A18
+func TestLogHasNoPasswordOfAURL(t *testing.T) {
+	s := startLogged(t)
+	s.SettleReady(s.mg)
+	for _, url := range []string{
+		"http://svc:hidden@b.test", "http://svc:hidden/hidden@b.test", "http://svc:hidden%hi@b.test", "http://b.test:80x/?key=hidden", `http://svc:"hidden": hidden@b.test`,
+	} {
+		s.Edit(s.mg, func(mg restAPI) { mg.Spec.ForProvider.Upstream.Main.URL = &url })
+		s.ReconcileTimes(2, s.mg)
+		if got := s.log.String() + s.Get(s.mg).GetCondition(xpv2.TypeSynced).Message; strings.Contains(got, "hidden") {
+			t.Fatalf("the log or the condition has a password of %s:\n%s", url, got)
+		}
+	}
+	if got := s.log.String(); !strings.Contains(got, "upstream.main.url: Invalid URL format") {
+		t.Errorf("the log lacks the field:\n%s", got)
+	}
+}
+
+// contract: A18
 func TestLogLeavesAnOutageToTheProviderConfig(t *testing.T) {
 	for name, fault := range map[string]emulator.Fault{
 		"Cut": emulator.Cut(), "Proxy": emulator.HTML(http.StatusBadGateway), "Login": emulator.Denied(http.StatusUnauthorized),
