@@ -117,7 +117,7 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	pc.SetUnownedSubscriptions(r.gateways.CountUnowned(ctx, ref, pc.GetUnownedSubscriptions()))
 	size, settled := r.gateways.EstimateSize(ref)
 	noted := withURLNotes(pc, withSelectorNote(pc, conditions(pc.GetGeneration(), health, cause)))
-	r.reporter.setConditions(ref, pc, withoutUninformed(pc, withCapacity(pc, noted, size, settled))...)
+	r.reporter.setConditions(ref, health.Endpoint, pc, withoutUninformed(pc, withCapacity(pc, noted, size, settled))...)
 	pc.SetObservedGeneration(pc.GetGeneration())
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
@@ -176,7 +176,7 @@ func (r *reconciler) delete(ctx context.Context, ref connection.Ref, pc config, 
 			message += ". The provider config is also misconfigured: " + ready.Message
 		}
 		ready.Status, ready.Reason, ready.Message = corev1.ConditionFalse, xpv2.ReasonDeleting, message
-		r.reporter.setConditions(ref, pc, withoutUninformed(pc, all)...)
+		r.reporter.setConditions(ref, health.Endpoint, pc, withoutUninformed(pc, all)...)
 		if err := r.client.Status().Update(ctx, pc); err != nil {
 			return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))
 		}

@@ -68,7 +68,7 @@ func conditionsOf(pc config) (all []xpv2.Condition) {
 }
 
 // setConditions sets conditions on a provider config, and reports those that have changed.
-func (r *reporter) setConditions(ref connection.Ref, pc config, cs ...xpv2.Condition) {
+func (r *reporter) setConditions(ref connection.Ref, endpoint string, pc config, cs ...xpv2.Condition) {
 	stored := conditionsOf(pc)
 	pc.SetConditions(cs...)
 	now := conditionsOf(pc)
@@ -87,11 +87,11 @@ func (r *reporter) setConditions(ref connection.Ref, pc config, cs ...xpv2.Condi
 			was = last.conditions[i]
 		}
 		if isWorthReporting(was, c) {
-			r.logCondition("A provider config's condition has changed", ref, c)
+			r.logCondition("A provider config's condition has changed", ref, endpoint, c)
 			r.recorder.Event(pc, eventOf(ref, c))
 		} else if !known && isProblem(c) {
 			// The former pod's log, which has the change, is usually gone.
-			r.logCondition("A provider config still has a problem", ref, c)
+			r.logCondition("A provider config still has a problem", ref, endpoint, c)
 		}
 	}
 }
@@ -116,8 +116,8 @@ func isWorthReporting(was, is xpv2.Condition) bool {
 	return isProblem(is) || is.Status == corev1.ConditionTrue && (is.Type == xpv2.TypeReady || isProblem(was))
 }
 
-func (r *reporter) logCondition(line string, ref connection.Ref, c xpv2.Condition) {
-	fields := []any{"config", ref.Path(), "condition", string(c.Type), "status", string(c.Status), "reason", string(c.Reason)}
+func (r *reporter) logCondition(line string, ref connection.Ref, endpoint string, c xpv2.Condition) {
+	fields := []any{"config", ref.Path(), "endpoint", endpoint, "condition", string(c.Type), "status", string(c.Status), "reason", string(c.Reason)}
 	if c.Message != "" {
 		fields = append(fields, "message", c.Message)
 	}

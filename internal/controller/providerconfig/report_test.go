@@ -141,6 +141,7 @@ func TestReportsWhileADeletionWaits(t *testing.T) {
 	e.Gateway.Inject(emulator.Always(emulator.Match{}, emulator.Denied(http.StatusUnauthorized)))
 	framework.Must(t, r.probe(t.Context(), ref))
 	want(`"reason":"Unauthorized"`)
+	want(`"endpoint":"` + e.Gateway.URL())
 
 	const login = "gateway-admin"
 	framework.Must(t, e.Kube.Patch(t.Context(), pc, client.RawPatch(types.MergePatchType, []byte(`{"spec": {"credentials": {"source": "Basic",
