@@ -128,8 +128,6 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	return reconcile.Result{RequeueAfter: r.poll}, nil
 }
 
-const reasonMisconfigured = "Misconfigured"
-
 // failingPoll is how soon a gateway that answers 5xx is probed again, because the provider config
 // is not Ready until a probe succeeds.
 const failingPoll = 5 * time.Second
@@ -225,7 +223,7 @@ func conditions(generation int64, h connection.Health, cause error) []xpv2.Condi
 	}
 	ready := usable(h)
 	if cause != nil {
-		ready = connection.Check{Status: connection.StatusFalse, Reason: reasonMisconfigured, Message: remedy.Complete(cause).Error()}
+		ready = connection.Check{Status: connection.StatusFalse, Reason: "Misconfigured", Message: remedy.Complete(cause).Error()}
 	}
 	return []xpv2.Condition{
 		of(xpv2.TypeReady, ready),

@@ -126,7 +126,7 @@ func (r *reporter) logCondition(line string, ref connection.Ref, endpoint string
 
 // eventOf returns an event with the condition's own reason.
 func eventOf(ref connection.Ref, c xpv2.Condition) event.Event {
-	if ref.Namespace == "" && slices.Contains([]xpv2.ConditionReason{xpv2.ConditionReason(gateway.ReasonUnauthorized), reasonMisconfigured, xpv2.ReasonDeleting}, c.Reason) {
+	if ref.Namespace == "" && slices.Contains([]xpv2.ConditionReason{xpv2.ConditionReason(gateway.ReasonUnauthorized), "Misconfigured", xpv2.ReasonDeleting}, c.Reason) {
 		// These messages can name the user and the Secret, and this event goes to the namespace default, which tenants may read.
 		c.Message = "read the condition's message"
 	}
