@@ -160,12 +160,10 @@ spec:
       expr: >-
         max by (kind, resource_namespace, reason) (apiplatform_resources_failing{reason!~"Expired|Suspended|Withdrawn|Replacing|NothingToTakeOver"})
         or
-        sum by (kind) (
         label_replace(
         max by (gvk) (crossplane_managed_resource_exists{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"})
         - max by (gvk) (crossplane_managed_resource_synced{gvk=~"gateway[.]apiplatform[.]crossplane[.]io/.*"}),
-        "kind", "$1", "gvk", ".*Kind=(.*)")
-        ) > 0
+        "kind", "$1", "gvk", ".*Kind=(.*)") > 0
       for: 30m
       labels:
         severity: warning
