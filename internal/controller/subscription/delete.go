@@ -116,7 +116,7 @@ func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gate
 	if e.owners.IsCopy(b, live) {
 		return nil, e.refuseGateway(in, live.GatewayID)
 	}
-	if lost, err := e.owners.Loses(ctx, in, owner.Read, live); err != nil || lost {
+	if lost, err := e.owners.LosesRecorded(ctx, in, live); err != nil || lost {
 		return nil, err
 	}
 	if fits, err := e.owners.FitsBaseline(ctx, b, live); err != nil {

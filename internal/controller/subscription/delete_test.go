@@ -411,6 +411,41 @@ func TestGatewayChanged(t *testing.T) {
 	})
 }
 
+// Two stages have a subscription with the same externalRefId, and one's provider config points at the other's gateway
+// by mistake. Its Subscription neither gives up its own subscription, nor goes while the token still works.
+//
+// contract: S32, S36
+func TestSameIDIsOwnedAtAnotherGateway(t *testing.T) {
+	for name, beforeDeletion := range map[string]int{"DeletedAtOnce": 0, "ReconciledFirst": 2} {
+		t.Run(name, func(t *testing.T) {
+			same := []change{externalRef("same"), application("app")}
+			w := newWorld(t, emulator.InPlace, tokenSecret("tok", secretToken), tokenSecret("other", otherToken), subscription("s", same...))
+			w.settle("s")
+			other := w.newGateway(emulator.InPlace, w.GatewayID())
+			w.addConfig("staging", other.URL(), "")
+			w.add(subscription("staged", append(same, tokenIn("other"), through("staging"))...))
+			w.wait(time.Second)
+			w.settle("staged")
+
+			w.h.Use(other.Server)
+			for range beforeDeletion {
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+			}
+			w.remove("s")
+			if w.reconcileThrice("s") == nil {
+				t.Fatalf("the Subscription is gone, and its token passes: %t", w.LetThrough("books", secretToken))
+			}
+
+			w.h.Use(w.Server)
+			w.awaitGone("s")
+			if w.LetThrough("books", secretToken) || !other.LetThrough("books", otherToken) {
+				t.Errorf("the gateways have %+v and %+v", w.Subscriptions(), other.Subscriptions())
+			}
+		})
+	}
+}
+
 // A similar subscription on another gateway is not a pending create's result, and is not deleted.
 //
 // contract: S11, S33, S36, A11

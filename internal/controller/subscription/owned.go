@@ -110,7 +110,7 @@ func (e *external) verifyOwned(ctx context.Context, in spec.Inputs, live *gatewa
 		o, err := e.observeCopy(ctx, in, live)
 		return nil, o, err
 	}
-	if lost, err := e.owners.Loses(ctx, in, owner.Read, live); err != nil {
+	if lost, err := e.owners.LosesRecorded(ctx, in, live); err != nil {
 		return nil, nil, err
 	} else if lost {
 		return nil, nil, e.reportLost(b)

@@ -423,6 +423,10 @@ func TestBaselineOfAnotherEndpoint(t *testing.T) {
 				w.add(subscription("thief", application("app"), tokenIn("other"), forgedBaseline(record.Baseline{ID: held.ID, Endpoint: "http://elsewhere"})))
 				// The status comes from the rival's own gateway.
 				w.setStatus("thief", v1alpha1.SubscriptionStatus{Deployed: true, AtProvider: v1alpha1.SubscriptionObservation{ID: held.ID, Endpoint: "http://elsewhere", APIID: "books", ApplicationID: "app"}})
+				// The rival's own subscription may still exist, so the rival keeps its records until this gateway is accepted.
+				cr, err := w.reconcile("thief")
+				wantRefused(t, cr, err, v1alpha1.ReasonGatewayChanged)
+				w.config(accepted)
 				if deleted {
 					w.remove("thief")
 					w.awaitGone("thief")
@@ -677,17 +681,22 @@ func TestOwnerSwitchesToAlias(t *testing.T) {
 				}
 				w.config(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Endpoint = respelled })
 				for thief := range sorted(thieves) {
-					if thief == "unseen" {
-						continue
+					switch thief {
+					case "unseen":
+					case "earned": // Its own subscription may still exist at its own gateway (S36).
+						got, err := w.reconcile(thief)
+						wantRefused(t, got, err, v1alpha1.ReasonGatewayChanged)
+					default:
+						got, err := w.reconcile(thief)
+						wantRefused(t, got, err, v1alpha1.ReasonConflict)
 					}
-					got, err := w.reconcile(thief)
-					wantRefused(t, got, err, v1alpha1.ReasonConflict)
 				}
 				w.edit("s", status(v1alpha1.SubscriptionInactive))
 				w.settle("s")
 				if got := w.only(); got.Status != "INACTIVE" || got.ID != b.ID {
 					t.Errorf("what was held is %+v", got)
 				}
+				w.config(accepted)
 				for thief := range sorted(thieves) {
 					got, err := w.reconcile(thief)
 					wantRefused(t, got, err, v1alpha1.ReasonConflict)

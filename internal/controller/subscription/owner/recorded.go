@@ -21,6 +21,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -36,6 +37,20 @@ func (j *Judge) FitsBaseline(ctx context.Context, b *record.Baseline, live *gate
 	listed, err := j.ListAPI(ctx, b.Fields[spec.FieldAPIID])
 	found := Decide(spec.Desired{}.WithBaseline(b), listed, nil, Named(live.ID)).Ours
 	return found != nil, err
+}
+
+// LosesRecorded reports whether a resource must give up its recorded subscription, because live, which has the recorded
+// ID, is another resource's.
+func (j *Judge) LosesRecorded(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (bool, error) {
+	lost, err := j.Loses(ctx, in, Read, live)
+	if err != nil || !lost {
+		return false, err
+	}
+	// Two gateways may each have a subscription with one externalRefId. The recorded subscription then still grants access.
+	if self := j.asOwner(j.CR, identifyBaseline(in.Baseline)); self.ConfirmedByStatus() && !self.HasObserved(live.CreatedAt) {
+		err = remote.CheckGateway(in.Baseline, j.Target.WithID(live.GatewayID))
+	}
+	return err == nil, err
 }
 
 // IsCopy reports whether this resource may have recreated a subscription on another gateway behind the same
