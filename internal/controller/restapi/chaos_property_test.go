@@ -39,14 +39,13 @@ import (
 // In whatever order users, forgers, edits by hand, faults and restarts come, the gateway ends up with
 // what the specs ask for, once. Objects that were made by hand stay untouched.
 //
-// contract: R1, R2, R4, S12, S13, S17, S30, S31, S32, S33, A1, A5, A10, A11
+// contract: R1, R2, R4, S12, S13, S17, S30, S31, S32, S33, A1, A5, A10, A11, A19
 func TestChaos(t *testing.T) {
 	rapid.Check(t, func(t *rapid.T) {
 		c := newChaos(t)
 		actions := c.Actions()
 		maps.Copy(actions, map[string]func(*rapid.T){
 			"declare":           c.declare,
-			"edit":              c.change,
 			"edit by hand":      c.editByHand,
 			"set owner by hand": c.setOwnerByHand,
 			"delete by hand":    c.deleteByHand,
@@ -77,7 +76,7 @@ func newChaos(t *rapid.T) *chaos {
 		Chaos:  fixture.StartChaos(t, emulator.Options{}, "r1", "r2", "r3", "r4"),
 		chosen: map[types.UID]string{}, creator: map[string]types.UID{}, made: map[types.UID]string{}, handmade: map[string]emulator.API{},
 	}
-	c.Disguise, c.Forbids, c.Reconciled = c.disguise, c.forbids, c.reconciled
+	c.Redraw, c.Disguise, c.Forbids, c.Reconciled = redraw, c.disguise, c.forbids, c.reconciled
 	// No resource asks for lonely. The resource r4 asks for r4 by its name.
 	for _, handle := range []string{"lonely", "r4", "hand", "marked"} {
 		c.Gateway.AddAPI(handle)
@@ -112,10 +111,6 @@ func (c *chaos) declare(t *rapid.T) {
 	}
 	c.Declare(mg)
 	c.chosen[mg.UID] = handle
-}
-
-func (c *chaos) change(t *rapid.T) {
-	c.Edit(c.DrawWanted(t), func(mg restAPI) { redraw(t, mg) })
 }
 
 // disguise a forger, which chooses its victim's handle.

@@ -43,6 +43,29 @@ func (c *chaos) killDuring(t *rapid.T, name string) {
 	c.restart()
 }
 
+// actDuringReconcile may give a Subscription work, and changes that Subscription during its next reconcile.
+func (c *chaos) actDuringReconcile(t *rapid.T) {
+	name := c.someone(t)
+	if rapid.Bool().Draw(t, "edited") {
+		c.editSpec(t, name)
+	}
+	d := c.wanted[name]
+	token := d.token
+	if rapid.Bool().Draw(t, "rotated") {
+		c.rotateToken(name)
+	}
+	actions := map[string]func(*rapid.T){
+		"edit":   func(t *rapid.T) { c.editSpec(t, name) },
+		"rotate": func(*rapid.T) { c.rotateToken(name) },
+		"label":  func(*rapid.T) { c.h.Label(subscription(name)) },
+		"delete": func(*rapid.T) { c.undeclare(name) },
+	}
+	if !d.generated {
+		actions["revert the token"] = func(*rapid.T) { d.token = token; c.setToken(tokenSecretOf(name), token) }
+	}
+	c.h.Interrupt(t, actions, func() { c.reconcileChecked(name) })
+}
+
 // failCreate reconciles a Subscription once, and reports whether a create has met the fault.
 func (c *chaos) failCreate(name string, f emulator.Fault) (met bool) {
 	stop := c.wanted[name].at.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {

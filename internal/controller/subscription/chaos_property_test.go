@@ -55,7 +55,7 @@ import (
 //   - An ambiguous result on a legacy gateway is reported (AmbiguousAttempt, LeftBehind).
 //   - An unowned subscription is imported, also through a config that points at its gateway later.
 //
-// contract: S6, S10, S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11
+// contract: S6, S10, S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11, A19
 func TestChaos(t *testing.T) {
 	for name, g := range generations() {
 		t.Run(name, func(t *testing.T) {
@@ -85,6 +85,7 @@ func TestChaos(t *testing.T) {
 					"arrive late":    c.arriveLate,
 					"lose Secret":    c.loseSecret,
 					"edit immutable": c.editImmutable,
+					"act meanwhile":  c.actDuringReconcile,
 					"stranger":       c.addStranger,
 				})
 				c.calm()
@@ -447,8 +448,9 @@ func (c *chaos) editSpec(t *rapid.T, name string) {
 	c.world.edit(name, d.spec())
 }
 
-func (c *chaos) rotate(t *rapid.T) {
-	name := c.someone(t)
+func (c *chaos) rotate(t *rapid.T) { c.rotateToken(c.someone(t)) }
+
+func (c *chaos) rotateToken(name string) {
 	if c.wanted[name].generated {
 		c.uids++
 		c.world.edit(name, annotated(v1alpha1.AnnotationRotateToken, fmt.Sprint(c.uids)))
@@ -457,8 +459,9 @@ func (c *chaos) rotate(t *rapid.T) {
 	c.wanted[name].token = c.giveToken(name, c.wanted[name].at)
 }
 
-func (c *chaos) delete(t *rapid.T) {
-	name := c.someone(t)
+func (c *chaos) delete(t *rapid.T) { c.undeclare(c.someone(t)) }
+
+func (c *chaos) undeclare(name string) {
 	c.remove(name)
 	delete(c.wanted, name)
 }

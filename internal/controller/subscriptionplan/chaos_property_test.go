@@ -40,7 +40,7 @@ import (
 // In whatever order users, forgers, edits by hand, faults and restarts come, the gateway ends up with
 // what the specs ask for, once. Objects that were made by hand stay untouched.
 //
-// contract: P1, P2, P4, S12, S13, S17, S18, S30, S31, S32, S33, A1, A5, A10, A11
+// contract: P1, P2, P4, S12, S13, S17, S18, S30, S31, S32, S33, A1, A5, A10, A11, A19
 func TestChaos(t *testing.T) {
 	for _, g := range []emulator.Generation{emulator.InPlace, emulator.Legacy} {
 		t.Run(string(g), func(t *testing.T) {
@@ -50,7 +50,6 @@ func TestChaos(t *testing.T) {
 				actions := c.Actions()
 				maps.Copy(actions, map[string]func(*rapid.T){
 					"declare":         c.declare,
-					"edit":            c.change,
 					"apply again":     c.applyAgain,
 					"edit by hand":    c.editByHand,
 					"delete by hand":  c.deleteByHand,
@@ -83,7 +82,7 @@ func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 		Chaos:      fixture.StartChaos(t, emulator.Options{Generation: g}, "p1", "p2", "p3", "p4"),
 		generation: g, chosen: map[types.UID]string{}, owner: map[string]types.UID{}, creator: map[string]types.UID{}, handmade: map[string]emulator.Plan{},
 	}
-	c.Disguise, c.Forbids, c.Reconciled = c.disguise, c.forbids, c.reconciled
+	c.Redraw, c.Disguise, c.Forbids, c.Reconciled = redraw, c.disguise, c.forbids, c.reconciled
 	// No resource asks for Lonely.
 	for _, name := range []string{"Lonely", "Hand", "Bronze"} {
 		p, _ := c.Gateway.AddPlan(name)
@@ -125,10 +124,6 @@ func (c *chaos) declare(t *rapid.T) {
 	}
 	c.Declare(mg)
 	c.chosen[mg.UID] = id
-}
-
-func (c *chaos) change(t *rapid.T) {
-	c.Edit(c.DrawWanted(t), func(mg plan) { redraw(t, mg) })
 }
 
 // applyAgain is the sync of a GitOps tool, which puts back the ID that the manifest imports.

@@ -132,7 +132,7 @@ type providerClient struct {
 	clock *Clock
 	stale sync.Map
 
-	// Only a Manager sets these two.
+	// These two are for Manager.During and Env.Interrupt.
 	reconciling  atomic.Bool
 	interruption atomic.Pointer[interruption]
 

@@ -16,7 +16,13 @@ limitations under the License.
 
 package scenario
 
-import "sync/atomic"
+import (
+	"maps"
+	"slices"
+	"sync/atomic"
+
+	"pgregory.net/rapid"
+)
 
 // An interruption is an action that waits for its moment in a reconcile.
 type interruption struct {
@@ -29,14 +35,36 @@ type interruption struct {
 // A moment follows each request to a gateway, and precedes each write to the cluster. The action must not run the
 // provider. The returned function ends the wait, and reports whether the moment has come.
 func (m *Manager) During(n int, act func()) (cancel func() (acted bool)) {
-	i := &interruption{act: func() {
+	return m.provider.interruptAt(n, func() {
 		act()
 		m.deliverChanges()
-	}}
+	})
+}
+
+// Interrupt is During for a reconcile that a property test runs itself. It draws the moment and the action.
+// An action must not skip.
+func (e *Env) Interrupt(t *rapid.T, actions map[string]func(*rapid.T), reconcile func()) {
+	name := rapid.SampledFrom(slices.Sorted(maps.Keys(actions))).Draw(t, "meanwhile")
+	moment, seed := rapid.IntRange(1, 8).Draw(t, "moment"), rapid.Int().Draw(t, "seed")
+	defer e.provider.interruptAt(moment, func() {
+		t.Logf("at moment %d: %s", moment, name)
+		// The moment may come in a goroutine of the provider, where a draw from t could end the process.
+		rapid.Custom(func(own *rapid.T) bool {
+			actions[name](own)
+			return rapid.Bool().Draw(own, "a generator must draw")
+		}).Example(seed)
+	})()
+	e.provider.reconciling.Store(true)
+	defer e.provider.reconciling.Store(false)
+	reconcile()
+}
+
+func (p *providerClient) interruptAt(n int, act func()) (cancel func() (acted bool)) {
+	i := &interruption{act: act}
 	i.moments.Store(int64(n))
-	m.provider.interruption.Store(i)
+	p.interruption.Store(i)
 	return func() bool {
-		m.provider.interruption.Store(nil)
+		p.interruption.Store(nil)
 		return i.moments.Load() <= 0
 	}
 }

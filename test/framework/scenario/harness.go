@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource/fake"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -162,7 +163,8 @@ func (h *Harness[T]) Run(key client.ObjectKey) Result[T] {
 func (h *Harness[T]) Reconcile(mg T) (T, error) {
 	h.t.Helper()
 	r := h.Run(client.ObjectKeyFromObject(mg))
-	if kerrors.IsServiceUnavailable(r.RuntimeErr) {
+	// A user's deletion removes a resource without a finalizer at once, also during a reconcile.
+	if kerrors.IsServiceUnavailable(r.RuntimeErr) || r.Gone && kerrors.IsNotFound(r.RuntimeErr) {
 		return r.Stored, r.RuntimeErr
 	}
 	if r.RuntimeErr != nil {
@@ -260,6 +262,14 @@ func (h *Harness[T]) Edit(mg T, changes ...func(T)) {
 		change(stored)
 	}
 	stored.SetGeneration(stored.GetGeneration() + 1)
+	framework.Must(h.t, h.Kube.Update(h.t.Context(), stored))
+}
+
+// Label gives the resource a new label, which changes only its resource version.
+func (h *Harness[T]) Label(mg T) {
+	h.t.Helper()
+	stored := h.Get(mg)
+	meta.AddLabels(stored, map[string]string{"example.org/version": stored.GetResourceVersion()})
 	framework.Must(h.t, h.Kube.Update(h.t.Context(), stored))
 }
 

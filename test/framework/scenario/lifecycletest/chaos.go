@@ -49,6 +49,9 @@ type Chaos[T resource.ModernManaged] struct {
 	// Names are the names of the users' resources.
 	Names []string
 
+	// Redraw changes a spec as a user may.
+	Redraw func(*rapid.T, T)
+
 	// Disguise changes a forger's spec, which starts as a copy of its victim's.
 	Disguise func(*rapid.T, T)
 
@@ -80,6 +83,8 @@ func Draw[E any](t *rapid.T, name string, of ...E) E { return rapid.SampledFrom(
 // Actions returns the actions that apply to every kind.
 func (c *Chaos[T]) Actions() map[string]func(*rapid.T) {
 	return map[string]func(*rapid.T){
+		"edit":               func(t *rapid.T) { c.edit(t, c.DrawWanted(t)) },
+		"act meanwhile":      c.actDuringReconcile,
 		"delete":             func(t *rapid.T) { c.Delete(c.DrawWanted(t)) },
 		"reconcile":          func(t *rapid.T) { c.step(drawResource(t, c.All())) },
 		"round":              func(*rapid.T) { c.round() },
@@ -196,6 +201,21 @@ func (c *Chaos[T]) judge(mg T, reconcile func()) {
 		c.T.Logf("wrote %s %s, answered %s", r.Method, r.ID, r.Outcome)
 	}
 	c.Reconciled(mg, done)
+}
+
+func (c *Chaos[T]) edit(t *rapid.T, mg T) { c.Edit(mg, func(mg T) { c.Redraw(t, mg) }) }
+
+// actDuringReconcile may edit a resource, and changes that resource during its next reconcile.
+func (c *Chaos[T]) actDuringReconcile(t *rapid.T) {
+	before := c.DrawWanted(t)
+	if rapid.Bool().Draw(t, "edited") {
+		c.edit(t, before)
+	}
+	c.Interrupt(t, map[string]func(*rapid.T){
+		"edit":   func(t *rapid.T) { c.edit(t, before) },
+		"label":  func(*rapid.T) { c.Label(before) },
+		"delete": func(*rapid.T) { c.Delete(before) },
+	}, func() { c.step(c.Get(before)) })
 }
 
 func (c *Chaos[T]) wait(t *rapid.T) {
