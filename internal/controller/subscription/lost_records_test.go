@@ -640,3 +640,31 @@ func TestEditAfterPendingCreateRemoved(t *testing.T) {
 		})
 	}
 }
+
+// A tool removes the annotations while a recreate is on its way. Their repair keeps that recreate pending, so that
+// a deletion does not leave its result behind.
+//
+// contract: S11, S17, S33
+func TestPendingRecreateRemoved(t *testing.T) {
+	for gname, g := range generations() {
+		t.Run(gname, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			w.deleteByHand(w.settle("s").Status.AtProvider.ID)
+			w.loseResponse("s", emulator.Cut())
+			w.edit("s", func(cr *v1alpha1.Subscription) { cr.Annotations = nil })
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodGet}, emulator.Status(http.StatusServiceUnavailable, "busy")))
+			if cr, err := w.reconcile("s"); err == nil || baselineOf(t, cr) == nil {
+				t.Fatalf("want a repaired baseline and a failed read, got %v and %v", cr.Annotations, err)
+			}
+
+			w.remove("s")
+			if cr, _ := w.reconcile("s"); cr == nil {
+				t.Fatal("the Subscription is gone, although its recreate may still take effect")
+			}
+			w.byHand(byHandLike(secretToken, "app", "uid-s"))
+			if w.awaitGone("s"); w.LetThrough("books", secretToken) {
+				t.Error("the token still passes")
+			}
+		})
+	}
+}

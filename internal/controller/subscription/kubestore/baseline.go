@@ -106,6 +106,10 @@ func (w Writer) StoreBaseline(ctx context.Context, b *record.Baseline, obsolete 
 		v1alpha1.AnnotationBaseline:    new(w.CR.GetAnnotations()[v1alpha1.AnnotationBaseline]),
 		meta.AnnotationKeyExternalName: new(meta.GetExternalName(w.CR)),
 	}
+	if ConfirmedCreate(w.CR) != nil {
+		// Load may have restored this annotation only in memory. A baseline without it says that the create has ended.
+		patch[v1alpha1.AnnotationCreateAttempt] = &w.CR.Status.CreateAttempt.Record
+	}
 	for _, k := range obsolete {
 		patch[k] = nil
 	}
