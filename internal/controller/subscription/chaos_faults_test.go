@@ -127,6 +127,26 @@ func (c *chaos) arriveLate(t *rapid.T) {
 	c.delayed = nil
 }
 
+// noteDisputes lets a Subscription with an unanswered create have the result of an equal, unanswered create.
+func (c *chaos) noteDisputes(cr *v1alpha1.Subscription) {
+	a, p := confirmedCreate(cr), c.of(cr)
+	for _, name := range everybody {
+		rival := c.stored(name)
+		if a == nil || rival == nil || rival.UID == cr.UID || c.of(rival) != p {
+			continue
+		}
+		if b := confirmedCreate(rival); b == nil || b.APIID != a.APIID || b.ApplicationID != a.ApplicationID || b.PlanID != a.PlanID {
+			continue
+		}
+		for id, maker := range p.makers {
+			if maker == rival.UID {
+				p.makers[id] = ""
+				p.disputed.Insert(id)
+			}
+		}
+	}
+}
+
 // loseSecret deletes a generated token, which an in-place gateway lets the provider replace.
 func (c *chaos) loseSecret(t *rapid.T) {
 	name := c.someone(t)

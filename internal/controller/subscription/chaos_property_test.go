@@ -52,6 +52,7 @@ import (
 //   - Late-initialised fields stay in the spec.
 //   - A legacy gateway changes neither plan nor token (LegacyGateway).
 //   - Of several resources that request one ID, the first gets it (Conflict).
+//   - Of two unanswered creates that request the same, either may get the result (S11).
 //   - An ambiguous result on a legacy gateway is reported (AmbiguousAttempt, LeftBehind).
 //   - An unowned subscription is imported, also through a config that points at its gateway later.
 //
@@ -135,6 +136,8 @@ type place struct {
 	makers map[string]types.UID
 	// handmade are the subscriptions that were created externally, to be imported.
 	handmade sets.Set[string]
+	// disputed are the subscriptions that may be the result of two unanswered creates.
+	disputed sets.Set[string]
 }
 
 // An issued token may be in Secrets of one tenant, and at one gateway.
@@ -194,7 +197,7 @@ func (c *chaos) use(s testGateway, g emulator.Generation, config xpv2.ProviderCo
 	for _, p := range []string{"Gold", "Silver"} {
 		s.addPlan(p)
 	}
-	p := &place{testGateway: s, config: config, legacy: g == emulator.Legacy, makers: map[string]types.UID{}, handmade: sets.New[string]()}
+	p := &place{testGateway: s, config: config, legacy: g == emulator.Legacy, makers: map[string]types.UID{}, handmade: sets.New[string](), disputed: sets.New[string]()}
 	for i, api := range []string{"books", "films"} {
 		for _, app := range []string{"stranger", ""} {
 			id := s.byHand(map[string]any{"apiId": api, "subscriptionToken": fmt.Sprintf("strange-token-%d-%s", i, app), "applicationId": app})
@@ -474,9 +477,10 @@ func (c *chaos) reconcile(t *rapid.T) {
 	c.reconcileChecked(name)
 }
 
-// loseStatusOf a Subscription, as a restore does.
+// loseStatusOf a Subscription, as a restore does. Only status names the subscription of a token check, which a user
+// must then delete (docs/troubleshooting.md).
 func (c *chaos) loseStatusOf(t *rapid.T) {
-	if name := c.someone(t); baselineOf(c.t, c.stored(name)) != nil {
+	if name := c.someone(t); baselineOf(c.t, c.stored(name)) != nil && c.stored(name).Status.TokenCheck == nil {
 		c.loseStatus(name)
 	}
 }
@@ -596,6 +600,9 @@ func (c *chaos) something(t *rapid.T) (*place, emulator.Subscription) {
 
 func (c *chaos) writeThere(t *rapid.T) {
 	p, s := c.something(t)
+	if strings.HasPrefix(s.ApplicationID, "token-check-") {
+		t.Skip("with another status, the subscription of a token check counts as a tenant's")
+	}
 	c.allowOnePoll()
 	if !p.legacy && c.wasRead(p, s) && rapid.Bool().Draw(t, "token") {
 		p.SetSubscriptionToken(s.ID, c.token("strangers", p))
@@ -656,6 +663,7 @@ func (c *chaos) judge(name string, reconcile func()) {
 	for _, p := range c.places {
 		p.forgetGone()
 	}
+	c.noteDisputes(before)
 	reconcile()
 	after := c.stored(name)
 	for _, p := range c.places {
@@ -894,7 +902,7 @@ func (c *chaos) checkPlaces() {
 					// The write itself was checked to hit an unowned subscription.
 				case p != i.at:
 					c.t.Errorf("a token of %s at %s is also at %s", i.tenant, i.at.config.Name, p.config.Name)
-				case slices.Contains(tenants, i.tenant) && strings.HasPrefix(maker, "uid-") && !strings.Contains(maker, "-of-"+i.tenant+"-") && !p.handmade.Has(s.ID):
+				case slices.Contains(tenants, i.tenant) && strings.HasPrefix(maker, "uid-") && !strings.Contains(maker, "-of-"+i.tenant+"-") && !p.handmade.Has(s.ID) && !p.disputed.Has(s.ID):
 					c.t.Errorf("a token of %s is with %s, which %s made", i.tenant, s.ID, maker)
 				}
 			}
