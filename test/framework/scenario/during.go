@@ -46,14 +46,15 @@ func (m *Manager) During(n int, act func()) (cancel func() (acted bool)) {
 func (e *Env) Interrupt(t *rapid.T, actions map[string]func(*rapid.T), reconcile func()) {
 	name := rapid.SampledFrom(slices.Sorted(maps.Keys(actions))).Draw(t, "meanwhile")
 	moment, seed := rapid.IntRange(1, 8).Draw(t, "moment"), rapid.Int().Draw(t, "seed")
-	defer e.provider.interruptAt(moment, func() {
+	cancel := e.provider.interruptAt(moment, func() {
 		t.Logf("at moment %d: %s", moment, name)
 		// The moment may come in a goroutine of the provider, where a draw from t could end the process.
 		rapid.Custom(func(own *rapid.T) bool {
 			actions[name](own)
 			return rapid.Bool().Draw(own, "a generator must draw")
 		}).Example(seed)
-	})()
+	})
+	defer cancel()
 	e.provider.reconciling.Store(true)
 	defer e.provider.reconciling.Store(false)
 	reconcile()
