@@ -46,7 +46,8 @@ func (j *Judge) LosesRecorded(ctx context.Context, in spec.Inputs, live *gateway
 	if err != nil || !lost {
 		return false, err
 	}
-	// Two gateways may each have a subscription with one externalRefId. The recorded subscription then still grants access.
+	// Two gateways may each have a subscription with the same externalRefId, so the recorded gateway may still
+	// accept this resource's token.
 	if self := j.asOwner(j.CR, identifyBaseline(in.Baseline)); self.ConfirmedByStatus() && !self.HasObserved(live.CreatedAt) {
 		err = remote.CheckGateway(in.Baseline, j.Target.WithID(live.GatewayID))
 	}
