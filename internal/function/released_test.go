@@ -94,6 +94,10 @@ func TestReleasedComposites(t *testing.T) {
 			cases[xr+"/model"] = settledModelAccess(t, xr)
 		}
 		cases["product/denial-expiry-deprecation"] = productWithDecisions(t)
+		cases["product/external-name"] = testArgs{
+			XR: "product", Change: patch(t, `spec: {apis: [{name: v1, externalName: old, forProvider: {}}]}`),
+			Observed: map[string]testObserved{"api-v1": {testObject: patched(t, "apiV1", owns("old"))}},
+		}
 		cases["product/model"] = testArgs{XR: "modelProduct", Observed: settledProduct(t), Required: map[string][]testObject{requireProvider: {{Is: "llmProvider"}}}}
 		for _, name := range []string{"access/in-force", "access/own-token", "access/suspended", "access/legacy", "product/ready", "product/protected", "product/plan-shared"} {
 			content, err := os.ReadFile(filepath.Join("testdata", name+".yaml"))

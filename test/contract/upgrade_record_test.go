@@ -112,7 +112,9 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	movedToken, movedKey := w.movesToRecord(former)
 	publicAPI, revoked := w.publicOperationToRecord()
 	all = append(all, publicAPI, leakedKey, movedKey, w.placeholderToRecord())
-	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken, movedToken, revoked)
+	lostToken, others := w.lossesToRecord()
+	all = append(all, others...)
+	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken, movedToken, revoked, lostToken)
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
