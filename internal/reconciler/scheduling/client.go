@@ -103,20 +103,28 @@ func (w *Writes) Forget(uid types.UID) {
 	delete(w.m, uid)
 }
 
-// NewClient returns a constructor for the manager's client. For the objects that tracks selects,
-// the client records each write in w, and skips status updates that change nothing. It finds
-// no objects of absent kinds.
+// NewClient returns a constructor for the manager's client; see WrapClient.
 func NewClient(w *Writes, absent *InactiveKinds, tracks func(client.Object) bool) client.NewClientFunc {
 	return func(cfg *rest.Config, o client.Options) (client.Client, error) {
 		c, err := client.New(cfg, o)
 		if err != nil {
 			return nil, err
 		}
-		return shims.SkipUnchangedStatus(&trackingClient{Client: c, writes: w, absent: absent, tracks: tracks}, tracks), nil
+		return WrapClient(c, w, absent, tracks), nil
 	}
 }
 
-// A trackingClient records writes.
+// WrapClient assembles the manager's client, so that no controller or hook can bypass a layer. A write passes them
+// in this order, of which the last two concern only the objects that tracks selects:
+//
+//  1. It is repeated after a harmless conflict, if it is for the resource that is being reconciled.
+//  2. It is skipped, if it is an update of status that changes nothing.
+//  3. It is recorded in w.
+func WrapClient(c client.Client, w *Writes, absent *InactiveKinds, tracks func(client.Object) bool) client.Client {
+	return shims.OutlastEdits(shims.SkipUnchangedStatus(&trackingClient{Client: c, writes: w, absent: absent, tracks: tracks}, tracks))
+}
+
+// A trackingClient records writes, and finds no objects of absent kinds.
 type trackingClient struct {
 	client.Client
 

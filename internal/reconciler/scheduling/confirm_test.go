@@ -78,7 +78,9 @@ func TestConfirm(t *testing.T) {
 			if tc.failed {
 				o.SetConditions(xpv2.ReconcileError(errors.New("no")))
 			}
-			w := shims.ConfirmCreates(b.kube, c.confirm)
+			w := shims.RuntimeClient[*gatewayv1alpha1.Subscription]{Client: b.kube, Hooks: shims.Hooks[*gatewayv1alpha1.Subscription]{
+				Confirm: c.confirm, Conclude: func(context.Context, *gatewayv1alpha1.Subscription) {},
+			}}
 			if err := w.Status().Update(withState(t.Context(), &reconcileState{State: shims.State{Created: tc.created}}), o); err != nil {
 				t.Fatal(err)
 			}

@@ -57,15 +57,14 @@ type Handler struct {
 	Predicates []predicate.Predicate
 }
 
-// NewController wires the controller. It uses only the manager's client and scheme.
+// NewController wires the controller. It uses only the manager's scheme, and its client from WrapClient.
 func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder event.Recorder, log logging.Logger, o Options) *Controller {
-	kube := shims.OutlastEdits(mgr.GetClient())
-	connect := k.Connector(kube, cache, recorder, shims.NewUsageTracker(mgr.GetClient()), o)
+	kube := mgr.GetClient()
+	connect := k.Connector(kube, cache, recorder, shims.NewUsageTracker(kube), o)
 	r := &reconciler[T]{
 		environmentBuilder: connect.environmentBuilder,
 
 		kind:      k,
-		client:    kube,
 		runtime:   k.newRuntime(mgr, connect, log),
 		clock:     o.Clock,
 		conclude:  connect.conclude,

@@ -49,9 +49,6 @@ func (k *Kind[T]) newRuntime(mgr ctrl.Manager, connect *Connector[T], log loggin
 		managed.WithLogger(log),
 		managed.WithRecorder(runtimeRecorder{connect.recorder}),
 	}
-	if k.BeforeRemoval != nil {
-		ro = append(ro, shims.BeforeRemoval(mgr.GetClient(), k.BeforeRemoval))
-	}
 	if o.Features.Enabled(feature.EnableBetaManagementPolicies) {
 		ro = append(ro, managed.WithManagementPolicies())
 	}
@@ -61,5 +58,6 @@ func (k *Kind[T]) newRuntime(mgr ctrl.Manager, connect *Connector[T], log loggin
 	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
 		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))
 	}
-	return shims.NewReconciler(shims.WithClient(mgr, connect.kube), k.GroupVersionKind, connect.confirm, connect.conclude, ro...)
+	hooks := shims.Hooks[T]{Confirm: connect.confirm, Conclude: connect.conclude, BeforeRemoval: k.BeforeRemoval}
+	return shims.NewReconciler(mgr, k.GroupVersionKind, hooks, ro...)
 }

@@ -27,7 +27,6 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/utils/clock"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
@@ -41,7 +40,6 @@ type reconciler[T resource.ModernManaged] struct {
 	environmentBuilder
 
 	kind    *Kind[T]
-	client  client.Client
 	runtime reconcile.Reconciler
 	clock   clock.PassiveClock
 	// conclude is Connector.conclude.
@@ -70,7 +68,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	ctx, cancel := context.WithTimeout(ctx, totalTimeout)
 	defer cancel()
 	mg := r.kind.New()
-	if err := r.client.Get(ctx, req.NamespacedName, mg); err != nil {
+	if err := r.kube.Get(ctx, req.NamespacedName, mg); err != nil {
 		if resource.IgnoreNotFound(err) == nil {
 			r.kind.ForgetResource(req.NamespacedName, r.options)
 			r.limiter.forget(req)

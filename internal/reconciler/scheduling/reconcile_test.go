@@ -90,7 +90,7 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 			Writes:   &Writes{},
 			Metrics:  metrics.New("test"),
 		}},
-		kind: k, client: b.kube, runtime: reconcile.Func(b.run), clock: b.clock,
+		kind: k, runtime: reconcile.Func(b.run), clock: b.clock,
 		fairQueue: newFairQueue(24),
 		limiter:   newRateLimiter(ratelimiter.NewGlobal(1000)),
 	}

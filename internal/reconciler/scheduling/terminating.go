@@ -188,7 +188,7 @@ func (r *reconciler[T]) storeWaitingStatus(ctx context.Context, stored T, state 
 		}
 	}
 	r.conclude(ctx, mg)
-	err := r.client.Status().Update(ctx, mg)
+	err := r.kube.Status().Update(ctx, mg)
 	if kerrors.IsConflict(err) || kerrors.IsNotFound(err) {
 		// The other controller has just removed its finalizer, or another replica has written status.
 		return nil

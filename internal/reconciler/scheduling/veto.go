@@ -70,7 +70,7 @@ func (r *reconciler[T]) followVetoes(ctx context.Context, q Queue) {
 	}
 	o.SelfService.OnChange(func(key selfservice.Key) {
 		l := k.NewList()
-		if err := r.client.List(ctx, l, client.MatchingFields{indexVeto: key.String()}, client.UnsafeDisableDeepCopy); err != nil {
+		if err := r.kube.List(ctx, l, client.MatchingFields{indexVeto: key.String()}, client.UnsafeDisableDeepCopy); err != nil {
 			return
 		}
 		for _, item := range l.GetItems() {

@@ -201,7 +201,7 @@ func metadataOf(coreKind string) client.Object {
 
 // commonWatches returns the watches that all kinds have.
 func (r *reconciler[T]) commonWatches() []Watch {
-	k, c := r.kind, r.client
+	k, c := r.kind, r.kube
 	usersOfConfig := func(ctx context.Context, o client.Object) []reconcile.Request {
 		return k.Find(ctx, c, IndexConfig, configKey(refTo(o)))
 	}

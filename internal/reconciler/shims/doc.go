@@ -16,7 +16,10 @@ limitations under the License.
 
 // Package shims replaces the behaviours of crossplane-runtime that do not serve this provider.
 //
-// Each file has one shim, and says which behaviour it replaces and why. runtime_test.go runs the
+// Start with RuntimeClient, which has the steps of a reconcile in their order. It wraps the manager's
+// client, which scheduling.WrapClient builds with OutlastEdits and SkipUnchangedStatus.
+//
+// Each shim says which behaviour it replaces and why. runtime_test.go runs the
 // unchanged runtime and asserts each of those behaviours. If a test there fails after an upgrade,
 // read the linked source: the shim may have to change, or may no longer be needed.
 //

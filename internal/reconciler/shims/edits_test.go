@@ -66,7 +66,7 @@ func TestStatusOutlastsEdits(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			api := fakeapi.New(t, fakeapi.Subscription())
-			ctx, kube, o := WithState(t.Context(), &State{}), patchingClient{OutlastEdits(api)}, fakeapi.Subscription()
+			ctx, kube, o := WithState(t.Context(), &State{}), runtimeClient(OutlastEdits(api)), fakeapi.Subscription()
 			framework.Must(t, kube.Get(ctx, client.ObjectKeyFromObject(o), o))
 			if tc.patches {
 				framework.Must(t, kube.Status().Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"status":{"deployed":true}}`))))
@@ -104,7 +104,7 @@ func TestPatchOutlastsOnlyLabels(t *testing.T) {
 	} {
 		t.Run(name, func(t *testing.T) {
 			api := fakeapi.New(t, fakeapi.Subscription())
-			ctx, kube, o := WithState(t.Context(), &State{}), patchingClient{OutlastEdits(api)}, fakeapi.Subscription()
+			ctx, kube, o := WithState(t.Context(), &State{}), runtimeClient(OutlastEdits(api)), fakeapi.Subscription()
 			framework.Must(t, kube.Get(ctx, client.ObjectKeyFromObject(o), o))
 			edited := fakeapi.Stored(t, api)
 			tc.edit(edited)

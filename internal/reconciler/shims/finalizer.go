@@ -33,13 +33,14 @@ import (
 // the status that Observe set.
 //
 // https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/resource/api.go
-type finalizer struct {
-	client client.Client
+type finalizer[T resource.Object] struct {
+	client        client.Client
+	beforeRemoval func(context.Context, client.Client, T) error
 }
 
 // AddFinalizer adds the finalizer if it is missing. Before a create it saves a request: the write
 // that marks the create as pending stores the finalizer too, before the create is sent.
-func (f *finalizer) AddFinalizer(ctx context.Context, o resource.Object) error {
+func (f *finalizer[T]) AddFinalizer(ctx context.Context, o resource.Object) error {
 	if stateFrom(ctx).Creating {
 		meta.AddFinalizer(o, managed.FinalizerName)
 		return nil
@@ -47,31 +48,17 @@ func (f *finalizer) AddFinalizer(ctx context.Context, o resource.Object) error {
 	return persist.AddFinalizer(ctx, f.client, o)
 }
 
-// RemoveFinalizer removes the finalizer if it is present.
-func (f *finalizer) RemoveFinalizer(ctx context.Context, o resource.Object) error {
+// RemoveFinalizer calls beforeRemoval, and removes the finalizer if it is present.
+func (f *finalizer[T]) RemoveFinalizer(ctx context.Context, o resource.Object) error {
 	stateFrom(ctx).Finalizing = true
+	if mg, ok := o.(T); ok && f.beforeRemoval != nil {
+		if err := f.beforeRemoval(ctx, f.client, mg); err != nil {
+			return err
+		}
+	}
 	if !meta.FinalizerExists(o, managed.FinalizerName) {
 		return nil
 	}
 	meta.RemoveFinalizer(o, managed.FinalizerName)
 	return errors.Wrap(resource.IgnoreNotFound(persist.StoreFinalizers(ctx, f.client, o, o.GetFinalizers())), "cannot remove finalizer")
-}
-
-// BeforeRemoval calls a function before the finalizer is removed. The runtime calls no external client
-// for a resource whose management policies lack Delete, so the finalizer is the only place that every
-// deletion passes.
-func BeforeRemoval[T resource.Object](kube client.Client, call func(context.Context, client.Client, T) error) managed.ReconcilerOption {
-	f := &finalizer{client: kube}
-	return managed.WithFinalizer(resource.FinalizerFns{
-		AddFinalizerFn: f.AddFinalizer,
-		RemoveFinalizerFn: func(ctx context.Context, o resource.Object) error {
-			stateFrom(ctx).Finalizing = true
-			if mg, ok := o.(T); ok {
-				if err := call(ctx, kube, mg); err != nil {
-					return err
-				}
-			}
-			return f.RemoveFinalizer(ctx, o)
-		},
-	})
 }

@@ -31,7 +31,7 @@ import (
 // The finalizer is added and removed alone, and status in memory survives that.
 func TestFinalizer(t *testing.T) {
 	s := fakeapi.New(t, fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) { o.Finalizers = []string{"theirs"} }))
-	f := &finalizer{client: s}
+	f := &finalizer[subscription]{client: s}
 	o := fakeapi.Stored(t, s)
 	o.Status.AtProvider.ID = "in memory"
 	o.Annotations = map[string]string{"in": "memory"}
@@ -84,7 +84,7 @@ func TestFinalizer(t *testing.T) {
 // contract: A10
 func TestFinalizerOfACreate(t *testing.T) {
 	s := fakeapi.New(t, fakeapi.Subscription())
-	f := &finalizer{client: s}
+	f := &finalizer[subscription]{client: s}
 	o := fakeapi.Stored(t, s)
 	if err := f.AddFinalizer(WithState(t.Context(), &State{Creating: true}), o); err != nil {
 		t.Fatal(err)

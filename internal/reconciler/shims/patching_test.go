@@ -33,7 +33,7 @@ import (
 // The runtime's update stores what the reconcile changed, and leaves the status in memory alone.
 func TestPatchingUpdate(t *testing.T) {
 	s := fakeapi.New(t, fakeapi.Subscription())
-	c, ctx := patchingClient{s}, WithState(t.Context(), &State{})
+	c, ctx := runtimeClient(s), WithState(t.Context(), &State{})
 	o := &gatewayv1alpha1.Subscription{}
 	if err := c.Get(ctx, client.ObjectKeyFromObject(fakeapi.Subscription()), o); err != nil {
 		t.Fatal(err)

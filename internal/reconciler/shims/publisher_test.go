@@ -36,7 +36,7 @@ import (
 // contract: S27, A10
 func TestPublisherIsIdle(t *testing.T) {
 	s := fakeapi.New(t, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "ns", Name: "taken"}, Data: map[string][]byte{"token": []byte("theirs")}})
-	p := managed.NewAPILocalSecretPublisher(secretlessClient{s}, s.Scheme())
+	p := managed.NewAPILocalSecretPublisher(runtimeClient(s), s.Scheme())
 	for name, details := range map[string]managed.ConnectionDetails{"None": nil, "Empty": {}, "Some": {"token": []byte("x")}} {
 		for _, secret := range []string{"", "new", "taken"} {
 			o := fakeapi.Subscription(func(o *gatewayv1alpha1.Subscription) {
@@ -57,7 +57,7 @@ func TestPublisherIsIdle(t *testing.T) {
 		t.Errorf("calls: -want, +got:\n%s", diff)
 	}
 	// All else is read as ever.
-	if err := (secretlessClient{s}).Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "s"}, &gatewayv1alpha1.Subscription{}); !kerrors.IsNotFound(err) {
+	if err := runtimeClient(s).Get(t.Context(), types.NamespacedName{Namespace: "ns", Name: "s"}, &gatewayv1alpha1.Subscription{}); !kerrors.IsNotFound(err) {
 		t.Errorf("other kinds are passed on: %v", err)
 	}
 }

@@ -62,11 +62,11 @@ func stateFrom(ctx context.Context) *State {
 }
 
 // NewReconciler returns the runtime's managed reconciler with its shims. Call it with a context
-// from WithState. For confirm, see ConfirmCreates, and for conclude, concludingClient. It uses only the manager's client and scheme.
+// from WithState. It uses only the manager's client and scheme.
 //
 // The first three options turn off defaults of the runtime:
 // https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
-func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.GroupVersionKind, confirm, conclude func(context.Context, T), options ...managed.ReconcilerOption) reconcile.Reconciler {
+func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.GroupVersionKind, hooks Hooks[T], options ...managed.ReconcilerOption) reconcile.Reconciler {
 	kube := mgr.GetClient()
 	options = append([]managed.ReconcilerOption{
 		// It stops for good after a create whose result was not stored. Our records resolve that.
@@ -76,19 +76,14 @@ func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.Gr
 		// It copies metadata.name into the external name, which here asks for an import.
 		managed.WithInitializers(),
 		managed.WithCriticalAnnotationUpdater(&annotationUpdater{client: kube}),
-		managed.WithFinalizer(&finalizer{client: kube}),
+		managed.WithFinalizer(&finalizer[T]{client: kube, beforeRemoval: hooks.BeforeRemoval}),
 		managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()),
 	}, options...)
-	concluding := concludingClient[T]{Client: patchingClient{backgroundClient{kube}}, conclude: conclude}
-	wrapped := WithClient(mgr, secretlessClient{ConfirmCreates(concluding, confirm)})
+	wrapped := runtimeManager{Manager: mgr, client: RuntimeClient[T]{Client: kube, Hooks: hooks}}
 	return finishDeletions(managed.NewReconciler(wrapped, resource.ManagedKind(kind), options...))
 }
 
-// WithClient overrides a manager's client, which is the only way to give the runtime's reconciler a different client.
-func WithClient(mgr manager.Manager, c client.Client) manager.Manager {
-	return runtimeManager{Manager: mgr, client: c}
-}
-
+// A runtimeManager overrides a manager's client, which is the only way to give the runtime's reconciler another.
 type runtimeManager struct {
 	manager.Manager
 

@@ -52,12 +52,24 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
 // The tests in this file run crossplane-runtime without the shims, and most also with them.
 
 type subscription = *gatewayv1alpha1.Subscription
+
+func testHooks() Hooks[subscription] {
+	return Hooks[subscription]{
+		Confirm:  func(_ context.Context, mg subscription) { mg.SetConditions(xpv2.Available()) },
+		Conclude: func(_ context.Context, mg subscription) { mg.Status.ObservedGeneration = mg.Generation },
+	}
+}
+
+func runtimeClient(c client.Client) client.Client {
+	return RuntimeClient[subscription]{Client: c, Hooks: testHooks()}
+}
 
 // A testManager has what the runtime asks of a manager, and keeps the controller that is added.
 type testManager struct {
@@ -85,18 +97,22 @@ func (m *testManager) Add(r manager.Runnable) error {
 type outcome struct {
 	api *fakeapi.Server
 	// stored is nil if the resource is gone.
-	stored  subscription
-	creates int
+	stored           subscription
+	creates, deletes int
 	// finalizedCreate is true if the finalizer was stored before the create.
 	finalizedCreate bool
 }
 
-// reconcileOnce reconciles a Subscription whose external object exists or not.
-func reconcileOnce(t *testing.T, shimmed, exists bool, mg subscription) outcome {
+// reconcileOnce reconciles a Subscription whose external object exists or not. If labeled is true, another
+// client sets a label during Observe.
+func reconcileOnce(t *testing.T, shimmed, exists, labeled bool, mg subscription) outcome {
 	t.Helper()
 	out, state := outcome{api: fakeapi.New(t, mg)}, &State{}
 	external := managed.TypedExternalClientFns[subscription]{
 		ObserveFn: func(context.Context, subscription) (managed.ExternalObservation, error) {
+			if labeled {
+				framework.Must(t, persist.PatchMetadata(t.Context(), out.api, fakeapi.Stored(t, out.api), map[string]any{"labels": map[string]string{"edited": "meanwhile"}}))
+			}
 			state.Creating = !exists && !state.Deleted
 			return managed.ExternalObservation{ResourceExists: exists, ResourceUpToDate: true}, nil
 		},
@@ -107,6 +123,7 @@ func reconcileOnce(t *testing.T, shimmed, exists bool, mg subscription) outcome 
 			return managed.ExternalCreation{}, nil
 		},
 		DeleteFn: func(context.Context, subscription) (managed.ExternalDelete, error) {
+			out.deletes++
 			exists, state.Deleted = false, true
 			return managed.ExternalDelete{}, nil
 		},
@@ -121,11 +138,10 @@ func reconcileOnce(t *testing.T, shimmed, exists bool, mg subscription) outcome 
 	kind := gatewayv1alpha1.SubscriptionGroupVersionKind
 	var r reconcile.Reconciler = managed.NewReconciler(&testManager{kube: out.api}, resource.ManagedKind(kind), options...)
 	if shimmed {
-		confirm := func(_ context.Context, mg subscription) { mg.SetConditions(xpv2.Available()) }
-		r = NewReconciler(&testManager{kube: SkipUnchangedStatus(out.api, always)}, kind, confirm, func(context.Context, subscription) {}, options...)
+		r = NewReconciler(&testManager{kube: OutlastEdits(SkipUnchangedStatus(out.api, always))}, kind, testHooks(), options...)
 	}
 	key := client.ObjectKeyFromObject(mg)
-	if _, err := r.Reconcile(WithState(t.Context(), state), reconcile.Request{NamespacedName: key}); err != nil {
+	if _, err := r.Reconcile(WithState(t.Context(), state), reconcile.Request{NamespacedName: key}); err != nil && !(labeled && kerrors.IsConflict(err)) {
 		t.Fatal(err)
 	}
 	if stored := (&gatewayv1alpha1.Subscription{}); out.api.Get(t.Context(), key, stored) == nil {
@@ -143,19 +159,44 @@ func TestRuntimeReconciler(t *testing.T) {
 		// behaviour is what the runtime does and the shim prevents, and shows detects it.
 		behaviour string
 		exists    bool
+		labeled   bool
 		change    func(mg subscription)
 		shows     func(o outcome) bool
 	}{
-		"patchingClient": {
+		"RuntimeClient.Update": {
 			behaviour: "updates the whole object before a create",
 			change:    known,
 			// The other update is that of the critical annotations.
 			shows: func(o outcome) bool { return o.api.Calls["update"] > 1 },
 		},
-		"ConfirmCreates": {
+		"Hooks.Confirm": {
 			behaviour: "writes the status Creating after a create",
 			change:    known,
 			shows:     func(o outcome) bool { return o.stored.GetCondition(xpv2.TypeReady).Reason == xpv2.ReasonCreating },
+		},
+		"Hooks.Conclude": {
+			behaviour: "leaves status.observedGeneration unset",
+			exists:    true,
+			change:    known,
+			shows:     func(o outcome) bool { return o.stored.Status.ObservedGeneration == 0 },
+		},
+		"OutlastEdits": {
+			behaviour: "drops its status after another client has set a label",
+			exists:    true,
+			labeled:   true,
+			change:    known,
+			shows:     func(o outcome) bool { return o.stored.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue },
+		},
+		"deleteInBackground": {
+			behaviour: "keeps the external resource during a foreground deletion",
+			exists:    true,
+			change: func(mg subscription) {
+				known(mg)
+				meta.AddFinalizer(mg, metav1.FinalizerDeleteDependents)
+				mg.DeletionTimestamp = new(metav1.Now())
+				mg.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "token"}
+			},
+			shows: func(o outcome) bool { return o.deletes == 0 },
 		},
 		"finishDeletions": {
 			behaviour: "keeps the finalizer after Delete",
@@ -166,7 +207,7 @@ func TestRuntimeReconciler(t *testing.T) {
 			},
 			shows: func(o outcome) bool { return o.stored != nil },
 		},
-		"secretlessClient": {
+		"RuntimeClient.Get": {
 			behaviour: "creates an empty connection Secret",
 			exists:    true,
 			change: func(mg subscription) {
@@ -179,6 +220,7 @@ func TestRuntimeReconciler(t *testing.T) {
 			exists:    true,
 			change: func(mg subscription) {
 				known(mg)
+				mg.Status.ObservedGeneration = mg.Generation
 				mg.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(mg.Generation))
 			},
 			shows: func(o outcome) bool { return o.api.Calls["status"] > 0 },
@@ -213,10 +255,10 @@ func TestRuntimeReconciler(t *testing.T) {
 			mg := fakeapi.Subscription(func(mg subscription) {
 				mg.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
 			}, tc.change)
-			if !tc.shows(reconcileOnce(t, false, tc.exists, mg.DeepCopy())) {
+			if !tc.shows(reconcileOnce(t, false, tc.exists, tc.labeled, mg.DeepCopy())) {
 				t.Errorf("the runtime no longer %s; review %s", tc.behaviour, shim)
 			}
-			if tc.shows(reconcileOnce(t, true, tc.exists, mg.DeepCopy())) {
+			if tc.shows(reconcileOnce(t, true, tc.exists, tc.labeled, mg.DeepCopy())) {
 				t.Errorf("the runtime %s in spite of %s", tc.behaviour, shim)
 			}
 		})
@@ -235,7 +277,7 @@ func TestRuntimeFinalizer(t *testing.T) {
 	}
 
 	mg := fakeapi.Subscription(func(mg subscription) { mg.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll} })
-	if !reconcileOnce(t, true, false, mg).finalizedCreate {
+	if !reconcileOnce(t, true, false, false, mg).finalizedCreate {
 		t.Error("the runtime no longer stores the object between AddFinalizer and Create; finalizer.AddFinalizer relies on that")
 	}
 }

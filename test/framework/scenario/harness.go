@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/metricstest"
 )
@@ -99,7 +100,7 @@ func (h *Harness[T]) force(req reconcile.Request) (r Result[T]) {
 	o := h.options()
 	o.Logger, o.PollInterval, o.Metrics = h.Log, h.PollInterval, h.Metrics
 	o.OnError = func(err error) { r.ExternalErr = err }
-	c := h.Kind.NewController(&fake.Manager{Client: h.provider, Scheme: h.Kube.Scheme()}, h.provider, h.Events, h.Log, o)
+	c := h.Kind.NewController(&fake.Manager{Client: shims.OutlastEdits(h.provider), Scheme: h.Kube.Scheme()}, h.provider, h.Events, h.Log, o)
 
 	h.Kind.NoteChange(req)
 	failedBefore := h.FailedWrites()

@@ -24,6 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/controller"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource/fake"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -33,7 +34,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
@@ -58,8 +58,9 @@ type Manager struct {
 
 	// Around is called in place of each reconcile, and has to call it.
 	Around func(kind string, key client.ObjectKey, reconcile func())
-	// ClusterID takes effect at the next Restart.
+	// ClusterID and ChangeLog take effect at the next Restart.
 	ClusterID string
+	ChangeLog managed.ChangeLogger
 
 	kinds   []ScheduledKind
 	running []runningKind
@@ -85,7 +86,8 @@ func Scheduled[T resource.ModernManaged](newKind func(client.Client) *scheduling
 	return ScheduledKind{
 		index: func(e *Env, i client.FieldIndexer) error { return newKind(e.provider).AddIndexes(e.t.Context(), i) },
 		start: func(e *Env, o scheduling.Options) runningKind {
-			k, kube := newKind(e.provider), shims.SkipUnchangedStatus(e.provider, isManaged)
+			// The writes are recorded apart from o.Writes, so that a reconcile does not wait for the end of ServeStale.
+			k, kube := newKind(e.provider), scheduling.WrapClient(e.provider, &scheduling.Writes{}, &scheduling.InactiveKinds{}, isManaged)
 			existing := k.NewList()
 			framework.Must(e.t, e.Kube.List(e.t.Context(), existing))
 			for _, mg := range existing.GetItems() {
@@ -201,6 +203,10 @@ func (m *Manager) Restart() {
 func (m *Manager) startKinds() {
 	o := m.options()
 	o.ClusterID = m.ClusterID
+	if m.ChangeLog != nil {
+		o.Features.Enable(feature.EnableAlphaChangeLogs)
+		o.ChangeLogOptions = &controller.ChangeLogOptions{ChangeLogger: m.ChangeLog}
+	}
 	m.running, m.tracker.changes = nil, nil
 	for _, k := range m.kinds {
 		r := k.start(m.Env, o)
