@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/source"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -68,7 +69,7 @@ func (k *Kind[T]) NewController(mgr ctrl.Manager, cache client.Reader, recorder 
 		runtime:   k.newRuntime(mgr, connect, log),
 		clock:     o.Clock,
 		conclude:  connect.conclude,
-		fairQueue: newFairQueue(o.MaxConcurrentReconciles),
+		fairQueue: fairqueue.New(o.MaxConcurrentReconciles),
 		limiter:   newRateLimiter(o.GlobalRateLimiter),
 	}
 	return &Controller{Reconciler: r, Handlers: r.handlers(), Source: source.Func(func(ctx context.Context, q Queue) error {

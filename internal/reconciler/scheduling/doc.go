@@ -22,7 +22,7 @@ limitations under the License.
 //
 //   - waits until the cache shows the provider's last write (client.go);
 //   - rate-limits background reconciles (ratelimiter.go);
-//   - shares the workers fairly between gateways and namespaces (fairqueue.go);
+//   - shares the workers fairly between gateways and namespaces (package fairqueue);
 //   - ends each reconcile with one time for the next (next.go, backoff.go);
 //   - holds back the repetition of a refused write, but never Observe (repeat.go);
 //   - keeps a pause after each failed write, whatever wakes the resource (pause.go);

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 )
 
 // Enqueuer adds managed resources to their kind's work queue when their gateway objects change.
@@ -61,7 +62,7 @@ func (w *Enqueuer) Enqueue(kind gateway.Kind, cause gatewaycache.Cause, names []
 	if changed {
 		// Skip the rate limit, so that drift is corrected within a poll interval however many
 		// resyncs are due.
-		q.limiter.grant(toRepair, requests...)
+		q.limiter.grant(fairqueue.ToRepair, requests...)
 	}
 	if changed || cause == gatewaycache.Readable {
 		q.memories.noteChange(requests...)

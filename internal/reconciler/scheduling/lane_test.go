@@ -17,12 +17,16 @@ limitations under the License.
 package scheduling
 
 import (
+	"slices"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
@@ -47,8 +51,8 @@ func TestWithdrawalsPassEdits(t *testing.T) {
 			s.Status.Deployed, s.Status.AtProvider.ID, s.Status.AtProvider.Status = true, "id", "ACTIVE"
 			tc.edit(s)
 			b := newFixture(t, s)
-			for range b.fairQueue.workers {
-				b.fairQueue.enter(partitionOf(s), &reconcileState{}, request("edited"), toChange, start)
+			for range workers {
+				b.fairQueue.Enter(partitionOf(s), &fairqueue.Ticket{}, request("edited"), fairqueue.ToChange, start)
 			}
 			if b.reconcile(); b.passes > 0 != tc.passes {
 				t.Errorf("%d reconciles while edits fill the partition; want one: %t", b.passes, tc.passes)
@@ -57,14 +61,45 @@ func TestWithdrawalsPassEdits(t *testing.T) {
 	}
 }
 
-// More edits would queue their requests before those of the withdrawal.
-func TestWithdrawalAdmitsNoMoreEdits(t *testing.T) {
-	fq, edits := newFairQueue(48), 0
-	fq.enter("a", &reconcileState{}, request("revoked"), toClose, start)
-	for fq.enter("a", &reconcileState{}, request("edited"), toChange, start) {
-		edits++
+// An edited resource waits as a create while it owns nothing, so that it takes turns with the other edits.
+//
+// contract: A4
+func TestWaitsAsCreateOrChange(t *testing.T) {
+	for deployed, want := range map[bool][]string{false: {"first", "s", "second"}, true: {"first", "second", "s"}} {
+		o := fakeapi.Subscription(func(o *v1alpha1.Subscription) { o.Status.Deployed = deployed })
+		b, part, running := newFixture(t, o), partitionOf(o), &fairqueue.Ticket{}
+		b.fairQueue = fairqueue.New(8)
+		b.fairQueue.Enter(part, running, request("running"), fairqueue.ToResync, start)
+		for _, name := range []string{"first", "second"} {
+			b.fairQueue.Enter(part, &fairqueue.Ticket{}, request(name), fairqueue.ToChange, start)
+		}
+		b.limiter.markUrgent(request(o.GetName()))
+		b.reconcile()
+		var got []string
+		for next := b.fairQueue.Leave(part, running, start); len(next) == 1; next = b.fairQueue.Forget(next[0], start) {
+			got = append(got, next[0].Name)
+		}
+		if !slices.Equal(got, want) {
+			t.Errorf("deployed %t: the order is %v, want %v", deployed, got, want)
+		}
 	}
-	if edits != fq.perPartition {
-		t.Errorf("want %d edits beside the withdrawal, got %d", fq.perPartition, edits)
+}
+
+// A tenant has one lane, however many configurations it makes.
+func TestPartitionOf(t *testing.T) {
+	uses := func(namespace, kind, name string) *v1alpha1.Subscription {
+		s := &v1alpha1.Subscription{}
+		s.SetNamespace(namespace)
+		s.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: kind, Name: name})
+		return s
+	}
+	if a, b := partitionOf(uses("team", configs.ProviderConfigKind, "a")), partitionOf(uses("team", configs.ProviderConfigKind, "b")); a != b {
+		t.Errorf("two lanes for one namespace: %s, %s", a, b)
+	}
+	if a, b := partitionOf(uses("team", configs.ClusterProviderConfigKind, "a")), partitionOf(uses("other", configs.ClusterProviderConfigKind, "a")); a != b {
+		t.Errorf("two lanes for one configuration: %s, %s", a, b)
+	}
+	if a, b := partitionOf(uses("team", configs.ProviderConfigKind, "a")), partitionOf(uses("a", configs.ClusterProviderConfigKind, "team")); a == b {
+		t.Errorf("one lane for two: %s", a)
 	}
 }

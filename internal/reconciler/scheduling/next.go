@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 )
 
 // A reconcile ends with one time for its next run: the earliest that its result or any of its parts has asked for.
@@ -174,7 +175,7 @@ func (r *reconciler[T]) requeueWhenDue(req reconcile.Request, res reconcile.Resu
 	if next.IsZero() || res.RequeueAfter > 0 && res.RequeueAfter < wait {
 		return res
 	}
-	r.limiter.grant(toRepair, req)
+	r.limiter.grant(fairqueue.ToRepair, req)
 	return reconcile.Result{RequeueAfter: wait}
 }
 

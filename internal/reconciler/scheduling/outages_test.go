@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 )
 
@@ -61,13 +62,13 @@ func TestWhichResourcesDelayOutageReports(t *testing.T) {
 	failed := failedList(t)
 	cases := map[string]struct {
 		reason string
-		to     purpose
+		to     fairqueue.Purpose
 		synced xpv2.Condition
 		passes int
 	}{
-		"Idle":    {reason: "It would only tell of it.", to: toResync, synced: xpv2.ReconcileSuccess(), passes: 1},
-		"Edited":  {reason: "A revocation may get through although lists fail.", to: toChange, synced: xpv2.ReconcileSuccess(), passes: 2},
-		"Retried": {reason: "And so may one that is sent again.", to: toResync, synced: xpv2.ReconcileError(failed), passes: 2},
+		"Idle":    {reason: "It would only tell of it.", to: fairqueue.ToResync, synced: xpv2.ReconcileSuccess(), passes: 1},
+		"Edited":  {reason: "A revocation may get through although lists fail.", to: fairqueue.ToChange, synced: xpv2.ReconcileSuccess(), passes: 2},
+		"Retried": {reason: "And so may one that is sent again.", to: fairqueue.ToResync, synced: xpv2.ReconcileError(failed), passes: 2},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

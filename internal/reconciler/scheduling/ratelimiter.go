@@ -22,6 +22,8 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/ratelimiter"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 )
 
 // A rateLimiter limits background reconciles per second. Reconciles that a user waits for are
@@ -32,18 +34,18 @@ type rateLimiter struct {
 	mu sync.Mutex
 	// exempt has the requests whose next reconcile skips the limit, because they are urgent or
 	// have already waited.
-	exempt map[reconcile.Request]purpose
+	exempt map[reconcile.Request]fairqueue.Purpose
 }
 
 func newRateLimiter(limit ratelimiter.RateLimiter) *rateLimiter {
-	return &rateLimiter{limit: limit, exempt: map[reconcile.Request]purpose{}}
+	return &rateLimiter{limit: limit, exempt: map[reconcile.Request]fairqueue.Purpose{}}
 }
 
 // markUrgent records that a user waits for a request that is about to be enqueued.
-func (l *rateLimiter) markUrgent(req reconcile.Request) { l.grant(toChange, req) }
+func (l *rateLimiter) markUrgent(req reconcile.Request) { l.grant(fairqueue.ToChange, req) }
 
 // grant exempts the next reconcile of each request from the limit.
-func (l *rateLimiter) grant(to purpose, requests ...reconcile.Request) {
+func (l *rateLimiter) grant(to fairqueue.Purpose, requests ...reconcile.Request) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	for _, req := range requests {
@@ -52,27 +54,27 @@ func (l *rateLimiter) grant(to purpose, requests ...reconcile.Request) {
 }
 
 // begin returns the purpose of a reconcile, and how long the reconcile must wait.
-func (l *rateLimiter) begin(req reconcile.Request, urgent bool) (purpose, time.Duration) {
+func (l *rateLimiter) begin(req reconcile.Request, urgent bool) (fairqueue.Purpose, time.Duration) {
 	l.mu.Lock()
 	defer l.mu.Unlock()
 	to, granted := l.exempt[req]
 	delete(l.exempt, req)
 	switch {
 	case urgent:
-		return toChange, 0
+		return fairqueue.ToChange, 0
 	case granted:
 		return to, 0
 	}
 	d := l.limit.When(req.String())
 	if d > 0 {
-		l.exempt[req] = toResync
+		l.exempt[req] = fairqueue.ToResync
 	}
-	return toResync, d
+	return fairqueue.ToResync, d
 }
 
 // postpone exempts the retry of a reconcile that passed the limit but did no work, so that it is
 // not charged twice.
-func (l *rateLimiter) postpone(req reconcile.Request, to purpose) { l.grant(to, req) }
+func (l *rateLimiter) postpone(req reconcile.Request, to fairqueue.Purpose) { l.grant(to, req) }
 
 func (l *rateLimiter) forget(req reconcile.Request) {
 	l.mu.Lock()

@@ -33,7 +33,7 @@ import (
 // unless a user is waiting or the poll-interval annotation asks for fresher data.
 func readOptionsFor(mg resource.ModernManaged, floor time.Duration, state *reconcileState) connection.ReadOptions {
 	read := connection.ReadOptions{Subscriber: client.ObjectKeyFromObject(mg)}
-	read.Since = state.since
+	read.Since = state.ticket.Since
 	if own, ok := meta.GetPollInterval(mg); ok {
 		read.Urgent, read.MaxAge = true, max(own, floor)
 	}

@@ -32,7 +32,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 )
+
+// maxQueueWait is the requeue delay of a request whose partition is full, in case it is not
+// admitted earlier.
+const maxQueueWait = 30 * time.Second
 
 // A reconciler wraps the runtime's reconciler, and decides whether to call it and when to
 // requeue.
@@ -45,7 +50,7 @@ type reconciler[T resource.ModernManaged] struct {
 	// conclude is Connector.conclude.
 	conclude func(ctx context.Context, mg T)
 
-	fairQueue *fairQueue
+	fairQueue *fairqueue.Queue
 	limiter   *rateLimiter
 	outages   outageSpacer
 }
@@ -72,7 +77,7 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		if resource.IgnoreNotFound(err) == nil {
 			r.kind.ForgetResource(req.NamespacedName, r.options)
 			r.limiter.forget(req)
-			r.options.Enqueuer.admit(r.kind.subscriber(req.NamespacedName).Kind, r.fairQueue.forget(req, r.clock.Now()))
+			r.options.Enqueuer.admit(r.kind.subscriber(req.NamespacedName).Kind, r.fairQueue.Forget(req, r.clock.Now()))
 		}
 		return reconcile.Result{}, resource.IgnoreNotFound(err)
 	}
@@ -80,13 +85,13 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 		return reconcile.Result{RequeueAfter: lag}, nil
 	}
 
-	state := &reconcileState{stored: mg, version: mg.GetResourceVersion(), veto: r.kind.judge(ctx, r.options, mg), began: r.clock.Now()}
+	state := &reconcileState{stored: mg, ticket: fairqueue.Ticket{Version: mg.GetResourceVersion()}, veto: r.kind.judge(ctx, r.options, mg), began: r.clock.Now()}
 	_, state.leaked = r.kind.reportedLeaks(mg, state.veto)
 	state.userWaits = userIsWaiting(mg, state)
 	state.memory = r.kind.memoryOf(mg, r.options)
 	state.newDemand = demandOf(mg, state.veto) != state.memory.demand
 	if overdue := slices.ContainsFunc(r.dueTimes(mg), func(t time.Time) bool { return !t.After(state.began) }); overdue || state.veto.Outdated {
-		r.limiter.grant(toRepair, req)
+		r.limiter.grant(fairqueue.ToRepair, req)
 	}
 	res, err := r.reconcileUnlessDelayed(ctx, req, mg, state)
 	if err != nil {
@@ -110,17 +115,17 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 	}
 	// A namespace's deletion can be thousands of deletions, behind which the other withdrawals would wait.
 	if state.leaked || isMaintained(mg) && verdictOn(undeleted(mg), state.veto, r.clock.Now()).Pending != "" {
-		to = toClose
+		to = fairqueue.ToClose
 	}
 	part := partitionOf(mg)
-	if !r.fairQueue.enter(part, state, req, to.refine(r.kind.MayOwn(mg)), r.clock.Now()) {
+	if !r.fairQueue.Enter(part, &state.ticket, req, to.Refine(r.kind.MayOwn(mg)), r.clock.Now()) {
 		r.limiter.postpone(req, to)
 		return reconcile.Result{RequeueAfter: r.options.Jitter.vary(maxQueueWait, 0.2)}, nil
 	}
 	defer func() {
-		r.options.Enqueuer.admit(r.kind.subscriber(req.NamespacedName).Kind, r.fairQueue.leave(part, state, r.clock.Now()))
+		r.options.Enqueuer.admit(r.kind.subscriber(req.NamespacedName).Kind, r.fairQueue.Leave(part, &state.ticket, r.clock.Now()))
 	}()
-	if to == toResync && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
+	if to == fairqueue.ToResync && mg.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue {
 		// A synced resource has no write to send or retry, so it can wait during an outage.
 		if d := r.outages.wait(ConfigOf(mg), r.clock.Now()); d > 0 {
 			r.limiter.postpone(req, to)
@@ -131,7 +136,7 @@ func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcil
 }
 
 func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
-	ctx = connection.WithWait(withState(ctx, state), func() func() { return state.gatewayWait.begin(r.clock.Now) })
+	ctx = connection.WithWait(withState(ctx, state), func() func() { return state.ticket.BeginWait(r.clock.Now) })
 	ctx = connection.OnUnordered(ctx, func() { r.recorder.Event(mg, events.UnorderedWrite()) })
 	memory := state.memory
 	ctx = connection.OnWrite(ctx, func(ctx context.Context, c gateway.Call, err error) {
@@ -203,4 +208,14 @@ func latest[T resource.ModernManaged](mg T, state *reconcileState) T {
 // subscriber identifies a managed resource as a subscriber to changes at its gateway.
 func (k *Kind[T]) subscriber(name types.NamespacedName) connection.Subscriber {
 	return connection.Subscriber{Kind: gateway.Kind(k.GroupVersionKind.Kind), Name: name}
+}
+
+// partitionOf returns a managed resource's partition: its ClusterProviderConfig, or its
+// namespace, because a tenant can create any number of ProviderConfigs.
+func partitionOf(mg resource.ModernManaged) string {
+	ref := ConfigOf(mg)
+	if ref.Namespace != "" {
+		return "namespace/" + ref.Namespace
+	}
+	return "cluster/" + ref.Name
 }

@@ -46,9 +46,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/fakeapi"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/metricstest"
 )
+
+const workers = 24
 
 // A fixture is a reconciler whose runtime does what a test says.
 type fixture struct {
@@ -91,7 +94,7 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 			Metrics:  metrics.New("test"),
 		}},
 		kind: k, runtime: reconcile.Func(b.run), clock: b.clock,
-		fairQueue: newFairQueue(24),
+		fairQueue: fairqueue.New(workers),
 		limiter:   newRateLimiter(ratelimiter.NewGlobal(1000)),
 	}
 	b.options.Features, b.options.PollInterval = &feature.Flags{}, time.Minute

@@ -35,6 +35,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
@@ -210,7 +211,7 @@ func (r *reconciler[T]) commonWatches() []Watch {
 			if kind == connection.KindSecret {
 				// A change to a resource's own Secret counts as a user's edit, and skips the rate limit.
 				requests = k.Find(ctx, c, IndexSecret, o.GetNamespace()+"/"+o.GetName())
-				r.limiter.grant(toChange, requests...)
+				r.limiter.grant(fairqueue.ToChange, requests...)
 			}
 			for _, ref := range ConfigsReading(ctx, c, connection.Dependency{Kind: kind, Namespace: o.GetNamespace(), Name: o.GetName()}) {
 				requests = append(requests, k.Find(ctx, c, IndexConfig, configKey(ref))...)

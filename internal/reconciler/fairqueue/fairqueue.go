@@ -14,14 +14,14 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-package scheduling
+// Package fairqueue shares the workers of a kind between gateways and namespaces.
+package fairqueue
 
 import (
 	"slices"
 	"sync"
 	"time"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 )
 
@@ -31,19 +31,16 @@ const (
 	// slotReservedFor is how long an admitted request keeps its slot, because the request may be
 	// delayed before it starts.
 	slotReservedFor = 2 * time.Second
-	// maxQueueWait is the requeue delay of a request whose partition is full, in case it is not
-	// admitted earlier.
-	maxQueueWait = 30 * time.Second
 
 	// burstSize is how many concurrent reconciles of a partition make a burst, whose reads share lists.
 	// Fewer are better served by their own requests, as a list can be large.
 	burstSize = 3
 )
 
-// A fairQueue keeps a slow gateway from occupying all workers of a kind. It partitions requests
+// A Queue keeps a slow gateway from occupying all workers of a kind. It partitions requests
 // by provider config or namespace, and makes the requests of a full partition wait. Time spent on
 // the API server does not count as slow, because it affects all partitions alike.
-type fairQueue struct {
+type Queue struct {
 	// workers is the limit on concurrent reconciles, and perPartition the limit within one
 	// partition. A partition with maxSlow slow reconciles admits no more.
 	workers, perPartition, maxSlow int
@@ -58,11 +55,11 @@ type fairQueue struct {
 type partition struct {
 	// running has the reconciles in progress. admitted has the admission time of each request
 	// that has a slot reserved but has not started.
-	running  map[*reconcileState]purpose
+	running  map[*Ticket]Purpose
 	admitted map[reconcile.Request]time.Time
 	// waiting has the requests that found the partition full. Each is also in one of the two
 	// queues, which may keep entries that no longer wait.
-	waiting            map[reconcile.Request]purpose
+	waiting            map[reconcile.Request]Purpose
 	urgent, background roundRobin
 
 	// queued says since when each request that found the partition full has been due.
@@ -77,55 +74,45 @@ type queuedRequest struct {
 	version string
 }
 
-// A purpose is the reason for a reconcile. If a request has two, the greater wins.
-type purpose int
+// A Purpose is the reason for a reconcile. If a request has two, the greater wins.
+type Purpose int
 
 const (
-	// toResync is background work: a resync or a retry.
-	toResync purpose = iota
-	// toRepair corrects drift at the gateway.
-	toRepair
-	// toCreate and toChange are work that a user waits for. toCreate is for a resource that owns
-	// no gateway object yet.
-	toCreate
-	toChange
-	// toClose sends a pending withdrawal other than a deletion.
-	toClose
+	// ToResync is background work: a resync or a retry.
+	ToResync Purpose = iota
+	// ToRepair corrects drift at the gateway.
+	ToRepair
+	// ToCreate is work that a user waits for, on a resource that owns no gateway object yet.
+	ToCreate
+	// ToChange is any other work that a user waits for.
+	ToChange
+	// ToClose sends a pending withdrawal other than a deletion.
+	ToClose
 )
 
-func (p purpose) urgent() bool { return p >= toCreate }
+func (p Purpose) urgent() bool { return p >= ToCreate }
 
-// refine turns a user's request into toCreate if the resource owns no gateway object yet.
-func (p purpose) refine(mayOwn bool) purpose {
+// Refine turns a user's request into ToCreate if the resource owns no gateway object yet.
+func (p Purpose) Refine(mayOwn bool) Purpose {
 	if p.urgent() && !mayOwn {
-		return toCreate
+		return ToCreate
 	}
 	return p
 }
 
-// newFairQueue gives a partition an eighth of the workers, and fewer if its gateway is slow.
-func newFairQueue(workers int) *fairQueue {
-	return &fairQueue{workers: workers, perPartition: max(1, workers/8), maxSlow: max(1, workers/24)}
+// New gives a partition an eighth of the workers, and fewer if its gateway is slow.
+func New(workers int) *Queue {
+	return &Queue{workers: workers, perPartition: max(1, workers/8), maxSlow: max(1, workers/24)}
 }
 
-// partitionOf returns a managed resource's partition: its ClusterProviderConfig, or its
-// namespace, because a tenant can create any number of ProviderConfigs.
-func partitionOf(mg resource.ModernManaged) string {
-	ref := ConfigOf(mg)
-	if ref.Namespace != "" {
-		return "namespace/" + ref.Namespace
-	}
-	return "cluster/" + ref.Name
-}
-
-// enter takes a slot in a partition. If the partition is full, it queues the request and returns
-// false. In a burst, it sets the reconcile's since.
-func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request, to purpose, now time.Time) bool {
+// Enter takes a slot in a partition. If the partition is full, it queues the request and returns
+// false. In a burst, it sets the ticket's Since.
+func (fq *Queue) Enter(name string, t *Ticket, req reconcile.Request, to Purpose, now time.Time) bool {
 	fq.mu.Lock()
 	defer fq.mu.Unlock()
 	part, ok := fq.partitions[name]
 	if !ok {
-		part = &partition{running: map[*reconcileState]purpose{}, admitted: map[reconcile.Request]time.Time{}, waiting: map[reconcile.Request]purpose{}, queued: map[reconcile.Request]queuedRequest{}}
+		part = &partition{running: map[*Ticket]Purpose{}, admitted: map[reconcile.Request]time.Time{}, waiting: map[reconcile.Request]Purpose{}, queued: map[reconcile.Request]queuedRequest{}}
 		if fq.partitions == nil {
 			fq.partitions = map[string]*partition{}
 		}
@@ -133,16 +120,16 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 	}
 	delete(part.admitted, req)
 	due, waited := part.queued[req]
-	if !waited || due.version != p.version {
-		due = queuedRequest{at: now, version: p.version}
+	if !waited || due.version != t.Version {
+		due = queuedRequest{at: now, version: t.Version}
 	}
-	if fq.freeSlots(part, to == toClose, now) > 0 || to >= toChange && fq.mayPassCreates(part, now) {
-		part.running[p] = to
+	if fq.freeSlots(part, to == ToClose, now) > 0 || to >= ToChange && fq.mayPassCreates(part, now) {
+		part.running[t] = to
 		fq.running++
 		delete(part.waiting, req)
 		delete(part.queued, req)
 		if waited || len(part.running) >= burstSize {
-			p.since = due.at
+			t.Since = due.at
 		}
 		return true
 	}
@@ -161,7 +148,7 @@ func (fq *fairQueue) enter(name string, p *reconcileState, req reconcile.Request
 // freeSlots returns how many more reconciles a partition can start. A partition gets at most half
 // of the workers that the others leave, so that many slow gateways cannot take them all. Its
 // share is at least one worker.
-func (fq *fairQueue) freeSlots(part *partition, forWithdrawal bool, now time.Time) int {
+func (fq *Queue) freeSlots(part *partition, forWithdrawal bool, now time.Time) int {
 	if fq.isSlow(part, now) {
 		return 0
 	}
@@ -174,19 +161,19 @@ func (fq *fairQueue) freeSlots(part *partition, forWithdrawal bool, now time.Tim
 	// Withdrawals do not count against perPartition, so that they wait for no edit. They also hold their slots
 	// long, because Crossplane rewrites their accesses meanwhile, which slows the API server.
 	if !forWithdrawal {
-		share = min(share, fq.perPartition+part.count(toClose))
+		share = min(share, fq.perPartition+part.count(ToClose))
 	}
 	return max(1, share) - len(part.running) - len(part.admitted)
 }
 
 // mayPassCreates reports whether a partition that is full of creates starts a change all the same.
 // The writes of a create take long enough to delay a revocation.
-func (fq *fairQueue) mayPassCreates(part *partition, now time.Time) bool {
-	return part.count(toCreate) > 0 && part.count(toChange)+part.count(toClose) < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
+func (fq *Queue) mayPassCreates(part *partition, now time.Time) bool {
+	return part.count(ToCreate) > 0 && part.count(ToChange)+part.count(ToClose) < max(1, fq.perPartition/4) && fq.running < fq.workers/2 && !fq.isSlow(part, now)
 }
 
 // count returns how many of a partition's running reconciles have a purpose.
-func (part *partition) count(of purpose) (n int) {
+func (part *partition) count(of Purpose) (n int) {
 	for _, to := range part.running {
 		if to == of {
 			n++
@@ -195,34 +182,34 @@ func (part *partition) count(of purpose) (n int) {
 	return n
 }
 
-func (fq *fairQueue) isSlow(part *partition, now time.Time) bool {
+func (fq *Queue) isSlow(part *partition, now time.Time) bool {
 	slow := 0
-	for p := range part.running {
-		if p.gatewayWait.longerThan(slowAfter, now) {
+	for t := range part.running {
+		if t.waitsLongerThan(slowAfter, now) {
 			slow++
 		}
 	}
 	return slow >= fq.maxSlow
 }
 
-// leave frees a slot, and returns the requests that are admitted as a result.
-func (fq *fairQueue) leave(name string, p *reconcileState, now time.Time) []reconcile.Request {
+// Leave frees a slot, and returns the requests that are admitted as a result.
+func (fq *Queue) Leave(name string, t *Ticket, now time.Time) []reconcile.Request {
 	fq.mu.Lock()
 	defer fq.mu.Unlock()
 	part, ok := fq.partitions[name]
 	if !ok {
 		return nil
 	}
-	if _, ok := part.running[p]; ok {
-		delete(part.running, p)
+	if _, ok := part.running[t]; ok {
+		delete(part.running, t)
 		fq.running--
 	}
 	return fq.admit(name, part, now)
 }
 
-// forget drops the request of a deleted resource, and returns the requests that are admitted as a
+// Forget drops the request of a deleted resource, and returns the requests that are admitted as a
 // result.
-func (fq *fairQueue) forget(req reconcile.Request, now time.Time) (next []reconcile.Request) {
+func (fq *Queue) Forget(req reconcile.Request, now time.Time) (next []reconcile.Request) {
 	fq.mu.Lock()
 	defer fq.mu.Unlock()
 	for name, part := range fq.partitions {
@@ -239,7 +226,7 @@ func (fq *fairQueue) forget(req reconcile.Request, now time.Time) (next []reconc
 }
 
 // admit reserves the free slots of a partition for waiting requests, and returns these requests.
-func (fq *fairQueue) admit(name string, part *partition, now time.Time) (next []reconcile.Request) {
+func (fq *Queue) admit(name string, part *partition, now time.Time) (next []reconcile.Request) {
 	for free := fq.freeSlots(part, false, now); len(next) < free; {
 		req, ok := part.next()
 		if !ok {
@@ -284,10 +271,10 @@ type roundRobin struct {
 // A flow identifies requests that are served first in, first out.
 type flow struct {
 	namespace string
-	purpose   purpose
+	purpose   Purpose
 }
 
-func (q *roundRobin) add(req reconcile.Request, to purpose) {
+func (q *roundRobin) add(req reconcile.Request, to Purpose) {
 	if q.requests == nil {
 		q.requests = map[flow][]reconcile.Request{}
 	}
@@ -318,30 +305,36 @@ func (q *roundRobin) next(waiting func(reconcile.Request) bool) (reconcile.Reque
 	return reconcile.Request{}, false
 }
 
-// A waitTimer measures how long a reconcile has been waiting for its gateway. Waits may overlap.
-type waitTimer struct {
+// A Ticket stands for one reconcile, from Enter to Leave.
+type Ticket struct {
+	// Version is the resource version that the reconcile was started for.
+	Version string
+	// Since is when the reconcile became due, if Enter has found it to be part of a burst, and otherwise zero.
+	Since time.Time
+
+	// active counts the waits for the gateway, and began is when the first of them started.
 	mu     sync.Mutex
 	active int
 	began  time.Time
 }
 
-// begin starts a wait, which lasts until end is called.
-func (w *waitTimer) begin(now func() time.Time) (end func()) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	if w.active == 0 {
-		w.began = now()
+// BeginWait starts a wait for the gateway, which lasts until end is called. Waits may overlap.
+func (t *Ticket) BeginWait(now func() time.Time) (end func()) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	if t.active == 0 {
+		t.began = now()
 	}
-	w.active++
+	t.active++
 	return func() {
-		w.mu.Lock()
-		defer w.mu.Unlock()
-		w.active--
+		t.mu.Lock()
+		defer t.mu.Unlock()
+		t.active--
 	}
 }
 
-func (w *waitTimer) longerThan(d time.Duration, now time.Time) bool {
-	w.mu.Lock()
-	defer w.mu.Unlock()
-	return w.active > 0 && now.Sub(w.began) > d
+func (t *Ticket) waitsLongerThan(d time.Duration, now time.Time) bool {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.active > 0 && now.Sub(t.began) > d
 }
