@@ -58,7 +58,7 @@ type lastProblem struct {
 func (p lastProblem) nextStep(state *reconcileState) time.Duration {
 	switch {
 	// A new message alone does not start again, because a gateway's message may differ at every try.
-	case p.step == 0, state.inputChanged && state.err.Error() != p.message:
+	case p.step == 0, state.news.inputChanged && state.err.Error() != p.message:
 		return time.Second
 	case state.began.Before(p.retryAt):
 		// The objects of one commit cause several early tries, which must not use up the short steps.

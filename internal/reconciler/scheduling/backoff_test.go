@@ -44,8 +44,8 @@ func TestNextStep(t *testing.T) {
 	}{
 		"Elapsed":        {&reconcileState{err: same, began: end}, 4 * step},
 		"MessageVaries":  {&reconcileState{err: other, began: end}, 4 * step},
-		"EarlyInVain":    {&reconcileState{err: same, began: start, inputChanged: true}, step},
-		"AnotherProblem": {&reconcileState{err: other, began: start, inputChanged: true}, time.Second},
+		"EarlyInVain":    {&reconcileState{err: same, began: start, news: news{inputChanged: true}}, step},
+		"AnotherProblem": {&reconcileState{err: other, began: start, news: news{inputChanged: true}}, time.Second},
 	} {
 		if got := (lastProblem{message: "no", step: step, retryAt: end}).nextStep(tc.state); got != tc.want {
 			t.Errorf("%s: %s, want %s", name, got, tc.want)

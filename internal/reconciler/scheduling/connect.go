@@ -29,7 +29,6 @@ import (
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 )
 
@@ -53,7 +52,7 @@ func (k *Kind[T]) Connector(kube client.Client, cache client.Reader, recorder ev
 // Connect returns the external client for a managed resource.
 func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
 	if meta.WasDeleted(mg) && (stateFrom(ctx).Deleted || !c.kind.MayOwn(mg)) {
-		stateFrom(ctx).postponed = isDeletionPostponed(mg)
+		stateFrom(ctx).deletion.postponed = isDeletionPostponed(mg)
 		return noopClient[T]{}, nil
 	}
 	c.prepare(ctx, mg)
@@ -70,15 +69,7 @@ func (c *Connector[T]) Connect(ctx context.Context, mg T) (managed.TypedExternal
 		conditions.Set(mg, conditions.Unknown(err))
 		return nil, reportUnlessHeld(ctx, mg, err)
 	}
-	return c.newRecordingClient(mg, external, policies), nil
-}
-
-func (c *Connector[T]) newRecordingClient(mg T, external managed.TypedExternalClient[T], policies managed.ManagementPoliciesChecker) *recordingClient[T] {
-	return &recordingClient[T]{
-		TypedExternalClient: external, policies: policies, recorder: c.recorder, log: c.logFor(mg), shown: c.kind.Shown, freshClient: c.freshClient,
-		onConflict: func() { c.options.Metrics.Conflicted(gateway.Kind(c.kind.GroupVersionKind.Kind)) },
-		maintain:   c.maintain, hasOpenLeak: c.kind.hasOpenLeak,
-	}
+	return &commonExternal[T]{TypedExternalClient: external, connector: c, policies: policies}, nil
 }
 
 // prepare gives a resource the facts that are not in its spec: its veto, and its reported leaks.
@@ -109,15 +100,4 @@ func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternal
 	c.hurryLogin(ctx, mg, &env)
 	external, err := c.kind.Client(ctx, mg, env)
 	return external, env.Policies, err
-}
-
-// freshClient returns an external client that makes fresh reads, or nil if the usual client already
-// does.
-func (c *Connector[T]) freshClient(ctx context.Context, mg T) (managed.TypedExternalClient[T], error) {
-	env, err := c.Environment(ctx, mg)
-	if err != nil || !env.Gateway.CachesReads() || env.Read.IsFresh() {
-		return nil, err
-	}
-	env.Read = env.Read.Fresh()
-	return c.kind.Client(ctx, mg, env)
 }

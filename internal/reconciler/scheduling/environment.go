@@ -46,7 +46,7 @@ func (e environmentBuilder) Environment(ctx context.Context, mg resource.ModernM
 	if err != nil {
 		return Environment{}, err
 	}
-	if stateFrom(ctx).newDemand && reconcileRequested(mg) {
+	if stateFrom(ctx).news.newDemand && reconcileRequested(mg) {
 		gw.RetryLogin()
 	}
 	return e.environmentAt(ctx, mg, gw), nil
@@ -56,7 +56,7 @@ func (e environmentBuilder) environmentAt(ctx context.Context, mg resource.Moder
 	return Environment{
 		Gateway:  gw,
 		Read:     readOptionsFor(mg, e.options.MinPollInterval, stateFrom(ctx)),
-		NewLeak:  stateFrom(ctx).leaked,
+		NewLeak:  stateFrom(ctx).news.leaked,
 		Veto:     stateFrom(ctx).veto,
 		Memory:   stateFrom(ctx).memory,
 		Kube:     e.kube,

@@ -19,8 +19,6 @@ package scheduling
 import (
 	"context"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/logging"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -32,116 +30,109 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
-// A recordingClient wraps an external client, and records its errors and results in the
-// reconcileState.
-type recordingClient[T resource.ModernManaged] struct {
+// A commonExternal adds the steps that all kinds have in common to a kind's external client. It observes again before
+// an update, holds back a repetition (repeat.go), withdraws despite an error (withdraw.go), maintains a resource whose
+// deletion waits (terminating.go), and records the results in the reconcileState.
+type commonExternal[T resource.ModernManaged] struct {
 	managed.TypedExternalClient[T]
 
-	policies managed.ManagementPoliciesChecker
-	recorder event.Recorder
-	log      logging.Logger
-	// shown is Kind.Shown.
-	shown func(mg T) map[string]string
-
-	// freshClient returns a client that makes fresh reads, or nil if the wrapped client already
-	// does.
-	freshClient func(ctx context.Context, mg T) (managed.TypedExternalClient[T], error)
-
-	// onConflict is called when a managed resource starts to report a conflict.
-	onConflict func()
-	// maintain is Connector.maintain, and hasOpenLeak is Kind.hasOpenLeak.
-	maintain    func(ctx context.Context, mg T) error
-	hasOpenLeak func(mg T) bool
+	connector *Connector[T]
+	policies  managed.ManagementPoliciesChecker
 }
 
 // countConflict counts a conflict unless the managed resource already reported it before the
 // call.
-func (n *recordingClient[T]) countConflict(mg T, before bool) {
+func (e *commonExternal[T]) countConflict(mg T, before bool) {
 	if !before && conditions.HasConflict(mg) {
-		n.onConflict()
+		e.connector.options.Metrics.Conflicted(gateway.Kind(e.connector.kind.GroupVersionKind.Kind))
 	}
 }
 
 // Observe repeats a cached read as a fresh read before an update, because the cached list may be
 // stale. A late initialization is not repeated: it already comes from a fresh read, and a second
 // Observe would no longer report it.
-func (n *recordingClient[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
-	defer n.countConflict(mg, conditions.HasConflict(mg))
+func (e *commonExternal[T]) Observe(ctx context.Context, mg T) (managed.ExternalObservation, error) {
+	defer e.countConflict(mg, conditions.HasConflict(mg))
 	state := stateFrom(ctx)
 	state.reconciled = mg
-	o, err := n.TypedExternalClient.Observe(ctx, mg)
+	o, err := e.TypedExternalClient.Observe(ctx, mg)
 	writes := err == nil && !o.ResourceUpToDate && !o.ResourceLateInitialized
-	if writes && state.held != "" && state.holdBack(findingOf(n.planOf(mg)), mg) {
+	if writes && state.repeat.held != "" && state.holdBack(findingOf(e.planOf(mg)), mg) {
 		return o, shims.EndQuietly()
 	}
 	if writes && o.ResourceExists {
-		o, err = n.observeFresh(ctx, mg, o)
+		o, err = e.observeFresh(ctx, mg, o)
 	}
 	if err != nil {
-		err = n.withdrawDespite(ctx, mg, err)
+		err = e.withdrawDespite(ctx, mg, err)
 	} else if isDeletionPostponed(mg) {
-		n.awaitFinalizers(ctx, mg, o)
+		e.awaitFinalizers(ctx, mg, o)
 	}
 	err = reportUnlessHeld(ctx, mg, err)
 	state.settled = err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized && settled(mg)
-	state.Creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && n.policies.ShouldCreate()
+	state.Creating = err == nil && !o.ResourceExists && !meta.WasDeleted(mg) && e.policies.ShouldCreate()
 	return o, err
 }
 
-func (n *recordingClient[T]) observeFresh(ctx context.Context, mg T, o managed.ExternalObservation) (managed.ExternalObservation, error) {
-	c, err := n.freshClient(ctx, mg)
-	if err != nil || c == nil {
+func (e *commonExternal[T]) observeFresh(ctx context.Context, mg T, o managed.ExternalObservation) (managed.ExternalObservation, error) {
+	env, err := e.connector.Environment(ctx, mg)
+	if err != nil || !env.Gateway.CachesReads() || env.Read.IsFresh() {
 		return o, err
 	}
-	n.TypedExternalClient = c
+	env.Read = env.Read.Fresh()
+	c, err := e.connector.kind.Client(ctx, mg, env)
+	if err != nil {
+		return o, err
+	}
+	e.TypedExternalClient = c
 	return c.Observe(ctx, mg)
 }
 
 // withWarnings turns the gateway's warnings about writes into events.
-func (n *recordingClient[T]) withWarnings(ctx context.Context, mg T) context.Context {
-	return gateway.OnWarnings(ctx, func(all []gateway.Warning) { n.recorder.Event(mg, events.GatewayWarning(all)) })
+func (e *commonExternal[T]) withWarnings(ctx context.Context, mg T) context.Context {
+	return gateway.OnWarnings(ctx, func(all []gateway.Warning) { e.connector.recorder.Event(mg, events.GatewayWarning(all)) })
 }
 
 // Create records the error, and whether an object was created.
-func (n *recordingClient[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
-	defer n.countConflict(mg, conditions.HasConflict(mg))
-	ctx = withSteps(ctx, n.notePlan(ctx, mg))
-	c, err := n.TypedExternalClient.Create(n.withWarnings(ctx, mg), mg)
+func (e *commonExternal[T]) Create(ctx context.Context, mg T) (managed.ExternalCreation, error) {
+	defer e.countConflict(mg, conditions.HasConflict(mg))
+	ctx = withSteps(ctx, e.notePlan(ctx, mg))
+	c, err := e.TypedExternalClient.Create(e.withWarnings(ctx, mg), mg)
 	recordError(ctx, err)
 	stateFrom(ctx).Created = err == nil
 	return c, err
 }
 
 // Update records the error, or else an event that says what the update has changed.
-func (n *recordingClient[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
-	defer n.countConflict(mg, conditions.HasConflict(mg))
-	steps := n.notePlan(ctx, mg)
+func (e *commonExternal[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
+	defer e.countConflict(mg, conditions.HasConflict(mg))
+	steps := e.notePlan(ctx, mg)
 	ctx = withSteps(ctx, steps)
 	var before map[string]string
-	if n.shown != nil {
-		before = n.shown(mg)
+	if e.connector.kind.Shown != nil {
+		before = e.connector.kind.Shown(mg)
 	}
-	u, err := n.TypedExternalClient.Update(n.withWarnings(ctx, mg), mg)
+	u, err := e.TypedExternalClient.Update(e.withWarnings(ctx, mg), mg)
 	if err != nil {
-		err = n.withdrawDespite(ctx, mg, err)
+		err = e.withdrawDespite(ctx, mg, err)
 		recordError(ctx, err)
 		return u, err
 	}
-	if n.shown != nil {
-		steps = withShownChanges(steps, before, n.shown(mg))
+	if e.connector.kind.Shown != nil {
+		steps = withShownChanges(steps, before, e.connector.kind.Shown(mg))
 	}
-	n.recorder.Event(mg, events.Updated(steps))
+	e.connector.recorder.Event(mg, events.Updated(steps))
 	return u, nil
 }
 
 // Delete records the error.
-func (n *recordingClient[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
-	ctx = withSteps(ctx, n.notePlan(ctx, mg))
-	stateFrom(ctx).maintain = func(ctx context.Context) error { return n.maintain(ctx, mg) }
-	d, err := n.TypedExternalClient.Delete(n.withWarnings(ctx, mg), mg)
+func (e *commonExternal[T]) Delete(ctx context.Context, mg T) (managed.ExternalDelete, error) {
+	ctx = withSteps(ctx, e.notePlan(ctx, mg))
+	stateFrom(ctx).deletion.maintain = func(ctx context.Context) error { return e.connector.maintain(ctx, mg) }
+	d, err := e.TypedExternalClient.Delete(e.withWarnings(ctx, mg), mg)
 	if err != nil {
 		// Only the condition Synced reports a failed delete, so the error itself needs the way out.
-		err = remedy.Complete(n.withdrawDespite(ctx, mg, err))
+		err = remedy.Complete(e.withdrawDespite(ctx, mg, err))
 	}
 	recordError(ctx, err)
 	return d, err

@@ -47,7 +47,7 @@ func (c *Connector[T]) recordLeaks(ctx context.Context, mg T) {
 	}
 	recorded := c.kind.Leaks(mg)
 	if all, added := c.kind.reportedLeaks(mg, stateFrom(ctx).veto); added {
-		*recorded, stateFrom(ctx).leaked = all, true
+		*recorded, stateFrom(ctx).news.leaked = all, true
 	}
 	leak.Record(*recorded).ReopenUnconfirmed()
 	if _, invalid := leak.Parse(mg.GetAnnotations()[v1alpha1.AnnotationLeaked]); invalid > 0 {

@@ -19,6 +19,8 @@ package scheduling
 import (
 	"context"
 	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
 // A withdrawal does not wait for the budget of OAuth2 tokens, or for an authorization server's Retry-After. The
@@ -30,15 +32,21 @@ const loginRecheck = 10 * time.Second
 // A toldWithdrawal describes the pending withdrawal that the connection was last told of, or is empty.
 type toldWithdrawal string
 
+type loginState struct {
+	// gateway is set if its login is OAuth2. newWithdrawal is true if this reconcile has told it of a new withdrawal.
+	gateway       *connection.Gateway
+	newWithdrawal bool
+}
+
 // hurryLogin comes before the first call of a reconcile.
 func (c *Connector[T]) hurryLogin(ctx context.Context, mg T, env *Environment) {
 	if !env.Gateway.RenewsLogin() {
 		return
 	}
 	state := stateFrom(ctx)
-	state.login = env.Gateway
+	state.login.gateway = env.Gateway
 	// A second leak or removed CA has the description of the first.
-	asksAt := state.tellLogin(c.kind.pendingWithdrawal(ctx, c.options, mg), state.newDemand || state.inputChanged)
+	asksAt := state.tellLogin(c.kind.pendingWithdrawal(ctx, c.options, mg), state.news.newDemand || state.news.inputChanged)
 	if !asksAt.IsZero() && !asksAt.After(c.options.Clock.Now()) {
 		// A cached read would return the last refusal, and ask for no token.
 		env.Read = env.Read.Fresh()
@@ -49,7 +57,7 @@ func (c *Connector[T]) hurryLogin(ctx context.Context, mg T, env *Environment) {
 // wakes the resource for the next token, whatever wait the reconcile's error asks for.
 func (c *Connector[T]) awaitLogin(ctx context.Context, pending string) {
 	state, now := stateFrom(ctx), c.options.Clock.Now()
-	if state.login == nil {
+	if state.login.gateway == nil {
 		return
 	}
 	switch asksAt := state.tellLogin(pending, false); {
@@ -57,7 +65,7 @@ func (c *Connector[T]) awaitLogin(ctx context.Context, pending string) {
 	case asksAt.After(now):
 		// Another call may get a token sooner.
 		ReconcileAt(ctx, earliest(asksAt, now.Add(c.options.PollInterval)))
-	case state.newWithdrawal:
+	case state.login.newWithdrawal:
 		ReconcileAt(ctx, now.Add(time.Second))
 	default:
 		ReconcileAt(ctx, now.Add(loginRecheck))
@@ -71,6 +79,6 @@ func (s *reconcileState) tellLogin(pending string, changed bool) (asksAt time.Ti
 	if *told = toldWithdrawal(pending); pending == "" {
 		return time.Time{}
 	}
-	s.newWithdrawal = s.newWithdrawal || isNew
-	return s.login.HurryLogin(isNew)
+	s.login.newWithdrawal = s.login.newWithdrawal || isNew
+	return s.login.gateway.HurryLogin(isNew)
 }

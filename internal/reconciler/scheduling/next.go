@@ -35,27 +35,34 @@ import (
 
 // A reconcile ends with one time for its next run: the earliest that its result or any of its parts has asked for.
 
+// A nextState has what ReconcileAt, KeepPolling, RetryAtEachPoll and Await have asked for.
+type nextState struct {
+	due                          []time.Time
+	keepPolling, retryAtEachPoll bool
+	obstacles                    []connection.Obstacle
+}
+
 // ReconcileAt has the managed resource reconciled again at the given time. That reconcile also repeats a refused
 // write, so pause.go may put off a time that is at most a second away.
 func ReconcileAt(ctx context.Context, due time.Time) {
 	if state := stateFrom(ctx); !due.IsZero() {
-		state.due = append(state.due, due)
+		state.next.due = append(state.next.due, due)
 	}
 }
 
 // KeepPolling has the managed resource observed again within the poll interval. Call it if Observe depends on
 // something whose change might not enqueue the resource.
-func KeepPolling(ctx context.Context) { stateFrom(ctx).keepPolling = true }
+func KeepPolling(ctx context.Context) { stateFrom(ctx).next.keepPolling = true }
 
 // RetryAtEachPoll has a refused write repeated within the poll interval. It is for a write that ends access, or gives
 // access back to callers who are locked out, and for a cause whose end only another Create or Update can show.
-func RetryAtEachPoll(ctx context.Context) { stateFrom(ctx).retryAtEachPoll = true }
+func RetryAtEachPoll(ctx context.Context) { stateFrom(ctx).next.retryAtEachPoll = true }
 
 // Await has a refused write repeated as soon as one of the obstacles changes. It has no effect unless the
 // reconcile ends in a Blocked error.
 func Await(ctx context.Context, all ...connection.Obstacle) {
 	state := stateFrom(ctx)
-	state.obstacles = append(state.obstacles, all...)
+	state.next.obstacles = append(state.next.obstacles, all...)
 }
 
 // next decides when to requeue a managed resource that the runtime has reconciled.
@@ -63,7 +70,7 @@ func (r *reconciler[T]) next(mg T, m *Memory, res reconcile.Result, state *recon
 	now, poll, blocked := r.clock.Now(), r.pollOf(mg, state), state.isBlocked(mg)
 	if blocked {
 		// Work that was due, and that a problem has kept undone, waits for the back-off.
-		state.due = slices.DeleteFunc(state.due, func(t time.Time) bool { return !t.After(state.began) })
+		state.next.due = slices.DeleteFunc(state.next.due, func(t time.Time) bool { return !t.After(state.began) })
 	}
 	if blocked || state.writeFailed.Load() {
 		m.pause.lengthenShortWaits(state, now)
@@ -74,7 +81,7 @@ func (r *reconciler[T]) next(mg T, m *Memory, res reconcile.Result, state *recon
 		res = r.afterResult(mg, &m.backoff, res, state)
 	}
 	retryAt := earliest(now.Add(res.RequeueAfter), r.nextDue(mg, state))
-	if (state.keepPolling || blocked && needsPolling(mg)) && poll < res.RequeueAfter {
+	if (state.next.keepPolling || blocked && needsPolling(mg)) && poll < res.RequeueAfter {
 		res = requeueLowPriority(poll)
 	}
 	if state.writeFailed.Load() && res.RequeueAfter > 0 {
@@ -92,10 +99,10 @@ func (r *reconciler[T]) afterProblem(mg T, b *backoff, state *reconcileState) re
 		if secretaccess.IsDenied(state.err) || connection.ProblemOf(state.err) == connection.ProblemReferenceDenied {
 			wait = min(wait, secretaccess.RetryInterval)
 		}
-		if state.retryAtEachPoll {
+		if state.next.retryAtEachPoll {
 			wait = min(wait, r.options.PollInterval)
 		}
-		b.requeue, *p = 0, lastProblem{message: state.err.Error(), finding: state.finding, step: step, retryAt: now.Add(wait)}
+		b.requeue, *p = 0, lastProblem{message: state.err.Error(), finding: state.repeat.finding, step: step, retryAt: now.Add(wait)}
 		r.options.Metrics.Blocked(gateway.Kind(r.kind.GroupVersionKind.Kind))
 	}
 	p.retryAt = earliest(p.retryAt, r.nextDue(mg, state))
@@ -124,9 +131,9 @@ func (r *reconciler[T]) afterResult(mg T, b *backoff, res reconcile.Result, stat
 		return reconcile.Result{RequeueAfter: vary(b.afterRequeue(), 0.2)}
 	}
 	*b = backoff{}
-	if state.retryAtEachPoll && state.writeFailed.Load() {
+	if state.next.retryAtEachPoll && state.writeFailed.Load() {
 		// As a due time, the retry does not queue behind resyncs.
-		state.due = append(state.due, r.clock.Now().Add(max(r.options.PollInterval, minPause)))
+		state.next.due = append(state.next.due, r.clock.Now().Add(max(r.options.PollInterval, minPause)))
 	}
 	if state.settled && r.options.Gateways.IsSubscribed(r.kind.subscriber(client.ObjectKeyFromObject(mg))) {
 		// The resource is enqueued when its gateway object changes, so it need not poll.
@@ -140,7 +147,7 @@ func (r *reconciler[T]) pollOf(mg T, state *reconcileState) time.Duration {
 	if own, ok := meta.GetPollInterval(mg); ok {
 		d = max(own, r.options.MinPollInterval)
 	}
-	if state.keepPolling && state.isBlocked(mg) {
+	if state.next.keepPolling && state.isBlocked(mg) {
 		// A resource's own, longer interval must not delay the end of a problem.
 		d = min(d, r.options.PollInterval)
 	}
@@ -161,7 +168,7 @@ func (r *reconciler[T]) nextDue(mg T, state *reconcileState) (next time.Time) {
 			next = earliest(next, t)
 		}
 	}
-	for _, t := range state.due {
+	for _, t := range state.next.due {
 		next = earliest(next, t)
 	}
 	return next

@@ -73,7 +73,7 @@ func (p *pause) update(state *reconcileState, end, nextRun time.Time) {
 	// A create that fails before its request has still patched the resource, which a webhook can turn into a wake-up.
 	case state.writeFailed.Load(), state.Creating && state.err != nil:
 		p.begin(state, end, nextRun)
-	case state.err == nil && !state.heldBack && !state.createUndone():
+	case state.err == nil && !state.repeat.heldBack && !state.createUndone():
 		*p = pause{}
 	case !p.end.IsZero():
 		p.end, p.nextRun = earliest(p.end, end), earliest(p.nextRun, nextRun)
@@ -82,7 +82,7 @@ func (p *pause) update(state *reconcileState, end, nextRun time.Time) {
 
 func (p *pause) begin(state *reconcileState, end, nextRun time.Time) {
 	switch {
-	case state.inputChanged:
+	case state.news.inputChanged:
 	case state.began.Before(p.end):
 		p.earlyTries++
 	case !p.turnedAway:
@@ -96,19 +96,19 @@ func (p *pause) begin(state *reconcileState, end, nextRun time.Time) {
 func (p *pause) lengthenShortWaits(state *reconcileState, now time.Time) {
 	wait, asked := decideShortWait(p.shortWaits), false
 	earlier := p.due
-	p.due = slices.Clone(state.due)
-	for i, t := range state.due {
+	p.due = slices.Clone(state.next.due)
+	for i, t := range state.next.due {
 		// A future time that the last reconcile named too is fixed, like the end of an overlap, and comes only once.
 		fixed := t.After(state.began) && slices.ContainsFunc(earlier, t.Equal)
 		if !fixed && t.Sub(now) <= shortWait {
-			state.due[i], asked = now.Add(max(t.Sub(now), wait)), true
+			state.next.due[i], asked = now.Add(max(t.Sub(now), wait)), true
 		}
 	}
 	if d, _ := retryDelay(state.err); IsRetryAfter(state.err) && d <= shortWait {
 		state.err, asked = RetryAfter(state.err, max(d, wait)), true
 	}
 	switch {
-	case state.heldBack:
+	case state.repeat.heldBack:
 		// Only Observe has run, so this reconcile says nothing about the write.
 	case asked:
 		p.shortWaits++

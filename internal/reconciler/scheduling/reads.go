@@ -46,7 +46,7 @@ func readOptionsFor(mg resource.ModernManaged, floor time.Duration, state *recon
 // userIsWaiting reports whether a managed resource was edited or deleted, a reconcile was
 // requested, a leak was reported, or its APIProduct or team has withdrawn or restored the access.
 func userIsWaiting(mg resource.ModernManaged, state *reconcileState) bool {
-	return state.veto.Changed || state.leaked || meta.WasDeleted(mg) || reconcileRequested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
+	return state.veto.Changed || state.news.leaked || meta.WasDeleted(mg) || reconcileRequested(mg) || mg.GetCondition(xpv2.TypeSynced).ObservedGeneration != mg.GetGeneration()
 }
 
 // reconcileRequested reports whether the annotation crossplane.io/reconcile-requested-at has a

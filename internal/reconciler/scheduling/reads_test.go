@@ -107,16 +107,22 @@ func TestObserveFresh(t *testing.T) {
 					},
 				}
 			}
-			asked := 0
-			n := &recordingClient[*gatewayv1alpha1.Subscription]{
+			b, asked := newFixture(t), 0
+			b.options.Gateways = connection.NewPool(connection.Options{Live: b.kube, Cache: b.kube, Metadata: b.kube, Now: b.clock.Now, DriftInterval: time.Minute})
+			b.kind.Client = func(_ context.Context, _ *gatewayv1alpha1.Subscription, env Environment) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
+				if asked++; !env.Read.IsFresh() {
+					t.Error("the second read is cached too")
+				}
+				return observe(near, nil), nil
+			}
+			n := &commonExternal[*gatewayv1alpha1.Subscription]{
 				policies:            managed.NewManagementPoliciesResolver(false, nil),
 				TypedExternalClient: observe(tc.far, tc.err),
-				freshClient: func(context.Context, *gatewayv1alpha1.Subscription) (managed.TypedExternalClient[*gatewayv1alpha1.Subscription], error) {
-					asked++
-					return observe(near, nil), nil
-				},
+				connector:           b.connector(),
 			}
-			got, _ := n.Observe(t.Context(), fakeapi.Subscription())
+			unedited := fakeapi.Subscription()
+			unedited.SetConditions(xpv2.ReconcileSuccess().WithObservedGeneration(unedited.Generation))
+			got, _ := n.Observe(t.Context(), unedited)
 			want := tc.far
 			if tc.closer {
 				want = near

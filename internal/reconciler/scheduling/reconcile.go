@@ -86,10 +86,10 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 	}
 
 	state := &reconcileState{stored: mg, ticket: fairqueue.Ticket{Version: mg.GetResourceVersion()}, veto: r.kind.judge(ctx, r.options, mg), began: r.clock.Now()}
-	_, state.leaked = r.kind.reportedLeaks(mg, state.veto)
-	state.userWaits = userIsWaiting(mg, state)
+	_, state.news.leaked = r.kind.reportedLeaks(mg, state.veto)
+	state.news.userWaits = userIsWaiting(mg, state)
 	state.memory = r.kind.memoryOf(mg, r.options)
-	state.newDemand = demandOf(mg, state.veto) != state.memory.demand
+	state.news.newDemand = demandOf(mg, state.veto) != state.memory.demand
 	if overdue := slices.ContainsFunc(r.dueTimes(mg), func(t time.Time) bool { return !t.After(state.began) }); overdue || state.veto.Outdated {
 		r.limiter.grant(fairqueue.ToRepair, req)
 	}
@@ -103,18 +103,18 @@ func (r *reconciler[T]) reconcile(ctx context.Context, req reconcile.Request) (r
 // reconcileUnlessDelayed calls the runtime's reconciler, unless a pause, the rate limit, the fair queue or an
 // outage delays the resource.
 func (r *reconciler[T]) reconcileUnlessDelayed(ctx context.Context, req reconcile.Request, mg T, state *reconcileState) (reconcile.Result, error) {
-	if m := state.memory; !state.newDemand && !m.inputChanged.Load() {
+	if m := state.memory; !state.news.newDemand && !m.inputChanged.Load() {
 		if d := m.pause.putOff(state.began); d > 0 {
 			// The usual priority, because the next run may be that of a withdrawal's due time.
 			return reconcile.Result{RequeueAfter: d}, nil
 		}
 	}
-	to, d := r.limiter.begin(req, state.userWaits)
+	to, d := r.limiter.begin(req, state.news.userWaits)
 	if d > 0 {
 		return requeueLowPriority(d), nil
 	}
 	// A namespace's deletion can be thousands of deletions, behind which the other withdrawals would wait.
-	if state.leaked || isMaintained(mg) && verdictOn(undeleted(mg), state.veto, r.clock.Now()).Pending != "" {
+	if state.news.leaked || isMaintained(mg) && verdictOn(undeleted(mg), state.veto, r.clock.Now()).Pending != "" {
 		to = fairqueue.ToClose
 	}
 	part := partitionOf(mg)
@@ -146,7 +146,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 		r.logWrite(ctx, mg, memory, c, err)
 	})
 
-	if state.newDemand {
+	if state.news.newDemand {
 		memory.failures.reset()
 		memory.demand, memory.pause, memory.backoff.problem = demandOf(mg, state.veto), pause{}, lastProblem{}
 		if meta.WasDeleted(mg) {
@@ -154,11 +154,11 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 			memory.backoff = backoff{}
 		}
 	}
-	state.edited = memory.edited.Swap(false) && memory.pause.admitEarlyTry()
-	state.inputChanged = memory.inputChanged.Swap(false)
+	state.news.edited = memory.edited.Swap(false) && memory.pause.admitEarlyTry()
+	state.news.inputChanged = memory.inputChanged.Swap(false)
 	memory.blockedVersion.Store(nil)
 	memory.searches.Store(r.kind.memories.searches.Load())
-	state.held = memory.backoff.problem.heldFinding(state)
+	state.repeat.held = memory.backoff.problem.heldFinding(state)
 
 	r.options.Gateways.BeginRead(r.kind.subscriber(req.NamespacedName))
 	res, err := r.runtime.Reconcile(ctx, req)
@@ -178,21 +178,21 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 		memory.pause.update(state, retryAt, retryAt)
 		return reconcile.Result{}, err
 	}
-	if state.Edited {
+	if state.OutlastedEdit {
 		// An edit of the provider's records wakes no resource that is being reconciled.
 		ReconcileAt(ctx, r.clock.Now())
 	}
 	if state.isBlocked(mg) {
 		memory.blockedVersion.Store(new(latest(mg, state).GetResourceVersion()))
 		if gw, err := gatewayFor(ctx, r.options.Gateways, mg); err == nil {
-			state.obstacles = append(state.obstacles, gw.AsObstacle())
+			state.next.obstacles = append(state.next.obstacles, gw.AsObstacle())
 		}
 	} else {
-		state.obstacles = nil
+		state.next.obstacles = nil
 	}
 	// A write that was held back still has the obstacles of its last refusal.
-	if !state.heldBack {
-		r.options.Gateways.Await(r.kind.subscriber(req.NamespacedName), state.obstacles...)
+	if !state.repeat.heldBack {
+		r.options.Gateways.Await(r.kind.subscriber(req.NamespacedName), state.next.obstacles...)
 	}
 	return r.next(latest(mg, state), memory, res, state), nil
 }

@@ -101,6 +101,10 @@ func newFixture(t *testing.T, objects ...client.Object) *fixture {
 	return b
 }
 
+func (b *fixture) connector() *Connector[*gatewayv1alpha1.Subscription] {
+	return &Connector[*gatewayv1alpha1.Subscription]{environmentBuilder: b.environmentBuilder, kind: b.kind}
+}
+
 func (b *fixture) run(ctx context.Context, _ reconcile.Request) (reconcile.Result, error) {
 	b.passes++
 	recordError(ctx, b.noted)
@@ -205,10 +209,10 @@ func TestNext(t *testing.T) {
 		state         *reconcileState
 		wake, retryIn time.Duration
 	}{
-		"ReconcileAt":       {&reconcileState{due: []time.Time{start.Add(45 * time.Second)}}, 45 * time.Second, 45 * time.Second},
-		"OverdueWork":       {&reconcileState{due: []time.Time{start.Add(-time.Second)}}, maxBlocked, maxBlocked},
-		"KeepPolling":       {&reconcileState{keepPolling: true}, time.Minute, maxBlocked},
-		"PendingWithdrawal": {&reconcileState{retryAtEachPoll: true}, time.Minute, time.Minute},
+		"ReconcileAt":       {&reconcileState{next: nextState{due: []time.Time{start.Add(45 * time.Second)}}}, 45 * time.Second, 45 * time.Second},
+		"OverdueWork":       {&reconcileState{next: nextState{due: []time.Time{start.Add(-time.Second)}}}, maxBlocked, maxBlocked},
+		"KeepPolling":       {&reconcileState{next: nextState{keepPolling: true}}, time.Minute, maxBlocked},
+		"PendingWithdrawal": {&reconcileState{next: nextState{retryAtEachPoll: true}}, time.Minute, time.Minute},
 	} {
 		t.Run(name+"DuringTheLongestBackOff", func(t *testing.T) {
 			tc.state.err, tc.state.began = Blocked(errors.New("no")), start
@@ -356,9 +360,9 @@ func TestConnectDeleted(t *testing.T) {
 }
 
 // A pass notes the last error of its external client, from whatever call.
-func TestRecordingClient(t *testing.T) {
+func TestExternalErrorsAreRecorded(t *testing.T) {
 	want := errors.New("no")
-	e := &recordingClient[*gatewayv1alpha1.Subscription]{recorder: xpevent.NewNopRecorder(), policies: managed.NewManagementPoliciesResolver(false, nil), TypedExternalClient: managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{
+	e := &commonExternal[*gatewayv1alpha1.Subscription]{connector: newFixture(t).connector(), policies: managed.NewManagementPoliciesResolver(false, nil), TypedExternalClient: managed.TypedExternalClientFns[*gatewayv1alpha1.Subscription]{
 		ObserveFn: func(context.Context, *gatewayv1alpha1.Subscription) (managed.ExternalObservation, error) {
 			return managed.ExternalObservation{ResourceExists: true, ResourceUpToDate: true}, nil
 		},

@@ -35,6 +35,13 @@ import (
 // A finding identifies the result of an Observe: its problem, or the writes that it has planned.
 type finding string
 
+type repeatState struct {
+	// finding is that of this reconcile, and held the one that waits for its back-off. heldBack is true if the
+	// reconcile has ended after Observe, because they are the same.
+	finding, held finding
+	heldBack      bool
+}
+
 func findingOf(p writeplan.Plan) finding {
 	p.Result = nil // It has the whole resource, with its labels and version.
 	text, err := json.Marshal(p)
@@ -46,7 +53,7 @@ func findingOf(p writeplan.Plan) finding {
 
 // heldFinding returns the finding that a reconcile must not act on again yet, or "".
 func (p lastProblem) heldFinding(state *reconcileState) finding {
-	if state.inputChanged || state.userWaits || state.edited || !state.began.Before(p.retryAt) {
+	if state.news.inputChanged || state.news.userWaits || state.news.edited || !state.began.Before(p.retryAt) {
 		return ""
 	}
 	return p.finding
@@ -54,14 +61,14 @@ func (p lastProblem) heldFinding(state *reconcileState) finding {
 
 // holdBack decides to end the reconcile if Observe has made the held finding again, and has nothing new for status.
 func (s *reconcileState) holdBack(f finding, mg resource.Managed) bool {
-	s.heldBack = s.held != "" && f == s.held && shims.SameStatus(s.stored, mg)
-	return s.heldBack
+	s.repeat.heldBack = s.repeat.held != "" && f == s.repeat.held && shims.SameStatus(s.stored, mg)
+	return s.repeat.heldBack
 }
 
 // reportUnlessHeld records the error of Connect or Observe, and returns the error for the runtime.
 func reportUnlessHeld(ctx context.Context, mg resource.Managed, err error) error {
 	if state := stateFrom(ctx); IsBlocked(err) {
-		if state.finding = finding(err.Error()); state.holdBack(state.finding, mg) {
+		if state.repeat.finding = finding(err.Error()); state.holdBack(state.repeat.finding, mg) {
 			return shims.EndQuietly()
 		}
 	}

@@ -45,18 +45,18 @@ func (e environmentBuilder) logFor(mg resource.Managed) logging.Logger {
 	return e.log.WithValues("namespace", mg.GetNamespace(), "name", mg.GetName())
 }
 
-func (n *recordingClient[T]) planOf(mg T) writeplan.Plan {
-	if planner, ok := n.TypedExternalClient.(writeplan.Planner[T]); ok {
+func (e *commonExternal[T]) planOf(mg T) writeplan.Plan {
+	if planner, ok := e.TypedExternalClient.(writeplan.Planner[T]); ok {
 		return planner.Plan(mg)
 	}
 	return writeplan.Plan{}
 }
 
 // notePlan records and logs the writes that Observe has decided on, and returns them. It logs no values, which can be secret.
-func (n *recordingClient[T]) notePlan(ctx context.Context, mg T) []writeplan.Step {
-	p := n.planOf(mg)
-	stateFrom(ctx).finding = findingOf(p)
-	log := n.log
+func (e *commonExternal[T]) notePlan(ctx context.Context, mg T) []writeplan.Step {
+	p := e.planOf(mg)
+	stateFrom(ctx).repeat.finding = findingOf(p)
+	log := e.connector.logFor(mg)
 	if p.Phase != "" {
 		log = log.WithValues("phase", p.Phase, "cause", p.Cause)
 	}
@@ -92,7 +92,7 @@ func withShownChanges(steps []writeplan.Step, before, after map[string]string) [
 // A runtimeRecorder corrects the events of crossplane-runtime.
 type runtimeRecorder struct{ event.Recorder }
 
-// Event drops the runtime's event of an update, which recordingClient.Update has replaced. It turns a
+// Event drops the runtime's event of an update, which commonExternal.Update has replaced. It turns a
 // warning into a normal event while the resource has only begun to wait for another object.
 func (r runtimeRecorder) Event(o runtime.Object, e event.Event) {
 	if e.Reason == events.ReasonUpdated {

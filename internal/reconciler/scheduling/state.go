@@ -24,71 +24,47 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/fairqueue"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 )
 
-// A reconcileState carries the outcome of one reconcile from the external client, through the
-// runtime's reconciler, to the scheduling reconciler that wraps it.
+// A reconcileState carries the facts of one reconcile between the scheduling reconciler and the external client,
+// through the runtime's reconciler.
 type reconcileState struct {
 	shims.State
 
-	err error
-
-	// version is the resource version that the reconcile was started for.
-	version string
-
-	// since is when the reconcile became due, if it is part of a burst, and otherwise zero.
-	since time.Time
-
+	// The reconcile begins with these. stored is the managed resource as it was found, and veto the answer of its
+	// APIProduct and team.
+	stored resource.Managed
+	veto   selfservice.Veto
 	began  time.Time
 	memory *Memory
+	news   news
 
-	// stored is the managed resource as the reconcile found it, and reconciled the copy that the external client works on.
-	stored, reconciled resource.Managed
-
-	// veto is the answer of the resource's APIProduct and team. It holds for the whole reconcile.
-	veto selfservice.Veto
-
-	// leaked is true if the annotation has reported a leak that status did not have.
-	leaked bool
-
-	// userWaits is the result of userIsWaiting. inputChanged is true if a watch has seen a change since the last reconcile began.
-	userWaits, inputChanged bool
-	// newDemand is true if the demand is not that of the last reconcile. edited is true after any other edit that may
-	// still shorten the pause.
-	newDemand, edited bool
-
-	// login is the gateway if its login is OAuth2. newWithdrawal is true if this reconcile has told it of a new withdrawal.
-	login         *connection.Gateway
-	newWithdrawal bool
-
-	// writeFailed is true if the gateway has refused a write, or has not answered one.
+	// The external client's results. reconciled is the copy that it works on, and settled is true if Observe found
+	// nothing to do. writeFailed is true if the gateway has refused a write, or has not answered one.
+	reconciled  resource.Managed
+	err         error
+	settled     bool
 	writeFailed atomic.Bool
 
-	// finding is that of this reconcile, and held the one that waits for its back-off. heldBack is true if the
-	// reconcile has ended after Observe, because they are the same.
-	finding, held finding
-	heldBack      bool
+	// Each of these belongs to the file that declares its type.
+	ticket   fairqueue.Ticket
+	login    loginState
+	repeat   repeatState
+	deletion deletionState
+	next     nextState
+}
 
-	// due and obstacles are those given to ReconcileAt and Await.
-	due       []time.Time
-	obstacles []connection.Obstacle
-
-	// retryAtEachPoll is set by RetryAtEachPoll.
-	retryAtEachPoll bool
-	// postponed is true if the runtime ends the reconcile without writing status, because another controller's
-	// finalizer keeps the deleted resource.
-	postponed bool
-	// maintain is set for Delete, which may call Maintain.
-	maintain func(ctx context.Context) error
-	// settled is true if Observe found nothing to do.
-	settled bool
-	// keepPolling is set by KeepPolling.
-	keepPolling bool
-	// gatewayWait measures how long the reconcile has been waiting for the gateway.
-	gatewayWait waitTimer
+// news is what has happened to a resource since its last reconcile.
+type news struct {
+	// leaked is true if the annotation has reported a leak that status did not have.
+	leaked bool
+	// userWaits is the result of userIsWaiting. inputChanged is true if a watch has seen a change.
+	userWaits, inputChanged bool
+	// newDemand is true if the demand has changed. edited is true after any other edit that may still shorten the pause.
+	newDemand, edited bool
 }
 
 type stateKey struct{}
@@ -108,7 +84,7 @@ func stateFrom(ctx context.Context) *reconcileState {
 // isBlocked reports whether the reconcile has ended in a problem that only a change can fix. A deletion is
 // retried like a transient failure.
 func (s *reconcileState) isBlocked(mg resource.Managed) bool {
-	return s.heldBack || IsBlocked(s.err) && !meta.WasDeleted(mg)
+	return s.repeat.heldBack || IsBlocked(s.err) && !meta.WasDeleted(mg)
 }
 
 // createUndone reports whether Observe has asked for a create that did not succeed. If err is nil, the runtime could

@@ -42,6 +42,14 @@ import (
 // object still serves calls, but the runtime never updates a deleted resource. So this file runs the kind's usual
 // Observe and Update on a copy that is not deleted. That copy may create nothing, and open nothing.
 
+type deletionState struct {
+	// postponed is true if the runtime ends the reconcile without writing status, because another controller's
+	// finalizer keeps the deleted resource.
+	postponed bool
+	// maintain is set for Delete, which may call Maintain.
+	maintain func(ctx context.Context) error
+}
+
 // isDeletionPostponed reports whether the runtime waits for another controller's finalizer before it calls
 // Delete. See "Delay external deletion" in
 // https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go.
@@ -64,23 +72,23 @@ func undeleted[T resource.ModernManaged](mg T) T {
 // Maintain is for a Delete that has to wait for the object's users. It applies the spec, fills status, and returns
 // an error if it cannot apply the spec.
 func Maintain(ctx context.Context) error {
-	if maintain := stateFrom(ctx).maintain; maintain != nil {
+	if maintain := stateFrom(ctx).deletion.maintain; maintain != nil {
 		return maintain(ctx)
 	}
 	return nil
 }
 
 // awaitFinalizers follows the successful Observe of a postponed deletion.
-func (n *recordingClient[T]) awaitFinalizers(ctx context.Context, mg T, o managed.ExternalObservation) {
-	stateFrom(ctx).postponed = true
+func (e *commonExternal[T]) awaitFinalizers(ctx context.Context, mg T, o managed.ExternalObservation) {
+	stateFrom(ctx).deletion.postponed = true
 	forgetOutage(mg)
 	var err error
 	switch {
 	case meta.FinalizerExists(mg, metav1.FinalizerOrphanDependents):
 		// The garbage collector is releasing the connection Secret, which the usual Observe would claim again.
-		err = n.withdrawDespite(ctx, mg, nil)
-	case o.ResourceExists, n.hasOpenLeak(mg):
-		err = n.maintain(ctx, mg)
+		err = e.withdrawDespite(ctx, mg, nil)
+	case o.ResourceExists, e.connector.kind.hasOpenLeak(mg):
+		err = e.connector.maintain(ctx, mg)
 	}
 	if err == nil && !o.ResourceExists {
 		conditions.Set(mg, notAppliedWhileDeleting(noObject))
@@ -121,16 +129,16 @@ func (c *Connector[T]) maintain(ctx context.Context, mg T) error {
 		mg.SetResourceVersion(live.GetResourceVersion())
 	}()
 
-	n := c.newRecordingClient(live, external, env.Policies)
+	e := &commonExternal[T]{TypedExternalClient: external, connector: c, policies: env.Policies}
 	o, err := external.Observe(ctx, live)
 	switch writes := o.ResourceExists && !o.ResourceUpToDate && env.Policies.ShouldUpdate(); {
 	case err != nil:
-		return n.withdrawDespite(ctx, live, err)
-	case writes && opensAccess(n.planOf(live), verdictOn(live, env.Veto, c.options.Clock.Now())):
+		return e.withdrawDespite(ctx, live, err)
+	case writes && opensAccess(e.planOf(live), verdictOn(live, env.Veto, c.options.Clock.Now())):
 		conditions.Set(live, notAppliedWhileDeleting("the spec would let more calls pass"))
-		return n.withdrawDespite(ctx, live, nil)
+		return e.withdrawDespite(ctx, live, nil)
 	case writes:
-		if _, err := n.Update(ctx, live); err != nil {
+		if _, err := e.Update(ctx, live); err != nil {
 			return err
 		}
 	}
@@ -169,7 +177,7 @@ func forgetOutage(mg resource.Managed) {
 // writes none, so the resource would stay Ready, and look as if the provider had stopped.
 func (r *reconciler[T]) storeWaitingStatus(ctx context.Context, stored T, state *reconcileState) error {
 	released := state.Finalizing && !meta.FinalizerExists(stored, managed.FinalizerName) && !r.policiesOf(stored).ShouldDelete()
-	if !state.postponed && !released {
+	if !state.deletion.postponed && !released {
 		return nil
 	}
 	mg, _ := latest(stored, state).DeepCopyObject().(T)

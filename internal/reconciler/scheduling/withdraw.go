@@ -33,8 +33,8 @@ type Withdrawer[T resource.ModernManaged] interface {
 
 // withdrawDespite ends the access that a failed or postponed write would have ended. It returns the
 // obstacle, which is nil for a postponed write, together with its own error.
-func (n *recordingClient[T]) withdrawDespite(ctx context.Context, mg T, obstacle error) error {
-	w, ok := n.TypedExternalClient.(Withdrawer[T])
+func (e *commonExternal[T]) withdrawDespite(ctx context.Context, mg T, obstacle error) error {
+	w, ok := e.TypedExternalClient.(Withdrawer[T])
 	if !ok {
 		return obstacle
 	}

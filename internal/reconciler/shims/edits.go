@@ -104,7 +104,7 @@ func (c outlastingClient) repeat(ctx context.Context, o client.Object, err error
 		if c.Client.Status().Patch(ctx, latest, client.RawPatch(types.MergePatchType, []byte("{}"))) != nil || !state.hasRead(latest) || !harmless(state.known, latest) {
 			break
 		}
-		state.Edited = true
+		state.OutlastedEdit = true
 		err = send(latest.GetResourceVersion())
 	}
 	if err == nil && state.hasRead(o) {

@@ -38,8 +38,8 @@ type State struct {
 	// Finalizing is true if the runtime is done with the gateway, and has begun to remove its finalizer.
 	Finalizing bool
 
-	// Edited is true if another client has changed the resource during the reconcile.
-	Edited bool
+	// OutlastedEdit is true if a write was repeated, because another client has changed the resource meanwhile.
+	OutlastedEdit bool
 
 	// read is the managed resource as the runtime read it, and known as the last read or write returned it.
 	read  resource.Managed
