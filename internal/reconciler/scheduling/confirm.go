@@ -47,7 +47,7 @@ func (c *Connector[T]) confirm(ctx context.Context, mg T) {
 	if err != nil {
 		return
 	}
-	o, err := external.Observe(ctx, observed)
+	o, err := c.observe(ctx, external, observed)
 	mg.SetResourceVersion(observed.GetResourceVersion())
 	if err == nil && o.ResourceExists && o.ResourceUpToDate && !o.ResourceLateInitialized {
 		reflect.ValueOf(mg).Elem().Set(reflect.ValueOf(observed).Elem())

@@ -29,6 +29,7 @@ limitations under the License.
 //   - lets a withdrawal pass the waits for an OAuth2 token (login.go);
 //   - maintains a resource while its deletion waits (terminating.go);
 //   - writes the default log (logwrites.go, logproblems.go);
+//   - tells the change log of the writes that the runtime has not asked for (changelog.go);
 //   - keeps what is remembered of each resource (memory.go).
 //
 // With or without a problem, a resource is enqueued when it is edited (edits.go),

@@ -86,5 +86,7 @@ func (c *Connector[T]) close(ctx context.Context, mg T) error {
 	}
 	env := c.environmentAt(ctx, mg, gw)
 	c.hurryLogin(ctx, mg, &env)
-	return c.kind.Close(connection.ForRevocation(forWithdrawal(ctx)), mg, env)
+	return c.writeOutsideRuntime(ctx, mg, withdrawalSteps(), func(ctx context.Context, mg T) error {
+		return c.kind.Close(connection.ForRevocation(ctx), mg, env)
+	})
 }

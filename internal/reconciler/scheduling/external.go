@@ -55,7 +55,7 @@ func (e *commonExternal[T]) Observe(ctx context.Context, mg T) (managed.External
 	defer e.countConflict(mg, conditions.HasConflict(mg))
 	state := stateFrom(ctx)
 	state.reconciled = mg
-	o, err := e.TypedExternalClient.Observe(ctx, mg)
+	o, err := e.connector.observe(ctx, e.TypedExternalClient, mg)
 	writes := err == nil && !o.ResourceUpToDate && !o.ResourceLateInitialized
 	if writes && state.repeat.held != "" && state.holdBack(findingOf(e.planOf(mg)), mg) {
 		return o, shims.EndQuietly()
@@ -85,7 +85,7 @@ func (e *commonExternal[T]) observeFresh(ctx context.Context, mg T, o managed.Ex
 		return o, err
 	}
 	e.TypedExternalClient = c
-	return c.Observe(ctx, mg)
+	return e.connector.observe(ctx, c, mg)
 }
 
 // withWarnings turns the gateway's warnings about writes into events.
@@ -103,26 +103,33 @@ func (e *commonExternal[T]) Create(ctx context.Context, mg T) (managed.ExternalC
 	return c, err
 }
 
-// Update records the error, or else an event that says what the update has changed.
+// Update ends access even if the update fails, and records the error.
 func (e *commonExternal[T]) Update(ctx context.Context, mg T) (managed.ExternalUpdate, error) {
-	defer e.countConflict(mg, conditions.HasConflict(mg))
-	steps := e.notePlan(ctx, mg)
-	ctx = withSteps(ctx, steps)
-	var before map[string]string
-	if e.connector.kind.Shown != nil {
-		before = e.connector.kind.Shown(mg)
-	}
-	u, err := e.TypedExternalClient.Update(e.withWarnings(ctx, mg), mg)
+	err := e.update(withSteps(ctx, e.notePlan(ctx, mg)), mg)
 	if err != nil {
 		err = e.withdrawDespite(ctx, mg, err)
-		recordError(ctx, err)
-		return u, err
 	}
-	if e.connector.kind.Shown != nil {
-		steps = withShownChanges(steps, before, e.connector.kind.Shown(mg))
+	recordError(ctx, err)
+	// The kinds publish their connection details themselves, so the result has none.
+	return managed.ExternalUpdate{}, err
+}
+
+// update carries out the context's steps, and sends an event that says what has changed.
+func (e *commonExternal[T]) update(ctx context.Context, mg T) error {
+	defer e.countConflict(mg, conditions.HasConflict(mg))
+	steps, shown := stepsFrom(ctx), e.connector.kind.Shown
+	var before map[string]string
+	if shown != nil {
+		before = shown(mg)
+	}
+	if _, err := e.TypedExternalClient.Update(e.withWarnings(ctx, mg), mg); err != nil {
+		return err
+	}
+	if shown != nil {
+		steps = withShownChanges(steps, before, shown(mg))
 	}
 	e.connector.recorder.Event(mg, events.Updated(steps))
-	return u, nil
+	return nil
 }
 
 // Delete records the error.

@@ -40,10 +40,13 @@ func withSteps(ctx context.Context, steps []writeplan.Step) context.Context {
 	return context.WithValue(ctx, stepsKey{}, steps)
 }
 
-// forWithdrawal returns the context for writes that end access outside any plan.
-func forWithdrawal(ctx context.Context) context.Context {
-	return withSteps(ctx, []writeplan.Step{{Reason: "Withdrawal"}})
+func stepsFrom(ctx context.Context) []writeplan.Step {
+	steps, _ := ctx.Value(stepsKey{}).([]writeplan.Step)
+	return steps
 }
+
+// withdrawalSteps stand for the writes that end access outside any plan.
+func withdrawalSteps() []writeplan.Step { return []writeplan.Step{{Reason: "Withdrawal"}} }
 
 // reasonsOf returns the reasons of all steps, because a request cannot be matched with one of them.
 func reasonsOf(steps []writeplan.Step) string {
@@ -100,7 +103,7 @@ func (e environmentBuilder) logWrite(ctx context.Context, mg resource.ModernMana
 	if err != nil && !m.failures.add(writeFailure{c.Kind, c.Verb, outcome}) {
 		return
 	}
-	steps, _ := ctx.Value(stepsKey{}).([]writeplan.Step)
+	steps := stepsFrom(ctx)
 	fields := append(resourceFields(mg), "verb", string(c.Verb), "target", targetOf(c), "reason", reasonsOf(steps))
 	if changes := events.Changes(steps); changes != "" {
 		fields = append(fields, "changes", changes)

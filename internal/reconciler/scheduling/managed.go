@@ -52,8 +52,8 @@ func (k *Kind[T]) newRuntime(mgr ctrl.Manager, connect *Connector[T], log loggin
 	if o.Features.Enabled(feature.EnableBetaManagementPolicies) {
 		ro = append(ro, managed.WithManagementPolicies())
 	}
-	if o.Features.Enabled(feature.EnableAlphaChangeLogs) && o.ChangeLogOptions != nil {
-		ro = append(ro, managed.WithChangeLogger(o.ChangeLogOptions.ChangeLogger))
+	if changes := o.changeLogger(); changes != nil {
+		ro = append(ro, managed.WithChangeLogger(changes))
 	}
 	if o.MetricOptions != nil && o.MetricOptions.MRMetrics != nil {
 		ro = append(ro, managed.WithMetricRecorder(o.MetricOptions.MRMetrics))

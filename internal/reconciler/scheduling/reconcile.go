@@ -140,6 +140,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 	ctx = connection.OnUnordered(ctx, func() { r.recorder.Event(mg, events.UnorderedWrite()) })
 	memory := state.memory
 	ctx = connection.OnWrite(ctx, func(ctx context.Context, c gateway.Call, err error) {
+		state.changeLog.writes.Add(1)
 		if err != nil {
 			state.writeFailed.Store(true)
 		}
@@ -165,6 +166,7 @@ func (r *reconciler[T]) run(ctx context.Context, req reconcile.Request, mg T, st
 	if err == nil {
 		err = r.storeWaitingStatus(ctx, mg, state)
 	}
+	r.sendChanges(ctx, latest(mg, state), state.changeLog.unsent)
 	if state.settled {
 		memory.failures.reset()
 	}

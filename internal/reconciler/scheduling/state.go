@@ -50,11 +50,12 @@ type reconcileState struct {
 	writeFailed atomic.Bool
 
 	// Each of these belongs to the file that declares its type.
-	ticket   fairqueue.Ticket
-	login    loginState
-	repeat   repeatState
-	deletion deletionState
-	next     nextState
+	ticket    fairqueue.Ticket
+	login     loginState
+	repeat    repeatState
+	deletion  deletionState
+	changeLog changeLogState
+	next      nextState
 }
 
 // news is what has happened to a resource since its last reconcile.

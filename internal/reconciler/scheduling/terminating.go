@@ -130,7 +130,7 @@ func (c *Connector[T]) maintain(ctx context.Context, mg T) error {
 	}()
 
 	e := &commonExternal[T]{TypedExternalClient: external, connector: c, policies: env.Policies}
-	o, err := external.Observe(ctx, live)
+	o, err := c.observe(ctx, external, live)
 	switch writes := o.ResourceExists && !o.ResourceUpToDate && env.Policies.ShouldUpdate(); {
 	case err != nil:
 		return e.withdrawDespite(ctx, live, err)
@@ -138,8 +138,8 @@ func (c *Connector[T]) maintain(ctx context.Context, mg T) error {
 		conditions.Set(live, notAppliedWhileDeleting("the spec would let more calls pass"))
 		return e.withdrawDespite(ctx, live, nil)
 	case writes:
-		if _, err := e.Update(ctx, live); err != nil {
-			return err
+		if err := c.writeOutsideRuntime(ctx, live, e.notePlan(ctx, live), e.update); err != nil {
+			return e.withdrawDespite(ctx, live, err)
 		}
 	}
 	// The kind's own message would advise the management policy Create, which does not help.

@@ -38,7 +38,7 @@ func (e *commonExternal[T]) withdrawDespite(ctx context.Context, mg T, obstacle 
 	if !ok {
 		return obstacle
 	}
-	switch err := w.Withdraw(forWithdrawal(ctx), mg); {
+	switch err := e.connector.writeOutsideRuntime(ctx, mg, withdrawalSteps(), w.Withdraw); {
 	case err == nil:
 		return obstacle
 	case obstacle == nil:
