@@ -17,16 +17,16 @@ limitations under the License.
 package routing
 
 import (
+	"fmt"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // Opened returns the sorted names of the operations that an update opens to unknown callers:
 //
-//   - those with calls that were checked, and are checked less or not at all, also if another
+//   - those with calls that were checked, and now meet no check at all, also if another
 //     operation takes those calls now;
 //   - new ones that are checked less than some former operation. So a public API may grow.
 //
@@ -37,13 +37,12 @@ func Opened(before, after gateway.AnySpec) []string {
 	// The guard that a new operation must keep.
 	var usual Guard
 	if provider, _ := before.(gateway.LLMProviderSpec); len(was.routes) == 0 || provider.AccessControl.Mode == gateway.DenyAll {
-		usual = Guard{always}
+		usual = Guard{denial}
 	}
 	for _, r := range was.routes {
 		usual = append(usual, r.guard...)
 	}
-	slices.Sort(usual)
-	usual = slices.Compact(usual)
+	usual = usual.sorted()
 
 	opened := map[*Route]bool{}
 	for _, r := range is.routes {
@@ -52,7 +51,7 @@ func Opened(before, after gateway.AnySpec) []string {
 		}
 	}
 	findHandovers(was, is,
-		func(h Handover) bool { return !opened[narrower(h.To, h.From)] },
+		func(h Handover) bool { return !h.To.guard.keeps(h.From.guard) && !opened[narrower(h.To, h.From)] },
 		func(h Handover) { opened[narrower(h.To, h.From)] = true })
 	var names []string
 	for r := range opened {
@@ -62,7 +61,37 @@ func Opened(before, after gateway.AnySpec) []string {
 	return slices.Compact(names)
 }
 
-// A Handover is a route's loss of some calls to a route that checks less.
+// A CheckChange says that some or all calls of an operation must pass other checks after an update.
+type CheckChange struct {
+	Operation string
+	// Lost and Gained are the sorted names of policies. A policy whose condition changes is in both.
+	Lost, Gained []string
+	// Weakens is true if some calls lose a check and gain none.
+	Weakens bool
+}
+
+// ChangedChecks compares, by their names, the checks that each call must pass before and after an update. Another
+// operation may take the call afterwards. Calls that are denied or have no route, before or after, are left out.
+func ChangedChecks(before, after gateway.AnySpec) (changes []CheckChange) {
+	// The narrower route names the change, however many routes with one guard it crosses.
+	seen := map[*Route][]Handover{}
+	isNews := func(h Handover) bool {
+		isAlike := func(other Handover) bool {
+			return slices.Equal(other.From.guard, h.From.guard) && slices.Equal(other.To.guard, h.To.guard)
+		}
+		return !h.From.Denied && !h.To.Denied && !slices.Equal(h.From.guard, h.To.guard) && !slices.ContainsFunc(seen[narrower(h.To, h.From)], isAlike)
+	}
+	findHandovers(Within(before).tree(), Within(after).tree(), isNews, func(h Handover) {
+		r, was, is := narrower(h.To, h.From), h.From.guard, h.To.guard
+		seen[r] = append(seen[r], h)
+		if lost, gained := was.beyond(is), is.beyond(was); len(lost)+len(gained) > 0 {
+			changes = append(changes, CheckChange{NameOf(r.ServedOperation), lost.Policies(), gained.Policies(), is.weakens(was)})
+		}
+	})
+	return changes
+}
+
+// A Handover is a route's loss of some calls to another route.
 type Handover struct {
 	From, To *Route
 	// Taken is true if To is new or changed. Otherwise From has left the calls to it.
@@ -74,7 +103,7 @@ type Handover struct {
 func Handovers(before, after Router, invoked string) (found []Handover) {
 	seen, taking := map[[2]string]bool{}, map[*Route]bool{}
 	wanted := func(h Handover) bool {
-		return h.From.Of != h.To.Of && h.To.Name != gateway.PublicCardOperation && !taking[h.To]
+		return h.From.Of != h.To.Of && h.To.Name != gateway.PublicCardOperation && !taking[h.To] && h.To.guard.weakens(h.From.guard)
 	}
 	for _, host := range slices.Concat([]string{invoked}, slices.Sorted(maps.Keys(before.byHost)), slices.Sorted(maps.Keys(after.byHost))) {
 		was, is := before.vhostFor(host), after.vhostFor(host)
@@ -99,18 +128,17 @@ func Handovers(before, after Router, invoked string) (found []Handover) {
 // findHandovers starts from the routes that have changed, because two that stay keep their order.
 func findHandovers(was, is *tree, wanted func(Handover) bool, report func(Handover)) {
 	stays := unchanged(was.routes, is.routes)
-	counts := func(h Handover) bool { return !h.To.guard.keeps(h.From.guard) && wanted(h) }
 	for _, to := range is.routes {
-		if !stays[to] && !to.guard.ChecksAll() {
+		if !stays[to] {
 			eachRival(to, is, was,
-				func(from *Route) bool { return !(from.outranks(to) && stays[from]) && counts(Handover{from, to, true}) },
+				func(from *Route) bool { return !(from.outranks(to) && stays[from]) && wanted(Handover{from, to, true}) },
 				func(from *Route) { report(Handover{from, to, true}) })
 		}
 	}
 	for _, from := range was.routes {
-		if !stays[from] && len(from.guard) > 0 {
+		if !stays[from] {
 			eachRival(from, was, is,
-				func(to *Route) bool { return !to.outranks(from) && stays[to] && counts(Handover{From: from, To: to}) },
+				func(to *Route) bool { return !to.outranks(from) && stays[to] && wanted(Handover{From: from, To: to}) },
 				func(to *Route) { report(Handover{From: from, To: to}) })
 		}
 	}
@@ -133,12 +161,11 @@ func unchanged(was, is []*Route) map[*Route]bool {
 		of                                 ID
 		method, path, rest, headers, guard string
 		exact                              bool
-		checks                             int
 	}
 	alike := map[identity][2][]*Route{}
 	for side, routes := range [][]*Route{was, is} {
 		for _, r := range routes {
-			id := identity{r.Of, r.Method, r.Key.Path, gateway.WithoutParameterNames(r.Path), r.Key.Headers, strings.Join(r.guard, "\n"), r.Exact, len(r.guard)}
+			id := identity{r.Of, r.Method, r.Key.Path, gateway.WithoutParameterNames(r.Path), r.Key.Headers, fmt.Sprintf("%q", r.guard), r.Exact}
 			sides := alike[id]
 			sides[side] = append(sides[side], r)
 			alike[id] = sides

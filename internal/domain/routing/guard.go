@@ -17,43 +17,87 @@ limitations under the License.
 package routing
 
 import (
+	"cmp"
 	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// PolicySubscription is the policy that checks subscription tokens.
-const PolicySubscription = "subscription-validation"
+// The policies that check subscription tokens and API keys.
+const (
+	PolicySubscription = "subscription-validation"
+	PolicyKey          = "api-key-auth"
+)
 
-// A Guard has the execution conditions of the policies that turn away an operation's unknown callers.
+// A Guard has the checks that turn away an operation's unknown callers, sorted. A call must pass all of them.
 // Without any, everybody gets in.
-type Guard []string
+type Guard []check
+
+// A check is a policy with its execution condition. Its version, its params and its place in the spec do not count.
+type check struct{ policy, condition string }
 
 // always is the condition of a policy that has none.
 const always = ""
+
+// denial stands for an LLM provider's access control, which refuses every call.
+var denial = check{condition: always}
 
 // GuardOf knows the gateway's own policies: api-key-auth, jwt-auth, basic-auth and the like, and
 // subscription-validation.
 func GuardOf(o gateway.ServedOperation) (g Guard) {
 	if o.Denied {
-		return Guard{always}
+		return Guard{denial}
 	}
 	for _, p := range o.Policies {
 		if strings.HasSuffix(p.Name, "-auth") || p.Name == PolicySubscription {
-			g = append(g, p.ExecutionCondition)
+			g = append(g, check{p.Name, p.ExecutionCondition})
 		}
 	}
-	return g
+	return g.sorted()
 }
 
-// keeps reports whether a guard checks every call that another checks. Conditions are compared as text.
+func (g Guard) sorted() Guard {
+	slices.SortFunc(g, func(a, b check) int {
+		return cmp.Or(cmp.Compare(a.policy, b.policy), cmp.Compare(a.condition, b.condition))
+	})
+	return slices.Compact(g)
+}
+
+func (g Guard) hasCondition(condition string) bool {
+	return slices.ContainsFunc(g, func(c check) bool { return c.condition == condition })
+}
+
+// keeps reports whether a guard has some check for every call that another checks. Conditions are compared as text.
 func (g Guard) keeps(former Guard) bool {
-	return slices.Contains(g, always) || !slices.ContainsFunc(former, func(condition string) bool { return !slices.Contains(g, condition) })
+	return g.ChecksAll() || !slices.ContainsFunc(former, func(c check) bool { return !g.hasCondition(c.condition) })
+}
+
+// beyond returns the checks that a guard makes of some calls, and that another guard does not make of those calls.
+func (g Guard) beyond(other Guard) (more Guard) {
+	for _, c := range g {
+		if !slices.Contains(other, c) && !slices.Contains(other, check{c.policy, always}) {
+			more = append(more, c)
+		}
+	}
+	return more
+}
+
+// weakens reports whether some calls lose a check of a former guard, and gain none in its place.
+func (g Guard) weakens(former Guard) bool {
+	return !g.beyond(former).keeps(former.beyond(g))
+}
+
+// Policies returns the sorted names of the checks.
+func (g Guard) Policies() (names []string) {
+	for _, c := range g {
+		names = append(names, c.policy)
+	}
+	return slices.Compact(names)
 }
 
 // ChecksAll reports whether the guard has a policy without a condition.
-func (g Guard) ChecksAll() bool { return slices.Contains(g, always) }
+func (g Guard) ChecksAll() bool { return g.hasCondition(always) }
 
 // IsOpen reports whether some operation has no unconditional guard. An agent's card is meant to be public.
 func IsOpen(spec gateway.AnySpec) bool {

@@ -17,7 +17,7 @@ limitations under the License.
 // Package routing is the model of a gateway's router. It does no I/O.
 //
 // ReadPath has the grammar of paths, and a Router says which route gets a call. SpecRoutes asks whether the
-// policies of one spec meet their calls, and Opened and Handovers ask whom a change lets in.
+// policies of one spec meet their calls, and Opened, ChangedChecks and Handovers ask whom a change lets in.
 //
 // This file has the rule for shared routes, which the provider, diff and doctor all use. A Table applies it to one
 // gateway while the provider reads and writes there.

@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -48,7 +49,14 @@ func DescribeArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S
 		if w = describeChanges(changes); host != was && IsPrivateHost(host) {
 			w.Notes = append(w.Notes, "it moves to a private host while it is undeployed, which frees its routes")
 		}
-		routes.Before, routes.Opened = new(observed.Routed()), Opened(observed.Spec, desired.Spec)
+		routes.Before = new(observed.Routed())
+		routes.Unchecked, routes.Checks = Opened(observed.Spec, desired.Spec), routing.ChangedChecks(observed.Spec, desired.Spec)
+		routes.Opened = slices.Clone(routes.Unchecked)
+		for _, c := range routes.Checks {
+			if c.Weakens && !slices.Contains(routes.Opened, c.Operation) {
+				routes.Opened = append(routes.Opened, c.Operation)
+			}
+		}
 	}
 	w.Document, w.Artifact = document(routes.After.Kind, after.Metadata, desired.Spec), routes
 	return after, w

@@ -87,6 +87,33 @@ func MissingKey(s gateway.LLMProviderSpec, headers []string) (place KeyPlace, mi
 	return place, missing && !routing.IsOpen(s)
 }
 
+// UnmetChecks returns the sorted names of an LLM provider's checks, on any of its paths, for which an LLM proxy
+// sends no credential with an auth. Auth may be nil.
+func UnmetChecks(provider gateway.LLMProviderSpec, proxy gateway.LLMProxySpec, auth *gateway.Auth) (names []string) {
+	if auth.HasPolicy() {
+		return nil // Only the policy knows which header it sets.
+	}
+	sent := HeadersSetBy(proxy.LLMPolicies)
+	if auth != nil && auth.Header != "" {
+		sent = append(sent, auth.Header)
+	}
+	lacksKey := slices.ContainsFunc(paramsOf(provider.LLMPolicies, routing.PolicyKey), func(p gateway.Params) bool { return !keyPlace(p).mayBeAmong(sent) })
+	// The other checks, such as jwt-auth and basic-auth, read this header by default.
+	lacksLogin := !KeyPlace{Name: "Authorization"}.mayBeAmong(sent)
+	for _, o := range provider.Served() {
+		if o.Denied {
+			continue
+		}
+		for _, name := range routing.GuardOf(o).Policies() {
+			if name == routing.PolicyKey && lacksKey || name != routing.PolicyKey && lacksLogin {
+				names = append(names, name)
+			}
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
 // HeadersSetBy returns the request headers that the policy set-headers sets on some path.
 func HeadersSetBy(policies gateway.LLMPolicies) (names []string) {
 	for _, params := range paramsOf(policies, "set-headers") {

@@ -19,6 +19,7 @@ package writeplan
 import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -50,8 +51,13 @@ type Artifact struct {
 	After gateway.Routed
 	// Before is nil for a create.
 	Before *gateway.Routed
-	// Opened names the operations that more callers can reach afterwards without a token or key.
+	// Opened names the operations that more callers can reach afterwards: those in Unchecked, and those that lose
+	// one of their checks and gain none.
 	Opened []string
+	// Unchecked names the operations that more callers can reach afterwards without any credential.
+	Unchecked []string
+	// Checks has the operations that lose or gain a check.
+	Checks []routing.CheckChange
 }
 
 // A Write is the part of a plan that only the object's kind can tell.
