@@ -23,6 +23,7 @@ import (
 
 	"k8s.io/apimachinery/pkg/util/sets"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
 
@@ -37,25 +38,34 @@ func (l literals) shows(text string) bool { return l.plain.Has(text) && !l.secre
 func literalsOf(specs ...any) literals {
 	l := literals{sets.New[string](), sets.New[string]()}
 	for _, spec := range specs {
-		l.add(spec, false, false)
+		l.add(spec, position{})
 	}
 	return l
 }
 
-func (l literals) add(value any, inParams, secret bool) {
+// A position says what the fields around a value tell about it.
+type position struct{ inKeyPolicy, inParams, secret bool }
+
+func (l literals) add(value any, at position) {
 	switch v := value.(type) {
 	case fields:
 		for key, item := range v {
-			l.add(item, inParams || translate.IsParams(key), inParams && (secret || holdsSecret(v, key)))
+			text, _ := item.(string)
+			namesKeyPlace := at.inKeyPolicy && key == "key" && keyPlaceName.MatchString(text)
+			l.add(item, position{
+				inKeyPolicy: at.inKeyPolicy || !at.inParams && v["name"] == routing.PolicyKey,
+				inParams:    at.inParams || translate.IsParams(key),
+				secret:      at.inParams && (at.secret || holdsSecret(v, key) && !namesKeyPlace),
+			})
 		}
 	case []any:
 		for _, item := range v {
-			l.add(item, inParams, secret)
+			l.add(item, at)
 		}
 	case string:
 		switch {
-		case !inParams:
-		case secret && !headerName.MatchString(v), looksSecret(v):
+		case !at.inParams:
+		case at.secret && !headerName.MatchString(v), looksSecret(v):
 			l.secret.Insert(v)
 		default:
 			l.plain.Insert(v)
@@ -71,8 +81,11 @@ var (
 	secretName = regexp.MustCompile(`(?i)` + secretWords + `|(keys?|auth|pass|pin|salt|hash|jwt|dsn|code|sig)$`)
 	// headerName matches the value in key: X-API-Key, which says where callers put their secret.
 	headerName = regexp.MustCompile(`^(Authorization|(X-)?([A-Z][A-Za-z]{1,12}-){1,3}(Key|Token))$`)
-	secretText = regexp.MustCompile(`(?i)\b(bearer|basic) +\S|-----BEGIN|\b(sk|pk|rk|gh[a-z]|glpat|xox[a-z])[-_]\w|(` + secretWords + `|key|auth)[\w-]*["']?\s*[=:]\s*\S`)
-	longWord   = regexp.MustCompile(`[A-Za-z0-9+=_-]{12,}`)
+	// keyPlaceName matches the other usual names of a header or a query parameter, such as api-key. A password can
+	// look the same, so it counts only in api-key-auth. Even there, somebody may have taken key for the key's value.
+	keyPlaceName = regexp.MustCompile(`(?i)^(x(-[a-z]{1,13}){1,4}|([a-z]{1,13}[-_]){0,3}[a-z]{0,13}(key|token|auth|authorization))$`)
+	secretText   = regexp.MustCompile(`(?i)\b(bearer|basic) +\S|-----BEGIN|\b(sk|pk|rk|gh[a-z]|glpat|xox[a-z])[-_]\w|(` + secretWords + `|key|auth)[\w-]*["']?\s*[=:]\s*\S`)
+	longWord     = regexp.MustCompile(`[A-Za-z0-9+=_-]{12,}`)
 	// randomPart does not occur in words and numbers that are joined by hyphens, as in a host's name.
 	randomPart = regexp.MustCompile(`[A-Za-z][0-9]+[A-Za-z]|[0-9][A-Za-z]+[0-9]|[0-9]{12}|[A-Za-z0-9]{20}|[A-Za-z0-9]=`)
 )

@@ -60,6 +60,27 @@ func TestLiterals(t *testing.T) {
 }
 
 // contract: G2
+func TestKeyHeadersAreShown(t *testing.T) {
+	for policy, shown := range map[string]bool{
+		`name: api-key-auth, params: {key: api-key}`: true, `name: api-key-auth, params: {key: apikey}`: true,
+		`name: api-key-auth, params: {key: x-goog-api-key}`: true, `name: api-key-auth, params: {key: X-Client-ID}`: true,
+		`name: api-key-auth, paths: [{params: {key: access_token, in: query}}]`: true,
+
+		`name: api-key-auth, params: {key: hunter}`: false, `name: api-key-auth, params: {key: sk-my-key}`: false,
+		`name: api-key-auth, params: {password: my-key}`: false, `name: signer, params: {key: my-key}`: false,
+	} {
+		for doc, err := range input.Parse("policy", "{"+policy+"}") {
+			if err != nil {
+				t.Fatal(err)
+			}
+			if got := compact(literalsOf(doc.Object()).mask(doc.Object(), false)); shown == strings.Contains(got, masked) {
+				t.Errorf("%s is shown as %s", policy, got)
+			}
+		}
+	}
+}
+
+// contract: G2
 func TestOnlyTheManifestsLiteralsAreShown(t *testing.T) {
 	api := func(origin, value string) string {
 		spec := apiSpec("a", fmt.Sprintf(", policies: [{name: cors, version: v1, params: {allowedOrigins: [%q], headers: [{name: X-Api-Key, value: %s}]}}]", origin, value))
