@@ -210,7 +210,10 @@ func (d *deletions) maintain(ctx context.Context, stage int) {
 		live := *it
 		live.mg = deepCopy(it.mg)
 		live.mg.SetDeletionTimestamp(nil)
-		if d.observe(ctx, &live) == nil && live.action() == Update {
+		err := d.observe(ctx, &live)
+		if a := live.routes(); a != nil && len(a.Opened) > 0 {
+			live.result = nil // A deleted resource grants no new access, so the provider holds this update back.
+		} else if err == nil && live.action() == Update {
 			d.settle(ctx, []*item{&live}) // An earlier edit may still want a name or a route that is taken.
 		}
 		if live.action() == Update && live.result != nil {
@@ -291,12 +294,7 @@ func (d *deletions) release(it *item) {
 // checkReferences is for an item whose write went ahead while a pruned resource was still in the cluster. It
 // records a reference that no longer resolves.
 func (d *deletions) checkReferences(ctx context.Context, it *item) {
-	defer d.overlay.put(d.overlay.get(it.mg, it.name().key)) // Observe would put back the status from before the write.
-	again := *it
-	err := d.observe(ctx, &again)
-	if r := again.plan.Result; r != nil && r.Problem != nil {
-		err = &rules.Problem{Reason: r.Problem.Reason, Message: r.Problem.Message}
-	}
+	err := d.observeAgain(ctx, it)
 	if problem, ok := errors.AsType[*rules.Problem](err); ok && strings.HasSuffix(string(problem.Reason), "Missing") {
 		it.refusePart(string(problem.Reason), problem.Message)
 	}

@@ -38,6 +38,8 @@ limitations under the License.
 //     the resources that depend on them.
 //   - closedplans.go names the subscribers whose plan stops taking new subscriptions.
 //   - withdrawals.go finds the withdrawals without effect, and resume.go the access that returns.
+//   - open.go and checks.go name the operations that lose or gain a check, and proxies.go the LLM proxies that
+//     their providers would refuse.
 //   - routes.go finds the routes that would be shared after all writes.
 //   - findings.go has what all these passes record, and alone turns that into an outcome.
 //   - changes.go and literals.go mask values, and report.go and markdown.go print.

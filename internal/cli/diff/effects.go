@@ -54,7 +54,8 @@ func (p *preview) expect(ctx context.Context, it *item) error {
 		if it.unique = append(it.unique, nameOfArtifact(a.After)); a.Before != nil {
 			it.frees = append(it.frees, nameOfArtifact(*a.Before))
 		}
-		it.noteOperations(opening("after this update, some or all calls of these operations need no token or key"), a.Opened)
+		it.noteOperations(opening("after this update, some or all calls of these operations need no token or key"), a.Unchecked)
+		it.noteRemovedChecks(a)
 		if len(a.Opened) > 0 && it.sameManifest {
 			// The outcome stays, because the policy may also be from a kubectl edit that the apply undoes.
 			it.note("the manifest is unchanged, and diff runs no admission webhook; if a webhook adds the policy, pipe kubectl apply --dry-run=server -o yaml to diff -f -")
@@ -109,10 +110,12 @@ func (p *preview) showResult(ctx context.Context, it *item) {
 	if a := it.routes(); a != nil {
 		s.routes[routing.IDOf(a.After)] = a.After
 	}
-	// An artifact that exists has annotations of the gateway, which its plan lacks.
-	if d := it.result.Document; d != nil && (created || it.result.Artifact == nil) {
+	if d := it.result.Document; d != nil {
 		path := d.Kind.Path() + "/" + url.PathEscape(d.Metadata.Name)
-		if p.snapshot.show(at, path, d); d.Kind.HasKeys() {
+		if !created && it.result.Artifact != nil {
+			// An artifact that exists keeps its keys, and has a status and annotations of the gateway, which its plan lacks.
+			p.snapshot.showSpec(at, path, d.Spec)
+		} else if p.snapshot.show(at, path, d); d.Kind.HasKeys() {
 			p.snapshot.show(at, path+"/api-keys", fields{"apiKeys": nil})
 		}
 	}

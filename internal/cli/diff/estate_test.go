@@ -239,13 +239,19 @@ func (d *draft) manifest() string {
 
 type drafts []*draft
 
+func draftsOf(t *testing.T, text string) (all drafts) {
+	t.Helper()
+	for _, document := range strings.Split(text, "---\n")[1:] {
+		all = append(all, newDraft(t, document))
+	}
+	return all
+}
+
 // newDrafts returns manifests of every kind in the catalogue.
 func newDrafts(t *testing.T) (all drafts) {
 	t.Helper()
 	text := strings.NewReplacer("FIRST_CA", strconv.Quote(certtest.CA("first")), "SECOND_CA", strconv.Quote(certtest.CA("second"))).Replace(estate)
-	for _, document := range strings.Split(text, "---\n")[1:] {
-		all = append(all, newDraft(t, document))
-	}
+	all = draftsOf(t, text)
 	for _, k := range controller.Kinds() {
 		if kind := k.GroupVersionKind.Kind; len(all.ofKind(kind)) == 0 {
 			all = append(all, exampleOf(t, kind)...)

@@ -52,7 +52,7 @@ type findings struct {
 	notes []note
 }
 
-// A note is a line of the output. Opens is true if it names calls that anybody can make.
+// A note is a line of the output. Opens is true if it names calls that lose a check, or that anybody can make.
 type note struct {
 	text  string
 	opens bool

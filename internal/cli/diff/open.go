@@ -29,6 +29,9 @@ import (
 
 func opening(text string) note { return note{text: "OPEN TO EVERYBODY: " + text, opens: true} }
 
+// bypassing is for calls that lose a check to another artifact, which may still make other checks.
+func bypassing(text string) note { return note{text: "CHECK BYPASSED: " + text, opens: true} }
+
 // noteBypasses reports the protected paths that are in fact open. Before is nil for a create.
 func (it *item) noteBypasses(before, after gateway.AnySpec) {
 	bypassed := routing.Within(after).Bypassed()
@@ -131,12 +134,12 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 }
 
 var (
-	takesChecked      = opening("calls that another API protects now would go to these operations, which check fewer credentials; protect them, or choose another context or host")
-	mayBypassCatchAll = opening("calls that another API's /* protects now would go to these operations, which check fewer credentials and may have the same backend; " +
+	takesChecked      = bypassing("calls that another API protects now would go to these operations, which check fewer credentials; protect them, or choose another context or host")
+	mayBypassCatchAll = bypassing("calls that another API's /* protects now would go to these operations, which check fewer credentials and may have the same backend; " +
 		"protect them, choose another context or host, or replace any variable or template in the backends' hosts. " +
 		"Hosts count as one backend if they have the same port, and the same name before the first dot")
 	takesFromCatchAll = note{text: "calls that go to another API's /* now would go to these operations; their backend is another host, so that API's backend stays protected"}
-	leavesBackendOpen = opening("calls of these operations may reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
+	leavesBackendOpen = bypassing("calls of these operations may reach the same backend through another API, which checks fewer credentials; keep the operations, or protect that API's wider route")
 	leavesCalls       = note{text: "calls of these operations would go, with their tokens and keys, to another API that checks fewer credentials; move their callers first"}
 )
 

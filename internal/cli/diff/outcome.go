@@ -137,8 +137,10 @@ func (it *item) showLeak() {
 	}
 }
 
+const notReadyAfterwards = "the resource is not Ready afterwards: "
+
 // refusePart records the problem that the resource reports after its write.
 func (it *item) refusePart(reason, message string) {
 	it.reason, it.partlyRefused = reason, true
-	it.note("the resource is not Ready afterwards: " + message)
+	it.note(notReadyAfterwards + message)
 }

@@ -184,12 +184,16 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		again = p.compareStages(ctx, deletions)
 		again = deletions.proceed(ctx) || again
 	}
+	cutOff := p.findCutOffProxies(ctx)
+	p.compareCutOff(ctx, cutOff)
 	p.reportSharedRoutes(ctx)
 	p.retractUnproven()
+	noteCutOff(cutOff)
 	p.noteClosedPlans(ctx)
 	deletions.finish()
 	p.warnOfGuesses()
 	for _, it := range p.items {
+		p.noteNewChecks(ctx, it)
 		p.noteResumption(it)
 		p.findWithdrawalWithoutEffect(ctx, it)
 	}
@@ -225,6 +229,9 @@ func (p *preview) compareStages(ctx context.Context, d *deletions) (again bool) 
 		// These items are compared together, whatever their kinds, because two artifacts can swap routes.
 		waiting := p.itemsWhere(func(it *item) bool { return it.action() == Conflict && it.hasNameOrRoute() })
 		p.compare(ctx, waiting, func() {})
+		if slices.ContainsFunc(waiting, func(it *item) bool { return it.Kind == v1alpha1.LlmProviderKind && it.writes() }) {
+			p.recheckProxies(ctx)
+		}
 		again = again || slices.ContainsFunc(waiting, func(it *item) bool { return it.stage < stage && it.isDecided() })
 	}
 	return again
@@ -308,6 +315,17 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 		p.overlay.put(mg) // Its status now resolves the references to it.
 	}
 	return p.readPlan(ctx, it, mg)
+}
+
+// observeAgain returns the problem that an item with a write has after the later writes and deletions. The item stays as it is.
+func (p *preview) observeAgain(ctx context.Context, it *item) error {
+	defer p.overlay.put(p.overlay.get(it.mg, it.name().key)) // Observe would put back the status from before the write.
+	again := *it
+	err := p.observe(ctx, &again)
+	if r := again.plan.Result; r != nil && r.Problem != nil {
+		return &rules.Problem{Reason: r.Problem.Reason, Message: r.Problem.Message}
+	}
+	return err
 }
 
 // ask has an item's controller plan for mg, a copy of the resource. It reports whether the copy's status

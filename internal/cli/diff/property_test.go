@@ -39,10 +39,23 @@ import (
 )
 
 // TestPredictions has the provider apply random edits and deletions. Then some credentials leak, and the cluster
-// is restored to the time before.
+// is restored to the time before. In a second estate, the edits change the checks that callers must pass.
 //
-// contract: G1, G4
+// contract: G1, G4, G7
 func TestPredictions(t *testing.T) {
+	for seed := range nightly.Else[uint64](40, 4) {
+		t.Run(fmt.Sprint("Checks", seed), func(t *testing.T) {
+			t.Parallel()
+			w, random, all := newWorld(t, emulator.Legacy), rand.New(rand.NewPCG(seed, 0)), draftsOf(t, withChecks(checkedEstate))
+			w.checkPrediction(all)
+			for step := 1; step < 8 && !t.Failed(); step++ {
+				t.Logf("edit %d: %s", step, strings.Join(all.editChoices(random), "; "))
+				before := w.callEverything(all)
+				predicted := w.checkPrediction(all)
+				w.checkCallers(predicted, before, w.callEverything(all))
+			}
+		})
+	}
 	// In the last of these, a template changes while the deletion of its LLM provider waits for a proxy.
 	seeds := []uint64{0, 1, 2, 39}
 	for seed := range nightly.Else[uint64](100, 0) {
@@ -82,8 +95,8 @@ func TestPredictions(t *testing.T) {
 	}
 }
 
-// checkPrediction runs diff, and then has the provider make the change.
-func (w *world) checkPrediction(all drafts) {
+// checkPrediction runs diff, and then has the provider make the change. It returns the prediction.
+func (w *world) checkPrediction(all drafts) map[string]Result {
 	if len(w.Gateway.Subscriptions()) == 0 {
 		w.recordGeneration()
 	}
@@ -105,6 +118,18 @@ func (w *world) checkPrediction(all drafts) {
 			w.t.Errorf("%s: diff predicted %s %s, but the outcome is %q after the write %q: %v %q", d, r.Action, r.Reason, outcome, write, r.Changes, r.Notes)
 		}
 	}
+	// A resource that has passed the gate must not fail the next pull request.
+	for name, again := range w.predictPruning(all.manifests(w.has), files) {
+		if r := predicted[name]; isRefusal(again) && !isRefusal(r) && r.Action != Conflict && r.Action != Unknown && !dependsOnHiddenToken(hiddenTokens, r, again.Reason) {
+			w.t.Errorf("%s: diff predicted %s, and refuses the same files afterwards: %q", name, r.Action, again.Notes)
+		}
+	}
+	return predicted
+}
+
+// isRefusal reports whether a result fails --fail-on refused.
+func isRefusal(r Result) bool {
+	return r.Action == Refused || r.Reason != "" && r.Action != Conflict
 }
 
 func (w *world) has(d *draft) bool { return w.get(d.kind, d.name) != nil }

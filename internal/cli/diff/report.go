@@ -69,8 +69,8 @@ type Result struct {
 	Reason  string   `json:"reason,omitempty"`
 	Changes []Change `json:"changes,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
-	// Opens is true for a change after which anybody can make a call that was refused, and for a spec
-	// whose protected path is in fact open.
+	// Opens is true for a change after which anybody can make a call that was refused, or in which a call loses
+	// a check and gains none. It is also true for a spec whose protected path is in fact open.
 	Opens bool `json:"opens,omitempty"`
 	// Resumes is true if a token or key that the gateway refuses now would work again.
 	Resumes bool `json:"resumes,omitempty"`

@@ -106,3 +106,12 @@ func (s *snapshot) show(at gateway.Endpoint, path string, body any) {
 	raw, _ := json.Marshal(body) //nolint:errchkjson // The bodies are strings and the client's own types.
 	s.answers[at.String()+"/"+path] = answer{status: http.StatusOK, body: raw}
 }
+
+// showSpec gives an object that was read another spec in all later answers.
+func (s *snapshot) showSpec(at gateway.Endpoint, path string, spec []byte) {
+	var object map[string]json.RawMessage
+	if json.Unmarshal(s.answers[at.String()+"/"+path].body, &object) == nil && object["spec"] != nil {
+		object["spec"] = spec
+		s.show(at, path, object)
+	}
+}
