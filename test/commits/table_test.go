@@ -71,6 +71,8 @@ const (
 	noPolicies   = `spec: {managementPolicies: []}`
 	onlyObserved = `spec: {managementPolicies: [Observe]}`
 	revoked      = `spec: {forProvider: {status: REVOKED}}`
+	twoChecks    = `spec: {forProvider: {policies: [{name: jwt-auth, version: v1}, {name: subscription-validation, version: v1}]}}`
+	otherHeader  = `spec: {forProvider: {globalPolicies: [{name: api-key-auth, version: v1, params: {key: api-key, in: header}}]}}`
 	publicHealth = `spec: {forProvider: {policies: [], operations: [{method: GET, path: /, policies: [{name: subscription-validation, version: v1}]}, {method: GET, path: /health}]}}`
 )
 
@@ -81,6 +83,7 @@ func table(t *testing.T) map[string]commit {
 	t.Helper()
 	all := estate(t)
 	books, keys := all.around(t, "the-partner"), all.around(t, "the-bot").with(all.around(t, "the-traveller"))
+	models := all.around(t, "the-team")
 	reversed := slices.Clone(all)
 	slices.Reverse(reversed)
 	mutualTLS := defaultConfig(t).with(certificateSources(t)).with(example(t, "mutual-tls/callers.yaml"))
@@ -112,6 +115,8 @@ func table(t *testing.T) map[string]commit {
 			calls: isRefused, notes: []string{"policies"},
 		},
 
+		"Remove-one-of-two-checks": {history: after(books.patch(t, "the-api", twoChecks)), content: books, gate: "open", keepsCredentials: true},
+
 		"Rename-client-ca": {history: after(mutualTLS), content: mutualTLS.replace(t, ": partners\n", ": customers\n")},
 		"Swap-two-keys": {
 			history: after(keys), content: keys.replace(t, botKey, travellerKey, travellerKey, botKey),
@@ -132,6 +137,9 @@ func table(t *testing.T) map[string]commit {
 		},
 		"Wrong-token-on-legacy": {
 			history: after(books), legacy: true, content: books.replace(t, "token-of-a-partner", "another-token"), fails: "the-partner", calls: isRefused,
+		},
+		"Wrong-key-header": {
+			history: after(models), content: models.patch(t, "the-vendor", otherHeader), gate: "refused", fails: "the-proxy", calls: map[string]string{"the-team": refused},
 		},
 		"Wrong-plan-name": {history: after(books), content: books.patch(t, "the-partner", `spec: {forProvider: {subscriptionPlanIdRef: {name: the-paln}}}`), waits: "the-partner"},
 		"Wrong-ca-name":   {history: after(mutualTLS), content: mutualTLS.replace(t, "ca: partners", "ca: partnres"), fails: "payments"},
