@@ -60,12 +60,14 @@ type batch struct {
 	// byHandle finds an object by the name that its source has, and byID by its ID at the gateway.
 	byHandle, byID map[key]*object
 	configMaps     map[key]*input.Document
+	// plans has the plans in the output, by ID, or by name if they are new.
+	plans map[key]writtenPlan
 	// taken has the names in the output, and those of the Secrets that the input has or refers to.
 	taken map[key]bool
 }
 
 func newBatch(o options) *batch {
-	return &batch{options: o, byHandle: map[key]*object{}, byID: map[key]*object{}, configMaps: map[key]*input.Document{}, taken: map[key]bool{}}
+	return &batch{options: o, byHandle: map[key]*object{}, byID: map[key]*object{}, configMaps: map[key]*input.Document{}, plans: map[key]writtenPlan{}, taken: map[key]bool{}}
 }
 
 func (b *batch) add(doc *input.Document) error {

@@ -17,12 +17,13 @@ limitations under the License.
 // Package convert is the command convert, which turns the gateway operator's objects, the gateway's
 // own files and the ap CLI's files into managed resources.
 //
-//	command.go   flags, input and output
+//	command.go   flags, input and output, and report.go the messages
 //	dialect.go   tells the kind and the dialect of a document
 //	batch.go     converts all objects, each after the objects that it may refer to
 //	object.go    name, metadata and management of one resource
 //	kinds.go     the fields in which a kind differs from its source
-//	identity.go  finds the IDs of plans and subscriptions
+//	identity.go  finds the IDs of plans and subscriptions, and sharedplan.go writes each plan once
+//	outdated.go  finds the objects that the gateway lacks, or has in an older form
 //	fields.go    copies all other fields along the CRD's schema
 //	secrets.go   credentials, and params.go the parameters of policies
 package convert
@@ -62,7 +63,7 @@ type Command struct {
 
 // Help is shown by --help.
 func (*Command) Help() string {
-	return `Reads the gateway operator's objects, the gateway's own files and the ap CLI's files, and prints managed resources. A plan or subscription without an ID is looked up at the gateway that --provider-config or --endpoint names, or else refused. The exit code is 1 if some objects were refused.
+	return `Reads the gateway operator's objects, the gateway's own files and the ap CLI's files, and prints managed resources. A plan or subscription without an ID is looked up at the gateway that --provider-config or --endpoint names, or else refused. A plan, subscription or key that this gateway lacks stays observe-only, also with --manage. The exit code is 1 if some objects were refused.
 
 Examples:
 
@@ -95,15 +96,8 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		}
 	}
 	reading.End()
-	if gw != nil && b.needsLookup() {
-		found, err := inventory.Read(ctx, gw.Client, env.Log, inventory.Options{Kinds: []gateway.Kind{gateway.KindSubscriptionPlan, gateway.KindSubscription}})
-		if err == nil {
-			err = errors.Join(found.Failed[gateway.KindSubscriptionPlan], found.Failed[gateway.KindSubscription])
-		}
-		if err != nil {
-			return fmt.Errorf("cannot look up IDs at the gateway: %w", err)
-		}
-		b.atGateway = newIndex(found)
+	if err := readGateway(ctx, env.Log, gw, b); err != nil {
+		return err
 	}
 	converting := env.Log.Progress("Converting", len(b.objects))
 	err := b.convert(ctx, converting.Step)
@@ -121,32 +115,31 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	return nil
 }
 
-// report prints every error, and each warning once, with the number of further places.
-func report(log *terminal.Log, b *batch) {
-	warnings := b.skipped
-	for _, o := range b.objects {
-		if len(o.errors) == 0 {
-			warnings = append(warnings, o.warnings...)
+// readGateway gives the batch the IDs of the gateway, which may be nil.
+func readGateway(ctx context.Context, log *terminal.Log, gw *connect.Gateway, b *batch) error {
+	const risk = "a subscription or key that was deleted at the gateway would work again once it is managed"
+	read := b.kindsToRead()
+	if gw == nil || len(read) == 0 {
+		if b.manage && b.mayRevive() {
+			log.Warnf("%s; %s to check for those", risk, askGateway)
 		}
+		return nil
 	}
-	count := map[string]int{}
-	for _, w := range warnings {
-		count[w.Cause]++
+	found, err := inventory.Read(ctx, gw.Client, log, inventory.Options{Kinds: read})
+	if err == nil {
+		err = errors.Join(found.Failed[gateway.KindSubscriptionPlan], found.Failed[gateway.KindSubscription])
 	}
-	for _, w := range warnings {
-		switch n := count[w.Cause]; {
-		case n == 1:
-			log.Warnf("%s", w)
-		case n > 1:
-			log.Warnf("%s (in %d places)", w, n)
-		}
-		delete(count, w.Cause)
+	switch {
+	case err == nil:
+		b.atGateway, err = newIndex(found), found.Failed[gateway.KindAPIKey]
+	case b.needsLookup():
+		return fmt.Errorf("cannot look up IDs at the gateway: %w", err)
 	}
-	for _, o := range b.objects {
-		for _, err := range o.errors {
-			log.Errorf("%s", err)
-		}
+	// An input with all its IDs converts without the gateway, which often only the cluster can reach.
+	if err != nil && ctx.Err() == nil && b.mayRevive() {
+		log.Warnf("%s, and the check for those failed: %s; if only the cluster can reach the gateway, give the address of a kubectl port-forward with --endpoint", risk, err)
 	}
+	return ctx.Err()
 }
 
 // write stores the secrets first, so that a pipe to kubectl applies nothing if that fails.

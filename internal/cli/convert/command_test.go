@@ -313,7 +313,7 @@ func FuzzDialect(f *testing.F) {
 			t.Skip(err)
 		}
 		for _, o := range b.objects {
-			if (len(o.resources) == 0) == (len(o.errors) == 0) || slices.ContainsFunc(o.errors, func(e *input.Error) bool { return e.Line < 1 }) {
+			if (len(o.resources) == 0 && o.sameAs == nil) == (len(o.errors) == 0) || slices.ContainsFunc(o.errors, func(e *input.Error) bool { return e.Line < 1 }) {
 				t.Fatalf("%d resources, and the errors %v", len(o.resources), o.errors)
 			}
 			for _, resource := range o.resources {

@@ -91,7 +91,7 @@ func (o *object) copyValue(n *yaml.Node, s structural.Structural, path string) a
 		return o.spell(n.Value, s, path)
 	case s.Type == "integer" && n.Tag == "!!str":
 		if number, err := strconv.ParseInt(n.Value, 10, 64); err == nil {
-			o.warn(path, "is text, and is written as a number")
+			o.note(path, "is text, and is written as a number")
 			return number
 		}
 	}
@@ -134,7 +134,7 @@ func (o *object) spell(text string, s structural.Structural, path string) string
 		spelled = strings.TrimSuffix(spelled, ":") // A time in UTC has no offset.
 	}
 	if spelled != text {
-		o.warn(path, "%q is written as %q", text, spelled)
+		o.note(path, "%q is written as %q", text, spelled)
 	}
 	return spelled
 }

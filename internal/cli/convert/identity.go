@@ -33,7 +33,7 @@ const askGateway = "name the gateway with --provider-config or --endpoint"
 // traits are the fields that a file and the gateway both show of a subscription.
 type traits struct{ api, application, plan, billingCustomer, billingSubscription string }
 
-// An index finds the plans and subscriptions of a gateway.
+// An index finds the plans, subscriptions and keys of a gateway.
 type index struct {
 	planIDs map[string]string
 	// handles maps the handles and internal IDs of APIs to handles.
@@ -43,17 +43,28 @@ type index struct {
 	onAnyPlan map[traits]string
 	// apiOf maps the IDs of subscriptions to handles.
 	apiOf map[string]string
+	// ids has the IDs of each kind that was listed completely.
+	ids map[gateway.Kind]map[string]bool
 }
 
 func newIndex(g *inventory.Gateway) *index {
 	x := &index{planIDs: map[string]string{}, handles: map[string]string{}, subscriptions: map[traits][]string{}, onAnyPlan: map[traits]string{}, apiOf: map[string]string{}}
+	x.ids = map[gateway.Kind]map[string]bool{gateway.KindSubscriptionPlan: {}, gateway.KindSubscription: {}}
+	if g.Failed[gateway.KindAPIKey] == nil {
+		x.ids[gateway.KindAPIKey] = map[string]bool{}
+		for _, k := range g.Keys {
+			x.ids[gateway.KindAPIKey][inventory.KeyID(k.Parent, k.Name)] = true
+		}
+	}
 	for _, p := range g.Plans {
+		x.ids[gateway.KindSubscriptionPlan][p.ID] = true
 		x.planIDs[p.PlanName] = p.ID
 	}
 	for _, api := range g.APIs {
 		x.handles[api.Metadata.Name] = api.Metadata.Name
 	}
 	for _, s := range g.Subscriptions {
+		x.ids[gateway.KindSubscription][s.ID] = true
 		t := traits{s.API, s.ApplicationID, s.SubscriptionPlanID, s.BillingCustomerID, s.BillingSubscriptionID}
 		x.subscriptions[t] = append(x.subscriptions[t], s.ID)
 		x.handles[s.APIID], x.apiOf[s.ID] = s.API, s.API
@@ -61,6 +72,10 @@ func newIndex(g *inventory.Gateway) *index {
 		x.onAnyPlan[t] = s.ID
 	}
 	return x
+}
+
+func (x *index) lacks(kind gateway.Kind, id string) bool {
+	return x.ids[kind] != nil && !x.ids[kind][id]
 }
 
 // hasID is true of the kinds whose objects the gateway knows only by an ID of its own choice.
@@ -90,7 +105,7 @@ func (b *batch) identify() {
 		if o.kind == gateway.KindSubscription {
 			o.findAPI()
 		}
-		if id := cmp.Or(o.statedID(), o.requestedID()); id != "" {
+		if id := o.knownID(); id != "" {
 			o.identifyAs(id)
 		} else if !b.create && len(o.errors) == 0 {
 			unknown = append(unknown, o)
@@ -123,6 +138,20 @@ func (b *batch) identify() {
 	}
 }
 
+// knownID returns the ID that follows from the object's own fields, or "".
+func (o *object) knownID() string {
+	id, x := o.statedID(), o.batch.atGateway
+	if id == "" {
+		return o.requestedID()
+	}
+	if o.kind != gateway.KindSubscriptionPlan || x == nil || o.batch.create || !x.lacks(o.kind, id) || x.planIDs[o.planName()] == "" {
+		return id
+	}
+	// The plan was created again. Unlike a subscription, it has a unique name.
+	o.note(o.idPath(), "is out of date, so the plan is found by its name")
+	return x.planIDs[o.planName()]
+}
+
 // requestedID returns externalRefId, unless the gateway is known to have ignored it.
 func (o *object) requestedID() string {
 	id := o.text("externalRefId")
@@ -146,9 +175,8 @@ func (o *object) identifyAs(id string) {
 	if o.batch.create {
 		return // The ID is from another gateway, and only serves to find a subscription's plan.
 	}
-	// The operator lets several objects share a plan, so their subscriptions still need the ID.
 	o.id = id
-	if first != nil {
+	if first != nil && o.kind == gateway.KindSubscription {
 		o.refuse("", "is the same object at the gateway as %q in %s:%d, and only one resource can own it; remove one of the two", first.handle, first.doc.File, first.doc.Line(""))
 	}
 }
@@ -170,7 +198,7 @@ func (o *object) findAPI() {
 }
 
 func (o *object) findPlan() {
-	if id := o.batch.atGateway.planIDs[strings.TrimSpace(o.text("planName"))]; id != "" {
+	if id := o.batch.atGateway.planIDs[o.planName()]; id != "" {
 		o.identifyAs(id)
 		return
 	}
@@ -181,7 +209,7 @@ func (o *object) findPlan() {
 func (o *object) plan() *object {
 	text := o.text("subscriptionPlanId")
 	if plan := o.batch.byHandle[key{gateway.KindSubscriptionPlan, o.namespace, text}]; plan != nil {
-		return plan
+		return cmp.Or(plan.sameAs, plan)
 	}
 	if plan := o.batch.byID[key{kind: gateway.KindSubscriptionPlan, name: text}]; plan != nil && plan.namespace == o.namespace {
 		return plan
@@ -225,7 +253,7 @@ func (o *object) findSubscription(candidates []string, rivals int) {
 func (o *object) refuseExisting() {
 	x, t := o.batch.atGateway, o.traits()
 	if plan := o.plan(); plan != nil {
-		t.plan = cmp.Or(x.planIDs[strings.TrimSpace(plan.text("planName"))], t.plan)
+		t.plan = cmp.Or(x.planIDs[plan.planName()], t.plan)
 	}
 	id := cmp.Or(o.statedID(), o.text("externalRefId"))
 	switch {

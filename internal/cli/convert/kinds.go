@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -75,7 +76,7 @@ func (o *object) subscription() draft {
 	if stem(o.text("status")) == stem(gateway.SubscriptionActive) {
 		// Without the field, an import keeps the gateway's status, and a new subscription is active.
 		except = append(except, "status")
-		o.warn(o.path("status"), "is dropped, because applying ACTIVE would undo a revocation at the gateway or by kubectl")
+		o.note(o.path("status"), "is dropped, because applying ACTIVE would undo a revocation at the gateway or by kubectl")
 	}
 	d := draft{forProvider: o.copySpec(except...), externalName: o.id}
 	d.forProvider["apiId"] = o.api
@@ -83,17 +84,17 @@ func (o *object) subscription() draft {
 	if !o.batch.create {
 		// The external name has the ID, which a legacy gateway did not take from externalRefId.
 		if requested := o.text("externalRefId"); requested != "" && requested != o.id {
-			o.warn(o.path("externalRefId"), "is dropped, because the gateway chose another ID")
+			o.note(o.path("externalRefId"), "is dropped, because the gateway chose another ID")
 		}
 		delete(d.forProvider, "externalRefId")
 	}
 
 	switch text, plan := o.text("subscriptionPlanId"), o.plan(); {
 	case text == "":
-	case plan != nil && len(plan.resources) > 0:
+	case plan != nil && len(plan.resources) > 0 && plan.namespace == o.namespace:
 		d.forProvider["subscriptionPlanIdRef"] = fields{"name": plan.name}
 	case plan != nil:
-		d.forProvider["subscriptionPlanName"] = plan.text("planName")
+		d.forProvider["subscriptionPlanName"] = plan.planName()
 	case o.namesPlanResource():
 		d.forProvider["subscriptionPlanIdRef"] = fields{"name": text}
 		o.warn(o.path("subscriptionPlanId"), "names the SubscriptionPlan %q, which is not in the input; convert that plan too", text)
@@ -122,6 +123,7 @@ func (o *object) apiKey() draft {
 	}
 	// The ap CLI knows only keys of APIs.
 	kind := o.spell(cmp.Or(o.text("parentRef", "kind"), v1alpha1.RestApiKind), o.schema().Properties["parent"].Properties["kind"], o.path("parentRef.kind"))
+	o.id = inventory.KeyID(gateway.APIKeyParent{Kind: gateway.Kind(kind), Handle: o.text("parentRef", "name")}, o.handle)
 	parent := fields{"kind": kind, "id": o.text("parentRef", "name")}
 	o.refer(parent, "id", gateway.Kind(kind))
 	d.forProvider["parent"] = parent
@@ -129,12 +131,9 @@ func (o *object) apiKey() draft {
 		o.refuse("metadata.name", "must be 3 to 63 lower-case letters and digits, with single hyphens or underscores between them")
 	}
 
-	switch lifetime := d.forProvider["expiresIn"] != nil; {
-	case lifetime && d.forProvider["expiresAt"] != nil:
+	if d.forProvider["expiresIn"] != nil && d.forProvider["expiresAt"] != nil {
 		delete(d.forProvider, "expiresIn")
-		o.warn(o.path("expiresIn"), "is dropped, because the gateway prefers expiresAt")
-	case lifetime && !o.batch.create:
-		o.warn(o.path("expiresIn"), "counts again from when the provider takes the key over; set expiresAt to keep the expiry")
+		o.note(o.path("expiresIn"), "is dropped, because the gateway prefers expiresAt")
 	}
 
 	if value, ok := literalOf(input.Field(o.spec, "apiKey")); ok {

@@ -19,7 +19,6 @@ package convert
 import (
 	"context"
 	"encoding/json"
-	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -51,17 +50,20 @@ type object struct {
 	spec  *yaml.Node
 	// handle is the name in the source, and name is metadata.name of the resource.
 	handle, namespace, name string
-	// id is the ID of a plan or subscription at the gateway, and api a subscription's API.
+	// id is the ID of a plan, subscription or key at the gateway, and api a subscription's API.
 	id, api string
+	// sameAs is the earlier object whose resource stands for this plan too, or nil.
+	sameAs *object
 
 	// resources are the observed ManagedSecrets that the resource needs, and then the resource. There
-	// are none if the object was refused.
+	// are none if the object was refused, or has sameAs.
 	resources []runtime.Object
 	// secret has the object's literal secrets, or is nil.
 	secret *corev1.Secret
 	// observed maps the handles of secrets that are only at the gateway to names of ManagedSecrets.
-	observed         map[string]string
-	warnings, errors []*input.Error
+	observed map[string]string
+
+	errors, alerts, warnings, notes []*input.Error
 }
 
 func newObject(b *batch, doc *input.Document, s shape, namespace string) *object {
@@ -122,17 +124,6 @@ func (o *object) idPath() string {
 	return "status.id"
 }
 
-var listIndex = regexp.MustCompile(`\[\d+\]`)
-
-// warn leaves out the object's name and list indexes, so that equal warnings can be counted.
-func (o *object) warn(path, format string, args ...any) {
-	o.warnings = append(o.warnings, o.doc.Errorf(path, "%s: %s %s", o.kind, listIndex.ReplaceAllString(path, "[]"), fmt.Sprintf(format, args...)))
-}
-
-func (o *object) refuse(path, format string, args ...any) {
-	o.errors = append(o.errors, o.doc.Errorf(path, "%s %q: %s", o.kind, o.handle, strings.TrimSpace(path+" "+fmt.Sprintf(format, args...))))
-}
-
 // reference returns a reference to a converted object in the same namespace, or nil.
 func (o *object) reference(kind gateway.Kind, handle string) fields {
 	if target := o.batch.byHandle[key{kind, o.namespace, handle}]; target != nil && len(target.resources) > 0 {
@@ -157,6 +148,8 @@ func (o *object) convert(ctx context.Context) {
 		return
 	}
 	d := o.draft()
+	o.checkExists(&d)
+	o.checkProgrammed()
 	d.observeOnly = d.observeOnly || !o.batch.manage && !o.batch.create
 	metadata := o.metadata(d.forProvider)
 	if len(o.errors) > 0 {
@@ -164,7 +157,7 @@ func (o *object) convert(ctx context.Context) {
 	}
 	resource := o.admit(ctx, o.kind, o.name, metadata, d)
 	secrets := o.observedSecrets(ctx)
-	if len(o.errors) > 0 {
+	if len(o.errors) > 0 || o.sharePlan(d) {
 		return
 	}
 	o.resources = slices.Concat(secrets, []runtime.Object{resource})
@@ -272,7 +265,9 @@ func (o *object) metadata(forProvider fields) fields {
 				case text.Kind != yaml.ScalarNode:
 					o.refuse(join(path, entry.Value), "must be text")
 				case bookkeeping.MatchString(entry.Value), !atGateway && tracking.MatchString(entry.Value):
-					o.warn(join(path, entry.Value), "is dropped, because it is another tool's record")
+					// Without the kind, a record that every object has takes one line.
+					at := join(path, entry.Value)
+					o.notes = append(o.notes, o.doc.Errorf(at, "%s is dropped, because it is another tool's record", at))
 				case atGateway:
 					set(forProvider, name.Value, entry.Value, textOf(text))
 				default:
