@@ -109,7 +109,9 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err := c.write(env, b.converted()); err != nil {
 		return err
 	}
-	if env.Log.Errors() > 0 {
+	if n := env.Log.Errors(); n > 0 {
+		// The errors come first, so a long report has scrolled them away.
+		env.Log.Infof("The output is incomplete. Errors above: %d.", n)
 		return command.ErrFindings
 	}
 	return nil

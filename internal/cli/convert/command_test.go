@@ -165,7 +165,7 @@ func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 		"Syntax":         {"a: b: hunter2\n", ":1: invalid YAML"},
 	} {
 		r := run(t, tc.text+source("LlmProviderTemplate", "good", "{displayName: Good}"))
-		if all := resources(t, r.Stdout); r.Code != 1 || !strings.Contains(r.Stderr, tc.want) || len(all) != 1 || all["LlmProviderTemplate/good"] == nil {
+		if all := resources(t, r.Stdout); r.Code != 1 || !strings.Contains(r.Stderr, tc.want) || !strings.Contains(r.Stderr, "output is incomplete") || len(all) != 1 || all["LlmProviderTemplate/good"] == nil {
 			t.Errorf("%s: want exit code 1, one resource and %q, got %+v", name, tc.want, r)
 		}
 	}
