@@ -45,7 +45,14 @@ func flagRows() [][]string {
 		if f.Tag.Negatable != "" {
 			name = "--[no-]" + f.Name
 		}
-		rows = append(rows, []string{code(name), code(f.Envs...), code(f.Default), f.Help})
+		names := []string{name}
+		for _, alias := range f.Aliases {
+			names = append(names, "--"+alias)
+		}
+		if f.Short != 0 {
+			names = append(names, "-"+string(f.Short))
+		}
+		rows = append(rows, []string{code(names...), code(f.Envs...), code(f.Default), f.Help})
 	}
 	return rows
 }
@@ -86,7 +93,7 @@ func registerSamples(m *metrics.Metrics, registry prometheus.Registerer) error {
 	m.ExportFailing(gateway.KindRestAPI, slices.Values([]resource.Managed{refused}))
 	m.SetConditions(connection.Ref{}, xpv2.Available())
 	m.ExportWaitingRequests(slices.Values([]metrics.WaitingRequests{{Count: 1, Oldest: time.Now()}}))
-	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
+	m.Called(connection.Ref{}, gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, &gateway.Error{Reason: gateway.ReasonForbidden}, time.Second)
 	return m.Register(registry, func() []connection.State {
 		return []connection.State{{
 			Reachable: connection.StatusTrue, Authenticated: connection.StatusTrue, Unowned: new(int64(1)),

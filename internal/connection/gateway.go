@@ -199,7 +199,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 	return func(o gateway.Outcome) {
 		defer release()
 		endWait()
-		l.pool.o.Called(c, o.Err, l.pool.o.Now().Sub(began))
+		l.pool.o.Called(l.ref, c, o.Err, l.pool.o.Now().Sub(began))
 		endWrite()
 		reportWrite(ctx, c, o)
 		l.noteGone(c, o.Err)
@@ -232,7 +232,7 @@ func (l *gate) admit(revocation bool) (done func(liveness, string), wait time.Du
 
 func (l *gate) skip(c gateway.Call, wait time.Duration, message string) error {
 	err := &gateway.Error{Reason: gateway.ReasonSkipped, Message: message, RetryAfter: wait}
-	l.pool.o.Called(c, err, 0)
+	l.pool.o.Called(l.ref, c, err, 0)
 	return err
 }
 

@@ -57,7 +57,7 @@ type Health struct {
 	Reachable Check
 	// Authenticated is whether the gateway accepts the credentials.
 	Authenticated Check
-	// Authorized is whether the credentials have the role for every kind called so far.
+	// Authorized is False while any of the recent calls is forbidden.
 	Authorized Check
 	// Writable is False if the gateway refuses every change.
 	Writable Check
@@ -83,9 +83,37 @@ type health struct {
 	// failing is true from when a probe confirms the gateway's own 5xx until a probe gets another
 	// response. Other calls do not clear it, so that a partly working gateway does not flap.
 	failing bool
-	// forbidden has the last 403 for each kind that has had no other response since.
-	forbidden map[gateway.Kind]*gateway.Error
+	// forbidden has the last 403 for each permission that no call has shown since.
+	forbidden map[permission]denial
+	// poll is how often a forbidden list is repeated.
+	poll time.Duration
 }
+
+// A permission is what a role or a firewall grants. Either may pass the reads of a kind and refuse its
+// writes, and a firewall may refuse a single HTTP method.
+type permission struct {
+	kind gateway.Kind
+	verb gateway.Verb
+}
+
+func permissionFor(c gateway.Call) permission {
+	if c.Verb.Writes() {
+		return permission{c.Kind, c.Verb}
+	}
+	return permission{c.Kind, gateway.VerbGet}
+}
+
+func (p permission) compare(q permission) int {
+	return cmp.Or(cmp.Compare(p.kind, q.kind), cmp.Compare(p.verb, q.verb))
+}
+
+type denial struct {
+	err *gateway.Error
+	at  time.Time
+}
+
+// longestRetry is the scheduler's longest wait before it repeats a refused write.
+const longestRetry = 10 * time.Minute
 
 // setEndpoint resets the findings if the endpoint has changed.
 func (h *health) setEndpoint(endpoint string) {
@@ -95,7 +123,7 @@ func (h *health) setEndpoint(endpoint string) {
 		return
 	}
 	unknown := Check{Status: StatusUnknown, Reason: "NotYetKnown"}
-	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[gateway.Kind]*gateway.Error{}
+	h.endpoint, h.failures, h.failing, h.forbidden = endpoint, 0, false, map[permission]denial{}
 	h.findings = Health{Endpoint: endpoint, Reachable: unknown, Authenticated: unknown, Authorized: unknown, Writable: unknown}
 }
 
@@ -121,7 +149,7 @@ func (h *health) record(c gateway.Call, err error, now time.Time) bool {
 		if !isListOrProbe(c) || !c.Kind.ListsFromMemory() {
 			h.responded(c, now)
 		}
-		h.accepted(c)
+		h.accepted(c, now)
 	} else if e := gateway.AsError(err); e != nil {
 		h.failed(c, e, now)
 	}
@@ -170,24 +198,27 @@ func (h *health) belowThreshold() bool {
 }
 
 // accepted records that the gateway authorized and processed a call.
-func (h *health) accepted(c gateway.Call) {
-	h.authorized(c.Kind, nil)
+func (h *health) accepted(c gateway.Call, now time.Time) {
+	h.authorized(c, nil, now)
 	if c.Verb.Writes() {
 		h.findings.Writable = Check{Status: StatusTrue, Reason: "AcceptsChanges"}
 	}
 }
 
-// authorized records whether a call for a kind was allowed. refusal is its 403, or nil.
-func (h *health) authorized(k gateway.Kind, refusal *gateway.Error) {
+// authorized records whether a call was allowed. refusal is its 403, or nil.
+func (h *health) authorized(c gateway.Call, refusal *gateway.Error, now time.Time) {
 	// A proxy's 403 does not show whether the gateway would accept the credentials.
 	if refusal == nil || refusal.Envelope {
 		h.findings.Authenticated = Check{Status: StatusTrue, Reason: "Accepted"}
 	}
 	if refusal == nil {
-		delete(h.forbidden, k)
+		delete(h.forbidden, permissionFor(c))
 	} else {
-		h.forbidden[k] = refusal
+		h.forbidden[permissionFor(c)] = denial{refusal, now}
 	}
+	// After a forbidden resource is deleted or its edit is reverted, no call would ever show the permission.
+	// So a 403 ends when its retry is a minute overdue.
+	maps.DeleteFunc(h.forbidden, func(_ permission, d denial) bool { return now.Sub(d.at) > max(longestRetry, h.poll)+time.Minute })
 	if len(h.forbidden) == 0 {
 		h.findings.Authorized = Check{Status: StatusTrue, Reason: "Permitted"}
 		return
@@ -199,13 +230,14 @@ func (h *health) authorized(k gateway.Kind, refusal *gateway.Error) {
 func (h *health) explainForbidden() string {
 	var kinds []string
 	var advice string
-	for _, k := range slices.Sorted(maps.Keys(h.forbidden)) {
-		if refusal := h.forbidden[k]; !refusal.Envelope {
+	for _, p := range slices.SortedFunc(maps.Keys(h.forbidden), permission.compare) {
+		refusal := h.forbidden[p].err
+		if !refusal.Envelope {
 			return refusal.Why()
 		}
-		kinds, advice = append(kinds, string(k)), cmp.Or(advice, h.forbidden[k].Advice)
+		kinds, advice = append(kinds, string(p.kind)), cmp.Or(advice, refusal.Advice)
 	}
-	return "the credentials lack the role for " + strings.Join(kinds, ", ") + "; " + cmp.Or(advice, "give the user the role admin at the gateway")
+	return "the credentials lack the role for " + strings.Join(slices.Compact(kinds), ", ") + "; " + cmp.Or(advice, "give the user the role admin at the gateway")
 }
 
 // explainUnauthorized names the user and the Secret. The managed resources' messages do not, because tenants read those.
@@ -224,7 +256,7 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 		return
 	case e.Reason == gateway.ReasonNotFound && c.Kind == gateway.KindRestAPI:
 		// The gateway also responds with this 404 while its database is down.
-		h.authorized(c.Kind, nil)
+		h.authorized(c, nil, now)
 		return
 	case e.Envelope:
 		h.responded(c, now)
@@ -232,14 +264,14 @@ func (h *health) failed(c gateway.Call, e *gateway.Error, now time.Time) {
 	switch e.Reason {
 	case gateway.ReasonNotFound, gateway.ReasonConflict, gateway.ReasonInvalid, gateway.ReasonMissingDependency, gateway.ReasonInUse:
 		if e.Envelope {
-			h.accepted(c)
+			h.accepted(c, now)
 		} else if isListOrProbe(c) {
 			h.unreachable(e, gateway.ReasonBadAnswer)
 		}
 	case gateway.ReasonUnauthorized:
 		h.findings.Authenticated = Check{Status: StatusFalse, Reason: "Unauthorized", Message: h.explainUnauthorized(e)}
 	case gateway.ReasonForbidden:
-		h.authorized(c.Kind, e)
+		h.authorized(c, e, now)
 	case gateway.ReasonReadOnly:
 		// The gateway refuses writes before it authenticates, so this says nothing about the
 		// credentials.

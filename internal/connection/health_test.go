@@ -96,3 +96,40 @@ func TestRefusedProbeHasAMessage(t *testing.T) {
 		})
 	}
 }
+
+// contract: C3
+func TestForbiddenLastsWhileCallsAreRefused(t *testing.T) {
+	for name, fault := range map[string]emulator.Fault{"Role": emulator.Denied(http.StatusForbidden), "Firewall": emulator.HTML(http.StatusForbidden)} {
+		t.Run(name, func(t *testing.T) {
+			ctx, s := t.Context(), emulate(t, emulator.Options{})
+			w := newFixture(t, creds("x"), config(s.URL()))
+			g := w.must(t)
+			want := func(when string, authorized Status) {
+				t.Helper()
+				_ = g.Probe(ctx)
+				if h, _ := w.Health(teamRef()); h.Authorized.Status != authorized {
+					t.Errorf("%s: want Authorized %s, got %+v", when, authorized, h.Authorized)
+				}
+			}
+
+			allow := s.Inject(emulator.Always(emulator.Match{Method: http.MethodDelete}, fault))
+			for i := range 3 {
+				_ = g.DeleteSubscriptionPlan(ctx, "plan")
+				w.clock.advance(10 * time.Minute)
+				_, _ = g.ListSubscriptionPlans(ctx)
+				_, _ = g.CreateSubscriptionPlan(ctx, gateway.SubscriptionPlanWrite{PlanName: strconv.Itoa(i)})
+				want("other methods pass between the retries", StatusFalse)
+			}
+			allow()
+			_ = g.DeleteSubscriptionPlan(ctx, "plan")
+			want("the retry passes", StatusTrue)
+
+			s.Inject(emulator.Always(emulator.Match{Kind: emulator.SubscriptionPlans}, fault))
+			_, _ = g.ListSubscriptionPlans(ctx)
+			_ = g.DeleteSubscriptionPlan(ctx, "plan")
+			want("the whole kind is forbidden", StatusFalse)
+			w.clock.advance(12 * time.Minute)
+			want("no resource needs the kind any more", StatusTrue)
+		})
+	}
+}

@@ -61,7 +61,7 @@ type Options struct {
 	DriftInterval time.Duration
 	// Called receives the result and duration of each call to a gateway, including calls skipped
 	// during a back-off. It must not block.
-	Called func(c gateway.Call, err error, took time.Duration)
+	Called func(config Ref, c gateway.Call, err error, took time.Duration)
 	// Enqueue is called when objects that managed resources subscribe to have changed. It runs in the
 	// goroutine that read them and must not block.
 	Enqueue EnqueueFunc
@@ -122,7 +122,7 @@ func NewPool(o Options) *Pool {
 		o.Logger = logging.NewNopLogger()
 	}
 	if o.Called == nil {
-		o.Called = func(gateway.Call, error, time.Duration) {}
+		o.Called = func(Ref, gateway.Call, error, time.Duration) {}
 	}
 	return &Pool{o: o, entries: map[Ref]*entry{}, endpoints: map[gateway.Endpoint]*endpointState{}, obstacles: obstacles{byWaiter: map[Subscriber][]Obstacle{}}}
 }
@@ -315,7 +315,7 @@ func (p *Pool) entry(ref Ref) *entry {
 	defer p.mu.Unlock()
 	e, ok := p.entries[ref]
 	if !ok {
-		e = &entry{health: &health{}}
+		e = &entry{health: &health{poll: p.o.DriftInterval}}
 		p.entries[ref] = e
 	}
 	return e

@@ -51,7 +51,7 @@ func TestCalled(t *testing.T) {
 		Took   time.Duration
 	}
 	var got []called
-	w.o.Called = func(c gateway.Call, err error, took time.Duration) {
+	w.o.Called = func(_ Ref, c gateway.Call, err error, took time.Duration) {
 		got = append(got, called{c.Kind, c.Verb, gateway.ReasonOf(err), took})
 	}
 	g := w.must(t)

@@ -58,15 +58,23 @@ func (c *configConditions) Collect(ch chan<- prometheus.Metric) {
 	}
 }
 
-// SetConditions replaces the conditions of a provider config, whose types must differ. Without conditions, it
-// removes the provider config's series.
+// SetConditions replaces the conditions of a provider config, whose types must differ.
 func (m *Metrics) SetConditions(ref connection.Ref, all ...xpv2.Condition) {
 	if m == nil {
 		return
 	}
 	m.conditions.mu.Lock()
 	defer m.conditions.mu.Unlock()
-	if m.conditions.byConfig[ref] = slices.Clone(all); len(all) == 0 {
-		delete(m.conditions.byConfig, ref)
+	m.conditions.byConfig[ref] = slices.Clone(all)
+}
+
+// Forget removes the series of a provider config that is gone.
+func (m *Metrics) Forget(ref connection.Ref) {
+	if m == nil {
+		return
 	}
+	m.refusals.DeletePartialMatch(prometheus.Labels{labelConfigKind: ref.Kind, labelConfigNamespace: ref.Namespace, labelConfigName: ref.Name})
+	m.conditions.mu.Lock()
+	defer m.conditions.mu.Unlock()
+	delete(m.conditions.byConfig, ref)
 }

@@ -56,6 +56,7 @@ type Metrics struct {
 	build *prometheus.GaugeVec
 
 	calls     *prometheus.CounterVec
+	refusals  *prometheus.CounterVec
 	durations *prometheus.HistogramVec
 
 	wakeUps      *prometheus.CounterVec
@@ -87,6 +88,9 @@ func New(version string) *Metrics {
 		calls: prometheus.NewCounterVec(counter("gateway_calls_total",
 			"Calls to gateways, by kind, verb (list, get, create, update, delete or probe) and outcome. Calls skipped during a back-off have the outcome held_off."),
 			[]string{labelKind, labelVerb, labelOutcome}),
+		refusals: prometheus.NewCounterVec(counter("gateway_refusals_total",
+			"A provider config's calls with the outcome forbidden, no_credentials or read_only. Absent instead of 0."),
+			[]string{labelConfigKind, labelConfigNamespace, labelConfigName, labelKind, labelOutcome}),
 		durations: prometheus.NewHistogramVec(prometheus.HistogramOpts{
 			Namespace: namespace, Name: "gateway_call_duration_seconds", Unit: "seconds",
 			Help:    "Duration of calls to gateways, including the time to get credentials. Excludes calls that were not sent.",
@@ -129,7 +133,7 @@ func New(version string) *Metrics {
 func (m *Metrics) collectors() []prometheus.Collector {
 	return []prometheus.Collector{
 		m.build, m.calls, m.durations, m.wakeUps, m.holdOffs, m.adoptions, m.conflicts, m.statusOnly, m.rotations, m.connections, m.deadlines, m.keyDeadlines, m.certificates, m.requests, m.withdrawals,
-		m.conditions, m.failing,
+		m.conditions, m.failing, m.refusals,
 	}
 }
 
@@ -154,12 +158,15 @@ func (m *Metrics) Collect(ch chan<- prometheus.Metric) {
 }
 
 // Called counts a call to a gateway, including a call skipped during a back-off.
-func (m *Metrics) Called(c gateway.Call, err error, took time.Duration) {
+func (m *Metrics) Called(config connection.Ref, c gateway.Call, err error, took time.Duration) {
 	if m == nil {
 		return
 	}
 	o := outcomeOf(err)
 	m.calls.WithLabelValues(string(c.Kind), string(c.Verb), string(o)).Inc()
+	if o == forbidden || o == noCredentials || o == readOnly {
+		m.refusals.WithLabelValues(config.Kind, config.Namespace, config.Name, string(c.Kind), string(o)).Inc()
+	}
 	if o != skipped && o != noCredentials {
 		m.durations.WithLabelValues(string(c.Kind), string(c.Verb)).Observe(took.Seconds())
 	}

@@ -48,10 +48,10 @@ type counting struct {
 
 func (g counting) Enter(_ context.Context, c gateway.Call) (func(gateway.Outcome), error) {
 	if g.refuse != nil {
-		g.m.Called(c, g.refuse, 0)
+		g.m.Called(connection.Ref{}, c, g.refuse, 0)
 		return nil, g.refuse
 	}
-	return func(o gateway.Outcome) { g.m.Called(c, o.Err, 70*time.Millisecond) }, nil
+	return func(o gateway.Outcome) { g.m.Called(connection.Ref{}, c, o.Err, 70*time.Millisecond) }, nil
 }
 
 func answer(status int, body string) http.HandlerFunc {
@@ -194,8 +194,8 @@ apiplatform_gateway_calls_total{kind="Subscription",outcome="` + string(tc.want)
 // A call that took 70 ms is in the bucket up to 100 ms.
 func TestDurations(t *testing.T) {
 	m := New("v1")
-	m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, 70*time.Millisecond)
-	m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, &gateway.Error{Reason: gateway.ReasonUnanswered}, 31*time.Second)
+	m.Called(connection.Ref{}, gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, 70*time.Millisecond)
+	m.Called(connection.Ref{}, gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, &gateway.Error{Reason: gateway.ReasonUnanswered}, 31*time.Second)
 	want := `
 # HELP apiplatform_gateway_call_duration_seconds Duration of calls to gateways, including the time to get credentials. Excludes calls that were not sent.
 # TYPE apiplatform_gateway_call_duration_seconds histogram
@@ -343,7 +343,7 @@ apiplatform_observation_age_seconds{config_kind="ClusterProviderConfig",config_n
 func TestLint(t *testing.T) {
 	m := New("v1")
 	r := register(t, m, two)
-	m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, time.Second)
+	m.Called(connection.Ref{}, gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, time.Second)
 	problems, err := testutil.GatherAndLint(r)
 	if err != nil {
 		t.Fatal(err)
@@ -368,7 +368,7 @@ func TestConcurrently(t *testing.T) {
 	var all sync.WaitGroup
 	for range 20 {
 		all.Go(func() {
-			m.Called(gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, time.Second)
+			m.Called(connection.Ref{}, gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbList}, nil, time.Second)
 			m.Enqueued(gateway.KindRestAPI, gatewaycache.ExistenceChanged, 1)
 			m.Blocked(gateway.KindRestAPI)
 			m.Rotated()
@@ -380,5 +380,21 @@ func TestConcurrently(t *testing.T) {
 	all.Wait()
 	if got := values(t, r)["apiplatform_token_rotations_total{}"]; got != 20 {
 		t.Errorf("%v rotations", got)
+	}
+}
+
+func TestRefusalsGoWithTheirProviderConfig(t *testing.T) {
+	m := New("test")
+	cluster := connection.Ref{Kind: v1alpha1.ClusterProviderConfigKind, Name: "default"}
+	team := connection.Ref{Kind: v1alpha1.ProviderConfigKind, Namespace: "team", Name: "default"}
+	for _, ref := range []connection.Ref{cluster, team} {
+		for _, reason := range []gateway.Reason{gateway.ReasonForbidden, gateway.ReasonConflict} {
+			m.Called(ref, gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbCreate}, &gateway.Error{Reason: reason}, 0)
+		}
+	}
+	m.Forget(cluster)
+	series := testutil.CollectAndCount(m.refusals)
+	if n := testutil.ToFloat64(m.refusals.WithLabelValues(team.Kind, team.Namespace, team.Name, "RestApi", "forbidden")); series != 1 || n != 1 {
+		t.Errorf("%d series are left, and the team's counts %v", series, n)
 	}
 }

@@ -147,7 +147,7 @@ func ours(t *testing.T) catalog {
 	m.ExportFailing(gateway.KindRestAPI, slices.Values([]resource.Managed{refused}))
 	m.SetConditions(connection.Ref{}, xpv2.Available())
 	m.ExportWaitingRequests(slices.Values([]metrics.WaitingRequests{{Namespace: "platform", Product: "music", Count: 1, Oldest: time.Now()}}))
-	m.Called(gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, nil, time.Second)
+	m.Called(connection.Ref{}, gateway.Call{Kind: gateway.KindSubscription, Verb: gateway.VerbGet}, &gateway.Error{Reason: gateway.ReasonForbidden}, time.Second)
 	described, used := describe(t, m), gather(t, r)
 	for name, d := range described {
 		u, ok := used[name]

@@ -33,10 +33,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 )
 
-// Each alert on deadlines selects the series that counts its kind of resource, and its kubectl
-// command prints fields that such a resource has.
-func TestDeadlineAlerts(t *testing.T) {
-	past, soon := metav1.NewTime(time.Now().Add(-time.Hour)), metav1.NewTime(time.Now().Add(72*time.Hour))
+// deadlineCauses returns a resource for each alert on deadlines.
+func deadlineCauses(past, soon metav1.Time) map[string]runtime.Object {
 	name := metav1.ObjectMeta{Namespace: "team", Name: "shop"}
 	subscription := func(cause func(*v1alpha1.Subscription)) runtime.Object {
 		s := &v1alpha1.Subscription{ObjectMeta: name}
@@ -50,7 +48,7 @@ func TestDeadlineAlerts(t *testing.T) {
 		cause(k)
 		return k
 	}
-	causes := map[string]runtime.Object{
+	return map[string]runtime.Object{
 		"ApiPlatformExpiryOverdue":         subscription(func(s *v1alpha1.Subscription) { s.Spec.ExpiresAt = &past }),
 		"ApiPlatformOverlapOverdue":        subscription(func(s *v1alpha1.Subscription) { s.Status.AtProvider.Retiring = &v1alpha1.Retiring{Until: past} }),
 		"ApiPlatformRotationOverdue":       subscription(func(s *v1alpha1.Subscription) { s.Status.AtProvider.NextRotationAt = &past }),
@@ -60,8 +58,14 @@ func TestDeadlineAlerts(t *testing.T) {
 		"ApiPlatformKeyRotationOverdue":    key(func(k *v1alpha1.ApiKey) { k.Status.AtProvider.NextRotationAt = &past }),
 		"ApiPlatformKeysExpiring":          key(func(k *v1alpha1.ApiKey) { k.Status.AtProvider.ExpiresAt = &soon }),
 	}
+}
+
+// Each alert on deadlines selects the series that counts its kind of resource, and its kubectl
+// command prints fields that such a resource has.
+func TestDeadlineAlerts(t *testing.T) {
+	past, soon := metav1.NewTime(time.Now().Add(-time.Hour)), metav1.NewTime(time.Now().Add(72*time.Hour))
 	rules, _ := rules(t)
-	for alert, cause := range causes {
+	for alert, cause := range deadlineCauses(past, soon) {
 		t.Run(alert, func(t *testing.T) {
 			i := slices.IndexFunc(rules, func(r rule) bool { return r.Alert == alert })
 			if i < 0 {

@@ -118,6 +118,7 @@ func TestAlertsFire(t *testing.T) {
 		{"LongQueue", s.longQueue},
 		{"MissedDeadlines", s.missedDeadlines},
 		{"WrongPassword", s.wrongPassword},
+		{"WritesRefused", s.writesRefused},
 		{"GatewayDown", s.gatewayDown},
 		{"LoginDeleted", s.loginDeleted},
 		{"LeaseForbidden", s.leaseForbidden},
@@ -230,6 +231,29 @@ func (s *story) wrongPassword(t *testing.T) {
 	s.awaitAlerts(t, "ApiPlatformAuthenticationFailing")
 	s.apply(t, fmt.Sprintf(login, "changed"))
 	s.awaitSilence(t)
+}
+
+// writesRefused has reads pass, and ends each fault by reverting the edit, so that no write ever succeeds.
+func (s *story) writesRefused(t *testing.T) {
+	api := &v1alpha1.RestApi{ObjectMeta: named("weather-v1")}
+	for _, fault := range []struct {
+		status int
+		alert  string
+	}{{http.StatusMethodNotAllowed, configFailing}, {http.StatusForbidden, "ApiPlatformCredentialsInsufficient"}} {
+		allow := s.gateway.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.HTML(fault.status)))
+		s.patch(t, api, `{"spec":{"forProvider":{"displayName":"Forecast"}}}`)
+		framework.Eventually(t, patience, fault.alert+" fires", func() error {
+			o := s.replay(t, retrying(faultLasts, s.scrape(t))...)
+			if got := o[len(o)-1].Descriptions; !strings.Contains(got[fault.alert], "ClusterProviderConfig default") {
+				return errors.Errorf("the alerts are %q", got)
+			}
+			return nil
+		})
+		s.patch(t, api, `{"spec":{"forProvider":{"displayName":"Weather"}}}`)
+		s.await(t, api, xpv2.TypeSynced, xpv2.ReasonReconcileSuccess)
+		s.awaitSilence(t)
+		allow()
+	}
 }
 
 func (s *story) gatewayDown(t *testing.T) {
@@ -347,6 +371,10 @@ func (s *story) gatewayFull(t *testing.T) {
 	s.startReplica(t, "--poll=2s")
 	fault, _ := s.awaitAlerts(t, "ApiPlatformGatewayFull")
 	wantShown(t, "Problems of provider configs", fault, 1)
+	if status, answer := s.gateway.Do(http.MethodDelete, "/rest-apis/large", nil); status != http.StatusOK {
+		t.Fatal(status, answer)
+	}
+	s.awaitSilence(t)
 }
 
 func named(name string) metav1.ObjectMeta {

@@ -58,6 +58,8 @@ type (
 		Firing, Fired []string
 		// Descriptions of the alerts that fire at the end, by name.
 		Descriptions map[string]string
+		// Labels of each alert that fires at the end.
+		Labels []map[string]string
 		// Values of each expression at the end.
 		Values [][]float64
 	}
@@ -77,6 +79,24 @@ type phase struct {
 
 // scrapes have the text of /metrics, by instance.
 type scrapes map[string]string
+
+var callCounter = regexp.MustCompile(`(?m)^apiplatform_gateway_(calls|refusals)_total\{.*\} \S+$`)
+
+// retrying returns phases in which all calls that the scrapes have counted are made again every two minutes.
+func retrying(d time.Duration, s scrapes) (phases []phase) {
+	const step = 2 * time.Minute
+	for i := range int(d / step) {
+		grown := scrapes{}
+		for instance, text := range s {
+			grown[instance] = callCounter.ReplaceAllStringFunc(text, func(line string) string {
+				series, _, _ := strings.Cut(line, "} ")
+				return fmt.Sprint(series, "} ", total(line, "")*float64(i+1))
+			})
+		}
+		phases = append(phases, phase{step, grown})
+	}
+	return phases
+}
 
 var findPromQL = sync.OnceValues(func() (string, error) { return controlplane.FindBinary(context.Background(), "promql") })
 

@@ -48,16 +48,25 @@ func served(t *testing.T, m *metrics.Metrics, states ...connection.State) string
 	return answer.Body.String()
 }
 
-// lasting returns what the alerts make of a scrape that stays the same.
+// lasting returns what the alerts make of a state that stays the same, while its calls are repeated.
 func lasting(t *testing.T, d time.Duration, text string) outcome {
 	t.Helper()
 	_, file := rules(t)
-	a := ask(t, file, nil, []phase{{d, scrapes{"provider": text}}})
+	a := ask(t, file, nil, retrying(d, scrapes{"provider": text}))
 	if len(a.Problems) > 0 {
 		t.Fatal(a.Problems)
 	}
-	return a.Outcomes[0]
+	return a.Outcomes[len(a.Outcomes)-1]
 }
+
+// refusedCalls have the error of the call that gives a provider config each of these reasons.
+var refusedCalls = map[string]error{
+	"Forbidden":     &gateway.Error{Reason: gateway.ReasonForbidden, Sent: true},
+	"ReadOnly":      &gateway.Error{Reason: gateway.ReasonReadOnly, Sent: true},
+	"NoCredentials": &gateway.Error{Reason: gateway.ReasonUnavailable},
+}
+
+var createAPI = gateway.Call{Kind: gateway.KindRestAPI, Verb: gateway.VerbCreate}
 
 // Each reason of a provider config that needs a person fires one alert, which names the provider config. The
 // reasons come from the manual, in which test/docs finds every reason of the sources.
@@ -80,6 +89,7 @@ func TestEachReasonOfAProviderConfigFires(t *testing.T) {
 			state.Authenticated = connection.Status(status)
 		}
 		m.SetConditions(ref, all...)
+		m.Called(ref, createAPI, refusedCalls[reason], 0)
 		return lasting(t, faultLasts, served(t, m, state))
 	}
 

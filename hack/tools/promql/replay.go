@@ -45,6 +45,8 @@ type outcome struct {
 	Fired  []string `json:"fired"`
 	// Descriptions of the alerts that fire at the end, by name.
 	Descriptions map[string]string `json:"descriptions"`
+	// Labels of each alert that fires at the end, as Alertmanager gets them.
+	Labels []map[string]string `json:"labels"`
 	// Values of each expression at the end.
 	Values [][]float64 `json:"values"`
 }
@@ -75,8 +77,21 @@ func (a *alert) update(result promql.Vector, now time.Time) (firing promql.Vecto
 	return firing
 }
 
-func (a *alert) describe(ctx context.Context, s promql.Sample) (string, error) {
-	text := "{{$labels := .Labels}}{{$value := .Value}}" + a.Annotations["description"]
+func (a *alert) labelsOf(ctx context.Context, s promql.Sample) (map[string]string, error) {
+	all := s.Metric.Map()
+	delete(all, model.MetricNameLabel)
+	for name, text := range a.Labels {
+		var err error
+		if all[name], err = a.expand(ctx, text, s); err != nil {
+			return nil, err
+		}
+	}
+	all[model.AlertNameLabel] = a.Alert
+	return all, nil
+}
+
+func (a *alert) expand(ctx context.Context, text string, s promql.Sample) (string, error) {
+	text = "{{$labels := .Labels}}{{$value := .Value}}" + text
 	data := template.AlertTemplateData(s.Metric.Map(), nil, "", s)
 	return template.NewTemplateExpander(ctx, text, a.Alert, data, model.Time(s.T), nil, nil, nil).Expand()
 }
@@ -122,7 +137,7 @@ func (s *server) play(ctx context.Context, p phase, expressions []string) (outco
 	for end := s.now.Add(p.Duration); s.now.Before(end); {
 		s.now = s.now.Add(interval)
 		s.store.add(samples, s.now)
-		if o.Descriptions, err = s.evaluate(ctx); err != nil {
+		if o, err = s.evaluate(ctx); err != nil {
 			return outcome{}, err
 		}
 		for name := range o.Descriptions {
@@ -144,21 +159,30 @@ func (s *server) play(ctx context.Context, p phase, expressions []string) (outco
 	return o, nil
 }
 
-// evaluate returns the descriptions of the alerts that fire, by name.
-func (s *server) evaluate(ctx context.Context) (map[string]string, error) {
-	descriptions := map[string]string{}
+// evaluate returns the descriptions and labels of the alerts that fire.
+func (s *server) evaluate(ctx context.Context) (outcome, error) {
+	o := outcome{Descriptions: map[string]string{}}
 	for _, a := range s.alerts {
 		result, err := s.query(ctx, a.Expr)
 		if err != nil {
-			return nil, err
+			return o, err
 		}
-		if firing := a.update(result, s.now); len(firing) > 0 {
-			if descriptions[a.Alert], err = a.describe(ctx, firing[0]); err != nil {
-				return nil, err
+		firing := a.update(result, s.now)
+		if len(firing) == 0 {
+			continue
+		}
+		if o.Descriptions[a.Alert], err = a.expand(ctx, a.Annotations["description"], firing[0]); err != nil {
+			return o, err
+		}
+		for _, sample := range firing {
+			labels, err := a.labelsOf(ctx, sample)
+			if err != nil {
+				return o, err
 			}
+			o.Labels = append(o.Labels, labels)
 		}
 	}
-	return descriptions, nil
+	return o, nil
 }
 
 func (s *server) query(ctx context.Context, expr string) (promql.Vector, error) {

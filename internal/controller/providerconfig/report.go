@@ -98,7 +98,7 @@ func (r *reporter) setConditions(ref connection.Ref, endpoint string, pc config,
 
 // forget removes a provider config that is gone.
 func (r *reporter) forget(ref connection.Ref) {
-	r.metrics.SetConditions(ref)
+	r.metrics.Forget(ref)
 	r.mu.Lock()
 	defer r.mu.Unlock()
 	delete(r.last, ref)

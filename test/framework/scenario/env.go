@@ -167,7 +167,7 @@ func (e *Env) newPool() {
 		Live: e.provider, Cache: e.provider, Metadata: e.provider,
 		Now: e.Now, Random: func() float64 { return 0.5 }, DriftInterval: e.DriftInterval,
 		Enqueue: gatewaysecrets.Route(e.enqueuer.Enqueue),
-		Called: func(c gateway.Call, err error, _ time.Duration) {
+		Called: func(_ connection.Ref, c gateway.Call, err error, _ time.Duration) {
 			e.Advance(e.requestTime)
 			e.provider.passMoment()
 			if c.Verb.Writes() && gateway.ReasonOf(err) != gateway.ReasonSkipped {

@@ -98,25 +98,36 @@ spec:
           `kubectl describe {{ $labels.config_kind }}.apiplatform.crossplane.io {{ $labels.config_name }}{{ with $labels.config_namespace }} -n {{ . }}{{ end }}`.
 
     - alert: ApiPlatformCredentialsInsufficient
-      expr: max by (config_kind, config_namespace, config_name, reason) (apiplatform_gateway_condition{reason=~"Forbidden|NoCredentials"})
+      expr: >-
+        sum by (config_kind, config_namespace, config_name, kind, outcome)
+        (rate(apiplatform_gateway_refusals_total{outcome=~"forbidden|no_credentials"}[10m])) > 0
       for: 15m
       labels:
         severity: warning
         # Users' routes and silences may match this label.
-        outcome: '{{ if eq $labels.reason "Forbidden" }}forbidden{{ else }}no_credentials{{ end }}'
+        reason: '{{ if eq $labels.outcome "forbidden" }}Forbidden{{ else }}NoCredentials{{ end }}'
       annotations:
-        summary: "{{ $labels.config_kind }} {{ $labels.config_name }} reports {{ $labels.reason }}."
+        summary: Calls for {{ $labels.kind }} through {{ $labels.config_kind }} {{ $labels.config_name }} fail with {{ $labels.outcome }}.
         description: >-
+          Calls for {{ $labels.kind }} through
           {{ $labels.config_kind }} {{ with $labels.config_namespace }}{{ . }}/{{ end }}{{ $labels.config_name }}
-          reports {{ $labels.reason }}. For Forbidden, give the gateway user the missing role; plans and subscriptions
-          need admin. For NoCredentials, check why the OAuth2 server issues no token. The conditions have the details:
+          fail with {{ $labels.outcome }}. For forbidden, give the gateway user the role admin, or allow the requests at a
+          proxy in front of the gateway. For no_credentials, check why the OAuth2 server issues no token. The conditions
+          have the details:
           `kubectl describe {{ $labels.config_kind }}.apiplatform.crossplane.io {{ $labels.config_name }}{{ with $labels.config_namespace }} -n {{ . }}{{ end }}`.
 
     - alert: ApiPlatformProviderConfigFailing
       # Every reason that has no alert of its own, so that a new reason cannot go unnoticed.
+      # ReadOnly stays until a write passes, so it counts only while writes are refused.
       expr: >-
         max by (config_kind, config_namespace, config_name, type, reason) (apiplatform_gateway_condition{status="False",
-        reason!~"Unanswered|BadAnswer|Unavailable|UnsupportedVersion|Unauthorized|GatewayFull|Forbidden|NoCredentials"})
+        reason!~"Unanswered|BadAnswer|Unavailable|UnsupportedVersion|Unauthorized|GatewayFull|Forbidden|NoCredentials|ReadOnly"})
+        or
+        (
+        max by (config_kind, config_namespace, config_name, type, reason) (apiplatform_gateway_condition{reason="ReadOnly"})
+        and on (config_kind, config_namespace, config_name)
+        rate(apiplatform_gateway_refusals_total{outcome="read_only"}[10m]) > 0
+        )
       for: 15m
       labels:
         severity: warning
