@@ -208,7 +208,7 @@ var urlError = regexp.MustCompile(`(?s)\bparse "(?:[^"\\]|\\.)*":.*`)
 // the same failure.
 func (r redactor) clean(text string, volatile []*regexp.Regexp) string {
 	text = urlError.ReplaceAllString(text[:min(len(text), maxScanned)], "check the URL's host and port, and percent-encode any password")
-	text = r.redact(text)
+	text = r.redact(withoutTemplateSource(text))
 	for _, re := range volatile {
 		text = re.ReplaceAllString(text, "")
 	}
