@@ -51,13 +51,14 @@ import (
 // the default, and 500 was no faster.
 type options struct {
 	Poll                     time.Duration `help:"How often each gateway is checked for drift. One list request for each kind serves all managed resources of a provider config." default:"30s" env:"POLL"`
-	Resync                   time.Duration `help:"How often, roughly, an unchanged managed resource is reconciled. Also the upper limit of the annotation crossplane.io/poll-interval." default:"1h" env:"RESYNC"`
+	Resync                   time.Duration `help:"How often, roughly, an unchanged managed resource is reconciled. Also the upper limit of the annotation crossplane.io/poll-interval." default:"1h" aliases:"sync" short:"s" env:"RESYNC"`
 	MinPoll                  time.Duration `help:"Lower limit of the annotation crossplane.io/poll-interval." default:"10s" env:"MIN_POLL"`
+	PollStateMetric          time.Duration `help:"How often Crossplane's metrics count the managed resources that exist, are Ready and are Synced. Default: as --poll." env:"POLL_STATE_METRIC" placeholder:"DURATION"`
 	MaxReconcileRate         int           `help:"Limit on background reconciles per second. Edits bypass it. Requests to the API server are limited to five times this rate." default:"100" env:"MAX_RECONCILE_RATE"`
 	WatchNamespaces          []string      `help:"Reconcile only the managed resources in these namespaces, separated by commas. Ownership is still checked across all namespaces. Default: all." env:"WATCH_NAMESPACES" placeholder:"NAMESPACE"`
 	SecretNamespaces         []string      `help:"Read and write Secrets and ConfigMaps only in these namespaces, separated by commas. Include the namespace of the gateways' credentials. Default: all." env:"SECRET_NAMESPACES" placeholder:"NAMESPACE"`
 	ClusterID                string        `help:"Name of this cluster in the owner annotation of APIs on a gateway: letters, digits, dots, hyphens and underscores. Keep it when you move objects to another cluster. Default: the UID of the namespace kube-system or, when Crossplane installed the provider, of the ConfigMap kube-system/extension-apiserver-authentication." env:"CLUSTER_ID" placeholder:"ID"`
-	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time. Without it, replicas repeat requests, but create no duplicates." env:"LEADER_ELECTION"`
+	LeaderElection           bool          `help:"Elect a leader, so that only one replica reconciles at a time. Without it, replicas repeat requests, but create no duplicates." short:"l" env:"LEADER_ELECTION"`
 	LeaderElectionNamespace  string        `help:"Namespace of the Lease for leader election. Default: the provider's namespace." env:"LEADER_ELECTION_NAMESPACE" placeholder:"NAMESPACE"`
 	LeaderElectionID         string        `help:"Name of the Lease for leader election. Separate installations in one namespace need different names. Default: crossplane-leader-election-provider-apiplatform." name:"leader-election-id" env:"LEADER_ELECTION_ID" placeholder:"NAME"`
 	LeaseDuration            time.Duration `help:"How long after the leader last renewed the Lease another replica takes over, in whole seconds." name:"leader-election-lease-duration" default:"15s" env:"LEADER_ELECTION_LEASE_DURATION"`
@@ -65,7 +66,7 @@ type options struct {
 	MetricsBindAddress       string        `help:"Address that serves /metrics; 0 turns it off." default:":8080" env:"METRICS_BIND_ADDRESS"`
 	HealthProbeBindAddress   string        `help:"Address that serves /healthz and /readyz; 0 turns it off." default:":8081" env:"HEALTH_PROBE_BIND_ADDRESS"`
 	PprofBindAddress         string        `help:"Address that serves /debug/pprof, without authentication; 0 turns it off." default:"0" env:"PPROF_BIND_ADDRESS"`
-	Debug                    bool          `help:"Write debug logs." env:"DEBUG"`
+	Debug                    bool          `help:"Write debug logs." short:"d" env:"DEBUG"`
 	EnableManagementPolicies bool          `help:"Honour spec.managementPolicies. On by default." default:"true" negatable:"" env:"ENABLE_MANAGEMENT_POLICIES"`
 	EnableUsages             bool          `help:"Create a ProviderConfigUsage for each managed resource. Usages are for information only; without them, each create and delete costs the API server one write less. On by default." default:"true" negatable:"" env:"ENABLE_USAGES"`
 	EnableChangelogs         bool          `help:"Send every change made on a gateway to Crossplane's change log service." env:"ENABLE_CHANGELOGS"`
@@ -88,7 +89,9 @@ func (o *options) Validate() error {
 	case o.MinPoll < time.Second:
 		return errors.New("--min-poll must be 1s or more")
 	case o.Resync < o.Poll:
-		return errors.New("--resync must not be shorter than --poll")
+		return errors.New("--resync, or --sync, must not be shorter than --poll")
+	case o.PollStateMetric < 0:
+		return errors.New("--poll-state-metric must not be negative")
 	case o.MaxReconcileRate < 1:
 		return errors.New("--max-reconcile-rate must be 1 or more")
 	case o.RenewDeadline < 2*time.Second:
@@ -219,6 +222,7 @@ func (o *options) run(ctx context.Context, version string) error {
 		Poll:                    o.Poll,
 		Resync:                  o.Resync,
 		MinPoll:                 o.MinPoll,
+		PollStateMetric:         o.PollStateMetric,
 		MaxReconcileRate:        o.MaxReconcileRate,
 		WatchNamespaces:         namespaces(o.WatchNamespaces),
 		SecretNamespaces:        namespaces(o.SecretNamespaces),

@@ -45,6 +45,19 @@ func TestDefaults(t *testing.T) {
 	}
 }
 
+// A DeploymentRuntimeConfig that several providers share passes the flags of Crossplane's provider-template.
+func TestUsualFlags(t *testing.T) {
+	for _, sync := range []string{"--sync", "-s", "--resync"} {
+		o := &options{}
+		if _, err := kong.Must(o, kong.Vars{"version": "test"}).Parse([]string{"-d", "-l", sync, "2h", "--poll-state-metric=5s"}); err != nil {
+			t.Fatal(err)
+		}
+		if !o.Debug || !o.LeaderElection || o.Resync != 2*time.Hour || o.PollStateMetric != 5*time.Second {
+			t.Errorf("with %s, the options are %+v", sync, o)
+		}
+	}
+}
+
 func TestChangeLogServiceIsDown(t *testing.T) {
 	o := &options{EnableChangelogs: true, ChangelogsSocketPath: filepath.Join(t.TempDir(), "down.sock")}
 	changes, closeChanges, err := o.changeLogger("test")
@@ -83,6 +96,7 @@ func TestValidate(t *testing.T) {
 		"Poll":               {reason: "A gateway is not to be hammered.", args: []string{"--poll=1ms"}, want: "--poll"},
 		"MinPoll":            {reason: "Nor by an annotation.", args: []string{"--min-poll=1ms"}, want: "--min-poll"},
 		"Resync":             {reason: "It would shorten what --poll says.", args: []string{"--resync=1s"}, want: "--resync"},
+		"PollStateMetric":    {reason: "A ticker would panic.", args: []string{"--poll-state-metric=-1s"}, want: "--poll-state-metric"},
 		"Rate":               {reason: "Nothing would ever be done.", args: []string{"--max-reconcile-rate=0"}, want: "--max-reconcile-rate"},
 		"LongerLease":        {reason: "A slow API server needs more time.", args: []string{"--leader-election-lease-duration=1m", "--leader-election-renew-deadline=50s"}},
 		"LeaseTooShort":      {reason: "The next leader would start before the last one stops.", args: []string{"--leader-election-lease-duration=10s"}, want: "--leader-election-renew-deadline (10s)"},

@@ -550,7 +550,7 @@ func TestFlags(t *testing.T) {
 		"poll": "61s", "resync": "2h", "min-poll": "11s", "max-reconcile-rate": 1234567, "watch-namespaces": []string{"a", "b"}, "secret-namespaces": []string{"c", "d"}, "cluster-id": "one",
 		"leader-election": false, "leader-election-namespace": "leases", "leader-election-id": "lease", "metrics-bind-address": ":1", "health-probe-bind-address": ":2", "debug": true,
 		"enable-management-policies": false, "enable-usages": false, "enable-changelogs": true, "changelogs-socket-path": "/a/b.sock", "pprof-bind-address": ":3",
-		"leader-election-lease-duration": "60s", "leader-election-renew-deadline": "5s",
+		"leader-election-lease-duration": "60s", "leader-election-renew-deadline": "5s", "poll-state-metric": "7s",
 	}
 	given := args(t, "")
 	known := flags(t)

@@ -37,6 +37,8 @@ provider:
   resync: 1h
   # Shortest interval that the annotation `crossplane.io/poll-interval` can request.
   minPoll: 10s
+  # Interval at which Crossplane's metrics count the managed resources; empty means the poll interval.
+  pollStateMetric: ""
   # Limit on background reconciles per second, across all kinds. Requests to the Kubernetes API server are limited to five times this rate.
   maxReconcileRate: 100
   # Namespaces whose managed resources are reconciled; empty means all. The namespaces must exist. The provider can write only in these namespaces, but still reads all namespaces. To limit its access to Secrets, set `secretNamespaces`.

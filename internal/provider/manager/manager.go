@@ -84,6 +84,9 @@ type Options struct {
 	// MinPoll is the shortest interval that annotation can ask for.
 	MinPoll time.Duration
 
+	// PollStateMetric is how often crossplane-runtime's metrics count the managed resources. Zero means Poll.
+	PollStateMetric time.Duration
+
 	// MaxReconcileRate limits the background reconciles per second of all kinds together. The API
 	// server's client is limited to five times this rate.
 	MaxReconcileRate int
@@ -322,7 +325,7 @@ func kindOptions(ctx context.Context, mgr ctrl.Manager, o Options, writes *sched
 			return scheduling.Options{}, nil, errors.Wrap(err, "cannot wait for permission to watch namespaces")
 		}
 	}
-	metricOptions, err := scheduling.NewMetrics(o.Registerer, o.Poll)
+	metricOptions, err := scheduling.NewMetrics(o.Registerer, cmp.Or(o.PollStateMetric, o.Poll))
 	if err != nil {
 		return scheduling.Options{}, nil, err
 	}
