@@ -18,8 +18,13 @@ limitations under the License.
 package main
 
 import (
+	"context"
+	"net"
+
 	"github.com/alecthomas/kong"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	sdk "github.com/crossplane/function-sdk-go"
+	"github.com/prometheus/client_golang/prometheus"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/buildinfo"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/function"
@@ -35,6 +40,7 @@ type options struct {
 	Insecure           bool   `help:"Listen without TLS or authentication, for development and crossplane render. Ignores --tls-server-certs-dir." env:"INSECURE"`
 	MaxRecvMessageSize int    `help:"Largest request to accept, in MB. A request for a product holds its composed resources and a few KB for each access." default:"64" env:"MAX_RECV_MESSAGE_SIZE"`
 	MetricsBindAddress string `help:"Address that serves /metrics; 0 turns it off." default:":8080" env:"METRICS_BIND_ADDRESS"`
+	Debug              bool   `help:"Write debug logs: one line for each call." short:"d" env:"DEBUG"`
 
 	Version kong.VersionFlag `help:"Print the version and exit."`
 }
@@ -50,15 +56,20 @@ func main() {
 }
 
 func (o *options) run() error {
-	metrics := o.MetricsBindAddress
-	if metrics == "0" {
-		metrics = ""
+	log, err := sdk.NewLogger(o.Debug)
+	if err != nil {
+		return err
 	}
-	return sdk.Serve(&function.Function{},
-		sdk.Listen(o.Network, o.Address),
-		sdk.MTLSCertificates(o.TLSServerCertsDir),
-		sdk.Insecure(o.Insecure),
-		sdk.MaxRecvMessageSize(o.MaxRecvMessageSize*1024*1024),
-		sdk.WithMetricsServer(metrics),
-	)
+	server, err := o.newServer(&logged{FunctionRunnerServiceServer: &function.Function{}, log: log}, prometheus.DefaultRegisterer)
+	if err != nil {
+		return err
+	}
+	listener, err := new(net.ListenConfig).Listen(context.Background(), o.Network, o.Address)
+	if err != nil {
+		return errors.Wrapf(err, "cannot listen at --address %q", o.Address)
+	}
+	if address := o.MetricsBindAddress; address != "0" && address != "" {
+		go serveMetrics(address, log)
+	}
+	return errors.Wrap(server.Serve(listener), "cannot serve Crossplane's requests")
 }

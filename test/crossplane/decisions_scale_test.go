@@ -35,6 +35,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
+// functionProcess is the function's command, of which Linux keeps 15 characters.
+const functionProcess = "function-apipla"
+
 // TestManyDecisions measures an approval, a denial and a deprecation in a product whose accesses are all approved,
 // for docs/performance.md. It takes CORE_ARGS and PROFILES as TestManyAccesses does, and runs alone too.
 // For the peak memory, use a bare go test: the provider would inherit the Makefile's GOGC.
@@ -79,6 +82,10 @@ func TestManyDecisions(t *testing.T) {
 				return
 			}
 			m.deprecate(e.product, holders[1:]) // The first holder is denied by now.
+			_, peakMiB := m.processes()
+			if peak := peakMiB[functionProcess]; peak == 0 || peak >= 256 {
+				t.Errorf("the function's memory peaks at %.0f MiB, want less than 256", peak)
+			}
 		})
 	}
 }
