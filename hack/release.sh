@@ -41,11 +41,9 @@ upstream=xpkg.crossplane.io/crossplane-contrib
 # check_arguments refuses a version or a registry that Helm or Crossplane would refuse later.
 check_arguments() {
   local example="For example: make release VERSION=v0.2.0 REGISTRY=ghcr.io/acme"
-  local number='(0|[1-9][0-9]*)' word='[[:lower:][:digit:]]+'
-  local part="($number|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
-  local version="^v$number\.$number\.$number(-$part(\.$part)*)?$"
+  local word='[[:lower:][:digit:]]+'
   local repository="^$word(-+$word)*(\.$word(-+$word)*)+(:[0-9]+)?(/$word(([._]|__|-+)$word)*)+$"
-  [[ ${VERSION:-} =~ $version ]] ||
+  is_semantic "${VERSION:-}" ||
     fail "VERSION must be vX.Y.Z or a pre-release such as vX.Y.Z-rc.1, but is '${VERSION:-}'. $example"
   [[ $registry =~ $repository ]] ||
     fail "REGISTRY must be host/owner in lower case, with a dot in the host, but is '$registry'. $example"
@@ -105,15 +103,6 @@ END
   done
 }
 
-# edit SCRIPT FILE... edits files in place. GNU and BSD sed disagree about -i.
-edit() {
-  local file
-  for file in "${@:2}"; do
-    sed "$1" "$file" >"$tmp/edited"
-    cat "$tmp/edited" >"$file"
-  done
-}
-
 # build_for_registry builds the packages and the chart from copies that point at the registry.
 build_for_registry() {
   local public=$registry function_name sbom name
@@ -123,8 +112,8 @@ build_for_registry() {
 
   # Crossplane names a dependency after its repository path, shortened to a DNS label.
   function_name=$(cut -c1-63 <<<"${public#*/}/function-apiplatform" | sed 's|[./]|-|g; s|_||g; s|-*$||')
-  cp -R package/configuration "$tmp/configuration"
-  edit "s|$upstream/|$public/|; /^  dependsOn:/,\$ s|version: .*|version: \">=$VERSION\"|" "$tmp/configuration/crossplane.yaml"
+  copy_configuration
+  edit "s|$upstream/|$public/|" "$tmp/configuration/crossplane.yaml"
   edit "s|name: crossplane-contrib-function-apiplatform\$|name: $function_name|" "$tmp"/configuration/*/composition.yaml
   build_packages "$out/packages" "$tmp/configuration"
   for sbom in "$out"/packages/*.spdx.json; do

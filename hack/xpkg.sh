@@ -35,6 +35,32 @@ compile() {
     go build -buildvcs=false -trimpath -ldflags "-s -w -X main.version=$VERSION" -o "$tmp/$1/" "${@:2}"
 }
 
+# edit SCRIPT FILE... edits files in place. GNU and BSD sed disagree about -i.
+edit() {
+  local file
+  for file in "${@:2}"; do
+    sed "$1" "$file" >"$tmp/edited"
+    cat "$tmp/edited" >"$file"
+  done
+}
+
+# is_semantic VERSION succeeds for vX.Y.Z, and for a pre-release such as vX.Y.Z-rc.1.
+is_semantic() {
+  local number='(0|[1-9][0-9]*)'
+  local part="($number|[0-9]*[A-Za-z-][0-9A-Za-z-]*)"
+  local version="^v$number\.$number\.$number(-$part(\.$part)*)?$"
+  [[ $1 =~ $version ]]
+}
+
+# copy_configuration writes the configuration's sources to $tmp/configuration. The copy depends on a
+# provider and a function of at least VERSION, because older ones lack its newest fields.
+copy_configuration() {
+  cp -R package/configuration "$tmp/configuration"
+  # Crossplane cannot compare other versions, such as the commit that git describe prints without a tag.
+  is_semantic "$VERSION" || return 0
+  edit "/^  dependsOn:/,\$ s|version: .*|version: \">=$VERSION\"|" "$tmp/configuration/crossplane.yaml"
+}
+
 # build_packages FOLDER CONFIGURATION writes the packages and their SBOMs to FOLDER.
 # CONFIGURATION is the folder with the sources of the configuration package.
 build_packages() {
@@ -73,7 +99,8 @@ case "${1:-}" in
   build)
     : "${2:?$usage}"
     prepare
-    build_packages "$2" package/configuration
+    copy_configuration
+    build_packages "$2" "$tmp/configuration"
     ;;
   push)
     : "${2:?$usage}" "${3:?$usage}"

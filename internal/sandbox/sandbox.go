@@ -52,8 +52,8 @@ const (
 	Namespace = "crossplane-system"
 
 	// packageVersion is the tag of the installed packages, regardless of their build version.
-	// It satisfies their dependencies on each other.
-	packageVersion = "v0.1.0"
+	// The configuration needs a provider and a function of at least that build version.
+	packageVersion = "v999.0.0"
 
 	// defaultRouterPoll is the default of a real gateway's event_hub.poll_interval.
 	defaultRouterPoll = 3 * time.Second

@@ -36,6 +36,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
 	pkgmetav1 "github.com/crossplane/crossplane/apis/v2/pkg/meta/v1"
 	"github.com/google/go-cmp/cmp"
 	extv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
@@ -173,6 +174,13 @@ func TestImage(t *testing.T) {
 	for name, p := range allFiles() {
 		t.Run(name, func(t *testing.T) {
 			meta := readMeta(t, filepath.Join(root, p.meta))
+			if meta.GetKind() == pkgmetav1.ConfigurationKind {
+				for _, path := range []string{"spec.dependsOn[0].version", "spec.dependsOn[1].version"} {
+					if err := fieldpath.Pave(meta.Object).SetString(path, ">="+version); err != nil {
+						t.Fatal(err)
+					}
+				}
+			}
 			img := readImage(t, p.path)
 			if img.config.OS != "linux" || img.config.Architecture != p.arch || !img.config.Created.Equal(sourceDate) {
 				t.Errorf("it is for %s/%s, of %s", img.config.OS, img.config.Architecture, img.config.Created)
@@ -347,6 +355,32 @@ func TestProvider(t *testing.T) {
 	delete(kinds, "apiplatform.crossplane.io/v1alpha1 ProviderConfigUsage")
 	for kind := range kinds {
 		t.Errorf("there is no example of a %s", kind)
+	}
+}
+
+func TestPackagesAgree(t *testing.T) {
+	want := readMeta(t, filepath.Join(root, packages["provider-apiplatform"].meta)).GetAnnotations()
+	for _, p := range packages {
+		got := readMeta(t, filepath.Join(root, p.meta)).GetAnnotations()
+		for _, name := range []string{"iconURI", "maintainer", "source", "license"} {
+			if key := "meta.crossplane.io/" + name; got[key] != want[key] {
+				t.Errorf("%s has another %s than the provider", p.meta, key)
+			}
+		}
+	}
+}
+
+// Without a tag, the default version is a commit, which Crossplane would refuse in a constraint.
+func TestCommitIsNoConstraint(t *testing.T) {
+	dir := t.TempDir()
+	cmd := command(t.Context(), stubs, "hack/xpkg.sh", "build", dir)
+	cmd.Env = append(cmd.Env, "VERSION=0123abc-dirty", "ARCHITECTURES="+runtime.GOARCH)
+	if out, err := cmd.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, out)
+	}
+	got := documents(t, readImage(t, filepath.Join(dir, "configuration-apiplatform.xpkg")).files()["package.yaml"].content)[0]
+	if diff := cmp.Diff(readMeta(t, filepath.Join(root, packages["configuration-apiplatform"].meta)).Object, got.Object); diff != "" {
+		t.Errorf("the configuration (-want, +got):\n%s", diff)
 	}
 }
 
