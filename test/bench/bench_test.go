@@ -22,6 +22,7 @@ import (
 	"net/http"
 	"net/url"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -287,5 +288,25 @@ func TestSave(t *testing.T) {
 	}
 	if diff := cmp.Diff([]string{"hang 1000 3", "steady 1000 4.50", "steady 10000 2"}, got); diff != "" {
 		t.Errorf("-want, +got:\n%s", diff)
+	}
+}
+
+func TestHangGuard(t *testing.T) {
+	full, quick := defaults(), defaults()
+	quick.shrink()
+	for name, tc := range map[string]struct {
+		edits, slow int
+		want        string
+	}{
+		"QuickWithOneSlowEdit":   {2 * quick.hangEdits, 1, ok},
+		"QuickWithMostEditsSlow": {2 * quick.hangEdits, quick.hangEdits + 1, regressed},
+		"FullWithASlowTail":      {2 * full.hangEdits, full.hangEdits / 20, regressed},
+	} {
+		baseline := slices.Repeat([]time.Duration{time.Millisecond}, tc.edits)
+		r := &result{}
+		r.addHangRatio(append(slices.Repeat([]time.Duration{time.Second}, tc.slow), baseline[tc.slow:]...), baseline)
+		if got := r.rows[0].guard.verdict(r.rows[0].provider); got != tc.want {
+			t.Errorf("%s: %s, want %s", name, got, tc.want)
+		}
 	}
 }

@@ -35,7 +35,8 @@ const (
 	guardRebuild         = 1    // times the time of the creates
 	guardLone            = 1.2  // times a bare edit and PUT
 	guardSuspension      = 2500 // ms
-	guardHang            = 2.5  // times the p99 while all gateways answer
+	guardHang            = 2.5  // times the latency while all gateways answer
+	guardHangP99From     = 100  // edits; fewer are compared by their median
 	guardRouter          = 1.1  // times the gateway's event poll, at p99
 	guardGrowth          = 1.2  // times the cost per API at a tenth of the APIs
 	guardIdleRequests    = 4    // per minute, at the default poll interval

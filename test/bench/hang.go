@@ -54,11 +54,20 @@ func runHang(ctx context.Context, b *bench, sc scenario, r *result) error {
 			r.add(fmt.Sprintf("p%.0f of edits elsewhere, all answer", p), "ms", ms(percentile(baseline, p/100)), guard{})
 			r.add(fmt.Sprintf("p%.0f of edits elsewhere, one hangs", p), "ms", ms(percentile(during.latencies, p/100)), guard{})
 		}
-		r.add("p99, one hangs / all answer", "", ratio(ms(percentile(during.latencies, 0.99)), ms(percentile(baseline, 0.99))), atMost(guardHang))
+		r.addHangRatio(during.latencies, baseline)
 		r.add("API-server writes per edit, all answer", "", before.writesPerEdit(), guard{})
 		r.add("API-server writes per edit, one hangs", "", during.writesPerEdit(), guard{})
 		return nil
 	})
+}
+
+func (r *result) addHangRatio(during, baseline []time.Duration) {
+	p := 99.0
+	if len(during) < guardHangP99From {
+		// The p99 of so few edits is the slowest one, which any pause of the machine decides.
+		p = 50
+	}
+	r.add(fmt.Sprintf("p%.0f, one hangs / all answer", p), "", ratio(ms(percentile(during, p/100)), ms(percentile(baseline, p/100))), atMost(guardHang))
 }
 
 // An editSeries is the outcome of edits at the gateways that answer.
