@@ -67,8 +67,16 @@ nav:
   # hack/site/reference.py adds the page of each kind.
   - Kinds:
     - All kinds: reference.md
+- Development:
+  - development/controllers.md
+  - development/add-a-field.md
+  - development/add-a-kind.md
+  - development/tests.md
+  - development/tools.md
+  - development/docs.md
+  - development/release.md
 
-# Released files name these pages, which only link to their successors.
+# The dashboard, chart and sandbox of v0.1.0 name these pages, which only link to their successors.
 not_in_nav: |
   /access.md
   /benchmarks.md

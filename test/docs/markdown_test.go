@@ -78,18 +78,22 @@ func TestLinks(t *testing.T) {
 	}
 }
 
-// The README lists every page of the manual, and the reference's index lists the pages of the kinds.
+// The README lists every page of the manual. The reference's index lists the pages of the kinds, and
+// CONTRIBUTING.md those for contributors.
 func TestListed(t *testing.T) {
 	all := pages(t)
-	// Released files name these pages, which only link to their successors.
+	// The dashboard, chart and sandbox of v0.1.0 name these pages, which only link to their successors.
 	moved := []string{"docs/access.md", "docs/benchmarks.md", "docs/metrics.md"}
 	for name := range all {
 		if slices.Contains(moved, name) {
 			continue
 		}
 		index := "README.md"
-		if strings.HasPrefix(name, "docs/reference/") {
+		switch path.Dir(name) {
+		case "docs/reference":
 			index = "docs/reference.md"
+		case "docs/development":
+			index = "CONTRIBUTING.md"
 		}
 		listed := slices.ContainsFunc(all[index].Links, func(l page.Link) bool { return path.Join(path.Dir(index), l.Target) == name })
 		if strings.HasPrefix(name, "docs/") && !listed {

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package page reads the project's Markdown files, and runs their commands as a reader
-// would. CONTRIBUTING.md says how a page is written for that.
+// would. docs/development/docs.md says how a page is written for that.
 package page
 
 import (
