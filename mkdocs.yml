@@ -21,6 +21,7 @@ nav:
     - uninstall.md
   - Publish:
     - resources.md
+    - subscriptions.md
     - import.md
     - retire.md
     - backends.md

@@ -1,6 +1,6 @@
 # Block the subscription in by-value.yaml without deleting it. The gateway treats REVOKED
 # and INACTIVE alike, and both can return to ACTIVE. The provider applies a status change
-# even while a plan or token change is failing. See docs/resources.md#revoke-access.
+# even while a plan or token change is failing. See docs/subscriptions.md#revoke-access.
 apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
 kind: Subscription
 metadata:

@@ -29,7 +29,7 @@ import (
 var guides = map[string]string{ //nolint:gosec // These are links, not credentials.
 	"RestApi":               "[APIs](../resources.md#apis)",
 	"SubscriptionPlan":      "[Plans](../resources.md#plans)",
-	"Subscription":          "[Subscriptions](../resources.md#subscriptions)",
+	"Subscription":          "[Subscriptions](../subscriptions.md)",
 	"ManagedSecret":         "[Credentials](../credentials.md#managedsecret)",
 	"Mcp":                   "[MCP servers](../ai-gateway.md#mcp-servers)",
 	"LlmProviderTemplate":   "[Templates](../ai-gateway.md#templates)",

@@ -139,7 +139,8 @@ func (w *world) isUninstalled() {
 func selfService(w *world) {
 	const page = "docs/self-service.md#"
 	w.play(page+"install", page+"prepare-for-teams", page+"offer-a-product",
-		"docs/teams.md#request-access", "docs/teams.md#wait-for-approval", "docs/product-owners.md#see-who-has-access", "docs/product-owners.md#approve-a-request")
+		"docs/teams.md#request-access", "docs/teams.md#use-a-claim", "docs/teams.md#wait-for-approval",
+		"docs/product-owners.md#see-who-has-access", "docs/product-owners.md#approve-a-request")
 	w.passes(w.caller("/music/v1.0/albums", "shop", "jukebox"))
 	player := w.caller("/music/v1.0/albums", "mobile", "player")
 	w.passes(player)
