@@ -175,7 +175,8 @@ type OperationPolicy struct {
 // +kubebuilder:validation:XValidation:rule="!has(self.policies) || size(self.policies) == 0 || (!has(self.globalPolicies) || size(self.globalPolicies) == 0) && (!has(self.operationPolicies) || size(self.operationPolicies) == 0)",message="policies cannot be combined with globalPolicies or operationPolicies; move its entries to operationPolicies"
 type LlmPolicies struct {
 	// Policies for all requests, applied in list order before operationPolicies. A rate limit
-	// here counts all paths together. Needs gateway 1.2.0.
+	// here counts all paths together, except for advanced-ratelimit. That policy counts each route
+	// separately, unless you give it a keyExtraction such as [{type: apiname}]. Needs gateway 1.2.0.
 	// +optional
 	// +kubebuilder:validation:MaxItems=64
 	// +listType=atomic

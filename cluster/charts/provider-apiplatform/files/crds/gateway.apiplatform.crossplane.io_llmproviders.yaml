@@ -252,9 +252,11 @@ spec:
                     type: array
                     x-kubernetes-list-type: atomic
                   globalPolicies:
-                    description: Policies for all requests, applied in list order
+                    description: 'Policies for all requests, applied in list order
                       before operationPolicies. A rate limit here counts all paths
-                      together. Needs gateway 1.2.0.
+                      together, except for advanced-ratelimit. That policy counts
+                      each route separately, unless you give it a keyExtraction such
+                      as [{type: apiname}]. Needs gateway 1.2.0.'
                     items:
                       description: A Policy is a processing step that the gateway
                         applies to requests or responses.
