@@ -49,7 +49,7 @@ func examples(kinds, plurals []string) []example {
 			{rule, "  - NAME/finalizers\n", plurals},
 		}},
 		{"examples/cluster/crossplane/activation.yaml", []list{
-			{"# The other kinds:\n", "  # " + resource, without(plurals, "restapis", "subscriptionplans")},
+			{"# The other kinds:\n", "  # " + resource, without(plurals, "restapis", "subscriptionplans", "subscriptions")},
 		}},
 		{"examples/gitops/argocd.yaml", []list{
 			{"# The managed resources:\n", "    " + group + "/NAME: {health.lua: *kstatus}\n", kinds},

@@ -6,6 +6,7 @@ spec:
   activate:
   - restapis.gateway.apiplatform.crossplane.io
   - subscriptionplans.gateway.apiplatform.crossplane.io
+  - subscriptions.gateway.apiplatform.crossplane.io
   # The other kinds:
   # - agents.gateway.apiplatform.crossplane.io
   # - apikeys.gateway.apiplatform.crossplane.io
@@ -16,4 +17,3 @@ spec:
   # - llmproxies.gateway.apiplatform.crossplane.io
   # - managedsecrets.gateway.apiplatform.crossplane.io
   # - mcps.gateway.apiplatform.crossplane.io
-  # - subscriptions.gateway.apiplatform.crossplane.io
