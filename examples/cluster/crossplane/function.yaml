@@ -24,6 +24,6 @@ kind: Function
 metadata:
   name: crossplane-contrib-function-apiplatform
 spec:
-  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.11.0
+  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.12.0
   runtimeConfigRef:
     name: function-apiplatform
