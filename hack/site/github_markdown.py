@@ -20,7 +20,6 @@ FENCED = r"^[ \t]*```(?s:.*?)^[ \t]*```"
 # Code is matched first, so that text in code never counts as a link or a heading.
 LINK = re.compile(FENCED + r"|``.*?``|`[^`\n]*`|\]\(([^)\s]+)\)", re.M)
 HEADING = re.compile(FENCED + r"|^#{1,6} +(.*)", re.M)
-MOVED_HEADING = re.compile(r'<a id="([^"]+)"></a>')
 
 log = logging.getLogger("mkdocs.hooks")
 
@@ -52,8 +51,7 @@ def anchor_namer():
 
 def anchors(file):
     name = anchor_namer()
-    text = file.read_text(encoding="utf-8")
-    return {name(heading) for heading in HEADING.findall(text) if heading} | set(MOVED_HEADING.findall(text))
+    return {name(heading) for heading in HEADING.findall(file.read_text(encoding="utf-8")) if heading}
 
 
 def site_link(source, link, repo_url):
