@@ -67,7 +67,7 @@ var mutants = []mutant{
 	{
 		name: "waiting-deletion-is-not-maintained", promise: "A17",
 		pkg: scheduling, fn: "Connector.maintain", edit: returns("nil"),
-		test: "TestWaitingDeletionFollowsItsInputs", testPkg: "internal/cli/diff",
+		test: "TestWaitingDeletionFollowsItsInputs", testPkg: scheduling,
 	},
 	{
 		name: "edit-drops-status", promise: "A19",
@@ -77,7 +77,7 @@ var mutants = []mutant{
 	{
 		name: "waiting-deletion-opens-access", promise: "A17",
 		pkg: scheduling, fn: "opensAccess", edit: returns("false"),
-		test: "TestWaitingDeletionCreatesAndOpensNothing", testPkg: "internal/cli/diff",
+		test: "TestWaitingDeletionCreatesAndOpensNothing", testPkg: scheduling,
 	},
 	{
 		name: "named-object-counts-as-absent", promise: "A17",

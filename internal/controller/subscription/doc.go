@@ -70,7 +70,7 @@ limitations under the License.
 // Observe can run again within one reconcile, in three ways:
 //
 //   - Before an update, with fresh reads, because the first run may have read a stale cache. See
-//     scheduling.recordingClient.
+//     scheduling.commonExternal.
 //   - After a create, to write status in the same reconcile. Env.Confirming is then true. See package shims.
 //   - Inside Update, from observeExisting on, once the gateway has said whether it has the token. See checkTokens.
 package subscription
