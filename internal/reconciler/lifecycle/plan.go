@@ -102,8 +102,13 @@ func (e *external[M, O, D]) Plan(mg M) writeplan.Plan {
 	e.adapter.SetAtProvider(after, d.After, e.provenance(s.observation, s.origin))
 	*e.def.Status(after).Deployed = true
 	p.Result = &writeplan.Result{Resource: after, Takes: []writeplan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact, Problem: d.Problem}
-	if unresolved := s.desired.Unresolved; unresolved != nil {
-		p.Result.Problem = &writeplan.Problem{Reason: unresolved.Reason, Message: unresolved.Message}
+	problem := s.desired.Unresolved
+	// Without the management policy Update, Ready says only that the object exists.
+	if problem == nil && e.Policies.ShouldUpdate() {
+		problem = s.desired.Unusable
+	}
+	if problem != nil {
+		p.Result.Problem = &writeplan.Problem{Reason: problem.Reason, Message: problem.Message}
 	}
 	if field := strings.TrimPrefix(e.def.NameField, writeplan.ForProvider); field != "" {
 		if p.Result.Takes[0].Field = field; s.object != nil {
