@@ -12,6 +12,12 @@ spec:
         spec:
           containers:
           - name: package-runtime
+            resources:
+              requests: {cpu: 100m, memory: 256Mi}
+            # A gRPC probe would fail, because the function asks for Crossplane's client certificate.
+            readinessProbe:
+              tcpSocket: {port: 9443}
+              periodSeconds: 2
             securityContext:
               allowPrivilegeEscalation: false
               capabilities: {drop: [ALL]}
