@@ -159,9 +159,10 @@ spec:
 		w.gone(refers)
 	})
 
-	w.then("TurnSubscriptionsOn", func(w *world) {
-		w.apply(w.activation("*"))
+	w.then("TurnAllKindsOn", func(w *world) {
+		// The example's policy has activated this kind too.
 		w.served(of("Subscription")[0])
+		w.apply(w.activation("*"))
 		w.apply(of("Subscription")...)
 		w.has(ready, of(managed...)...)
 		if pod := w.pod(providerName); pod.PID != pid || pod.Restarts != 0 {

@@ -158,6 +158,7 @@ func teamsInTheirNamespaces(w *world) {
 
 	w.then("Approve", func(w *world) {
 		mobile := w.as("mobile")
+		mobile.play("docs/teams.md#use-a-claim")
 		mobile.play("docs/teams.md#wait-for-approval")
 		if err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(player), &corev1.Secret{}); !kerrors.IsNotFound(err) {
 			w.t.Errorf("want no Secret before the approval, got: %v", err)
