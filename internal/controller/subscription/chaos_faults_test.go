@@ -22,6 +22,7 @@ import (
 	"strings"
 	"time"
 
+	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
 
@@ -63,7 +64,14 @@ func (c *chaos) actDuringReconcile(t *rapid.T) {
 	if !d.generated {
 		actions["revert the token"] = func(*rapid.T) { d.token = token; c.setToken(tokenSecretOf(name), token) }
 	}
-	c.h.Interrupt(t, actions, func() { c.reconcileChecked(name) })
+	c.h.Interrupt(t, actions, func() {
+		c.judge(name, func() { _, _ = c.reconcileUnless(name, endedByEdit) })
+	})
+}
+
+// endedByEdit reports whether an edit has ended a reconcile before its status. That edit has a reconcile of its own.
+func endedByEdit(before, after *v1alpha1.Subscription) bool {
+	return before != nil && after.Generation != before.Generation && equality.Semantic.DeepEqual(after.Status, before.Status)
 }
 
 // failCreate reconciles a Subscription once, and reports whether a create has met the fault.

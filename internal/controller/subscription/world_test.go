@@ -31,7 +31,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
-	"k8s.io/apimachinery/pkg/api/equality"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
@@ -361,17 +360,19 @@ func (w *world) remove(name string) {
 // the error of the external client.
 func (w *world) reconcile(name string) (*v1alpha1.Subscription, error) {
 	w.t.Helper()
+	return w.reconcileUnless(name, func(_, _ *v1alpha1.Subscription) bool { return false })
+}
+
+// reconcileUnless is reconcile, but does not judge a status that isOutdated.
+func (w *world) reconcileUnless(name string, isOutdated func(before, after *v1alpha1.Subscription) bool) (*v1alpha1.Subscription, error) {
+	w.t.Helper()
 	before := w.stored(name)
 	wasBroken := w.readyButRefused(before)
 	mayBeStale := !w.h.Now().After(w.staleUntil)
 	r := w.h.Run(clientKey(name))
-	if before != nil && !r.Gone && r.Stored.Generation != before.Generation && equality.Semantic.DeepEqual(r.Stored.Status, before.Status) {
-		// An edit has ended the reconcile before its status, and has a reconcile of its own.
-		return r.Stored, r.ExternalErr
-	}
 	// A reconcile that cannot store status, fails or reads from the cache need not notice an external change.
 	mustNotice := r.ExternalErr == nil && !mayBeStale
-	if r.RuntimeErr == nil && (mustNotice || !wasBroken) && w.readyButRefused(r.Stored) {
+	if r.RuntimeErr == nil && (mustNotice || !wasBroken) && w.readyButRefused(r.Stored) && !isOutdated(before, r.Stored) {
 		w.t.Errorf("%s is Ready, but the router refuses the token in its connection Secret: %+v", name, r.Stored.Status)
 	}
 	return r.Stored, r.ExternalErr
