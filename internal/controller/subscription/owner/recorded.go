@@ -74,5 +74,6 @@ func Unproven() *rules.Problem {
 // that an import reveals nothing about other tenants.
 func ImportRefused(api, id string) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"API %q has no unowned subscription %q that matches spec.forProvider; correct the annotation crossplane.io/external-name, or set apiId and applicationId to the subscription's values; externalRefId, billingCustomerId and billingSubscriptionId must match too, if set", api, id)
+		"subscription %[2]q is missing: API %[1]q has no unowned subscription with that ID that matches spec.forProvider; if it was deleted at the gateway, delete this Subscription; "+
+			"otherwise correct the annotation crossplane.io/external-name, or set apiId and applicationId to the subscription's values; externalRefId, billingCustomerId and billingSubscriptionId must match too, if set", api, id)
 }
