@@ -535,3 +535,19 @@ func TestBadInput(t *testing.T) {
 		w.ready(k, 1)
 	})
 }
+
+// A value that the Secret had while the key was only observed is not the key's former value.
+func TestImportAfterACorrectedSecret(t *testing.T) {
+	k := newKey(own, externalName("legacy"), policies(xpv2.ManagementActionObserve), expiresIn(30))
+	k.Spec.WriteConnectionSecretToReference = nil
+	w := start(t, k)
+	w.Gateway.AddAPIKey(books, "legacy", first)
+	w.setOwn(second)
+	issued := w.Settle(k).Status.AtProvider.IssuedAt
+	w.Advance(time.Hour)
+	w.setOwn(first)
+	w.Edit(k, policies(xpv2.ManagementActionAll))
+	if at := w.Settle(k).Status.AtProvider; !at.IssuedAt.Equal(issued) || w.holder(first).Name != "legacy" {
+		t.Errorf("the import has renewed or renamed the key: %+v", at)
+	}
+}

@@ -143,7 +143,8 @@ func (e *external) rememberValue(s step) {
 	needed := e.cr.Spec.ForProvider.ExpiresIn != nil || s.value.note != ""
 	if at := &e.cr.Status.AtProvider; !needed || s.value.publishes {
 		at.ValueChecksum = "" // A connection Secret has the last value itself.
-	} else if s.keys.current() == s.keys.desired && s.value.secret != "" {
+	} else if s.keys.current() == s.keys.desired && s.value.secret != "" && s.action != watch {
+		// An observed key may have another value than the Secret. Correcting the Secret must not count as a rotation.
 		at.ValueChecksum = ownChecksum(e.cr, s.value)
 	}
 }
