@@ -190,6 +190,10 @@ func (e *external) latestValue(ctx context.Context, l location) (v value, err er
 			key = keyNext
 		}
 		v.lost = len(s.Data[key]) == 0 || v.isWithdrawn(e.cr, l.keys)
+		if v.lost && e.DeletionWaits {
+			v.problem = connectionsecret.LostWhileDeleting(connectionsecret.Name(e.cr))
+			return v, nil
+		}
 		v.generate = (v.lost || v.isRotationRequested(e.cr, l.keys)) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
 		if v.generate {
 			return v, nil

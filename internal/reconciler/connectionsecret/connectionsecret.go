@@ -168,3 +168,9 @@ func unwritable(err error, name string) error {
 	}
 	return errors.Wrapf(err, "cannot write connection Secret %q", name)
 }
+
+// LostWhileDeleting is the problem of a deleted resource whose Secret has lost a generated value. In a foreground
+// deletion the garbage collector takes the Secret first, and a new value would lock the callers out.
+func LostWhileDeleting(name string) *rules.Problem {
+	return rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "connection Secret %q no longer has the generated value, and a deleted resource does not replace that value; let the deletion finish", name)
+}

@@ -159,6 +159,9 @@ type Environment struct {
 	// Policies are the managed resource's management policies.
 	Policies managed.ManagementPoliciesChecker
 
+	// DeletionWaits is true if the resource is the copy of a deleted resource: see terminating.go.
+	DeletionWaits bool
+
 	// Veto is the answer of the resource's APIProduct and team, if an APIAccess composed the resource.
 	Veto selfservice.Veto
 

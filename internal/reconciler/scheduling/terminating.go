@@ -118,7 +118,7 @@ func (c *Connector[T]) maintain(ctx context.Context, mg T) error {
 	if err != nil {
 		return err
 	}
-	env.Policies = waitingPolicies{env.Policies}
+	env.Policies, env.DeletionWaits = waitingPolicies{env.Policies}, true
 	live := undeleted(mg)
 	external, err := c.kind.Client(ctx, live, env)
 	if err != nil {

@@ -203,6 +203,10 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	if err != nil {
 		return nil, err
 	}
+	if cached == nil && k.DeletionWaits {
+		// The garbage collector has taken the Secret, and would take a new Secret too.
+		return t.Version, nil
+	}
 	if cached != nil && k.memory.secretState == state(t.Version, cached) {
 		// Set status.connectionSecretName again, in case the last write of status failed.
 		kubestore.ReportSecretWritten(k.CR)

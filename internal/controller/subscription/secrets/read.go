@@ -85,8 +85,12 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Equal:      t.Problem == nil && k.Ledger.matches(t.Value),
 		Ignored:    ignored,
 	})
+	lost := rotate && isLost(t, requested, live != nil)
+	if lost && k.DeletionWaits {
+		return token.Token{State: token.Missing, Problem: connectionsecret.LostWhileDeleting(name)}, nil
+	}
 	if rotate || state == token.Unmanaged {
-		return token.Token{State: state, Rotate: rotate, Lost: rotate && isLost(t, requested, live != nil), NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
+		return token.Token{State: state, Rotate: rotate, Lost: lost, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
 	}
 	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
 		state = token.Changed
