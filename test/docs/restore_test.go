@@ -17,12 +17,17 @@ limitations under the License.
 package docs
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/page"
 )
 
@@ -43,6 +48,61 @@ $ undone || test $? = 1`
 	listed := matches(t, "docs/backup.md", "(?s)undone.jq\n```\n\n```text\n(.*?)\n```")[0]
 
 	w := theWorld(t)
+	reader := w.backupReader(t)
+	reader.Play(t, []page.Block{{Path: "docs/backup.md", Info: "console", Lines: strings.Split(session+"\n"+listed, "\n")}})
+	if err := w.clean(t.Context()); err != nil {
+		t.Error(err)
+	}
+}
+
+// The steps of docs/backup.md return a Subscription to the original subscription, which a revocation then reaches.
+func TestReturnToAdoptedSubscription(t *testing.T) {
+	nightly.Only(t, "a legacy gateway needs another cluster")
+	const api, token = "books-v1", "the-token-that-only-the-customer-has"
+	w := legacyWorld(t)
+	reader, gw := w.backupReader(t), w.box.Emulator
+	typeIn := func(commands string) {
+		reader.Play(t, []page.Block{{Path: "docs/backup.md", Info: "console", Lines: strings.Split("$ "+strings.ReplaceAll(commands, "\n", "\n$ "), "\n")}})
+	}
+	awaitSubscriptions := func(want int) {
+		framework.Eventually(t, framework.Wait{Timeout: time.Minute, Interval: 100 * time.Millisecond}, "the customer's subscriptions", func() error {
+			if got := slices.DeleteFunc(gw.Subscriptions(), func(s emulator.Subscription) bool { return s.ApplicationID != "customer" }); len(got) != want {
+				return fmt.Errorf("want %d, got %+v", want, got)
+			}
+			return nil
+		})
+	}
+	awaitCall := func(passes bool) {
+		framework.Eventually(t, framework.Wait{Timeout: time.Minute, Interval: 100 * time.Millisecond}, "the router's answer", func() error {
+			if gw.RouterBehind() || gw.LetThrough(api, token) != passes {
+				return fmt.Errorf("want the customer's token to pass: %t", passes)
+			}
+			return nil
+		})
+	}
+	original, _ := gw.AddSubscription(emulator.Subscription{APIHandle: api, ApplicationID: "customer"}, token)
+	framework.Must(t, os.WriteFile(filepath.Join(reader.Dir, "customer.yaml"), fmt.Appendf(nil, `apiVersion: %s/v1alpha1
+kind: Subscription
+metadata: {name: customer, annotations: {crossplane.io/external-name: %s}}
+spec: {writeConnectionSecretToRef: {name: customer}, forProvider: {apiId: %s, applicationId: customer}}`, group, original.ID, api), 0o600))
+	typeIn("kubectl apply -f customer.yaml\nkubectl wait -f customer.yaml --for=condition=Applied")
+
+	restore := gw.BackUpCredentials()
+	gw.DeleteSubscription(original.ID)
+	typeIn("kubectl wait -f customer.yaml --for=condition=TokenInForce")
+	restore()
+	awaitSubscriptions(2)
+
+	typeIn(matches(t, "docs/backup.md", "(?s)```sh\n(kubectl delete -f customer.yaml.*?)  # Prints")[0] + " | grep " + original.ID)
+	awaitSubscriptions(1)
+	awaitCall(true)
+	typeIn(`kubectl patch -f customer.yaml --type merge -p '{"spec":{"forProvider":{"status":"REVOKED"}}}'`)
+	awaitCall(false)
+}
+
+// backupReader applies the quickstart, and returns a reader who has the gateway's login.
+func (w *world) backupReader(t *testing.T) *page.Reader {
+	t.Helper()
 	if err := w.clean(t.Context()); err != nil {
 		t.Fatal(err)
 	}
@@ -62,8 +122,5 @@ $ undone || test $? = 1`
 	if err := page.Clone(w.box.Root, reader.Dir); err != nil {
 		t.Fatal(err)
 	}
-	reader.Play(t, []page.Block{{Path: "docs/backup.md", Info: "console", Lines: strings.Split(session+"\n"+listed, "\n")}})
-	if err := w.clean(t.Context()); err != nil {
-		t.Error(err)
-	}
+	return &reader
 }
