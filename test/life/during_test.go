@@ -128,11 +128,9 @@ func (w *world) interleave(c *consumer, first, second string, moment int) (appli
 		if len(w.values) > known {
 			w.fail(c, "the provider has generated a value that nobody has asked for", w.values[known:]...)
 		}
-		// A legacy gateway cannot show which token it has, and the resource says so (S47).
 		o := w.get(c)
-		unknown := w.Legacy && o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown"
 		for _, value := range w.inSecrets(c) {
-			if v := w.kind.view(o); v.active && !v.closed && !unknown && !c.reported[value] && !w.passes(c, value) {
+			if v := w.kind.view(o); v.active && !v.closed && !slices.Contains(c.unprovable, value) && !c.reported[value] && !w.passes(c, value) {
 				w.fail(c, "a value in a Secret is refused", value)
 			}
 		}

@@ -56,6 +56,7 @@ func (w *world) judge() {
 		w.wantTeamsWithdrawal(c)
 		w.wantLeaksRefused(c)
 		w.wantReadyToWork(c)
+		w.wantEditAppliedOrReported(c)
 		w.wantOpenWithdrawalsShown(c)
 		w.wantNamedAccessPending(c)
 		w.wantValidToRest(c)
@@ -183,8 +184,8 @@ func (w *world) wantReadyToWork(c *consumer) {
 	case !isReady(o) || v.closed && may(o, xpv2.ManagementActionUpdate):
 	case !v.active && may(o, xpv2.ManagementActionUpdate):
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
-	case w.Legacy && slices.Contains(w.overwrites, value) && doubtsToken(o):
-		// Without the former token, the provider cannot tell this edit from a new label on the Secret (S47).
+	case w.Legacy && slices.Contains(w.overwrites, value) && doubtsToken(o) && (!mayCheck(o) || slices.Contains(c.unprovable, value)):
+		// Only a token check tells this edit from a new label on the Secret (S28).
 	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.secretWorks(c):
 		w.fail(c, "the resource is Ready, and a call with its Secret's URL, header and value is refused", value)
 	case w.Legacy && c.hadValue[value] && value == w.own() && o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown":

@@ -108,6 +108,8 @@ type consumer struct {
 	// predatesWipe has the values that were restored from a backup of before a wipe of the gateway.
 	predatesWipe map[string]bool
 
+	// unprovable are the tokens of which a legacy gateway cannot tell whether the resource's subscription has them.
+	unprovable []string
 	// reconciles counts the reconciles, and writes their writes to the gateway.
 	reconciles, writes int
 }
@@ -382,7 +384,9 @@ func (w *world) checkReconcile(kind string, key client.ObjectKey, reconcile func
 	granted := slices.DeleteFunc(slices.Clone(c.good), func(value string) bool { return !w.passes(c, value) })
 	before := w.Gateway.Writes()
 	w.interrupted = false
+	was, chosen := w.get(c), w.chosenValue(c)
 	reconcile()
+	w.noteUnprovable(c, was, chosen, w.chosenValue(c))
 	c.reconciles++
 	at, o := w.Now().Format(time.TimeOnly), w.get(c)
 	for _, r := range w.Gateway.Requests(emulator.Match{Writes: true})[before:] {

@@ -46,6 +46,13 @@ const (
 // the fault that it causes. Prefer a test without an API server: a failing contract test waits a
 // minute.
 var mutants = []mutant{
+	// A restart hides no edit of a token.
+	{
+		name: "edit-is-not-checked", promise: "S28",
+		pkg: subscription, fn: "external.checkEdit", edit: returns("nil"),
+		test: "TestEditedTokenIsReported",
+	},
+
 	// The router gets every change, before a token is published.
 	{
 		name: "writes-overtake", promise: "A4",

@@ -198,6 +198,26 @@ type TokenVersion struct {
 	ResourceVersion string `json:"resourceVersion,omitempty"`
 }
 
+// A SeenToken is a version of a token's Secret that the provider has read, and
+// cannot compare with the gateway's token.
+type SeenToken struct {
+	TokenVersion `json:",inline"`
+
+	// Pending if the Secret was edited, and the gateway has yet to be asked about its
+	// token. Absent if the gateway lacks that token. Otherwise unset.
+	// +optional
+	Check SeenTokenCheck `json:"check,omitempty"`
+}
+
+// A SeenTokenCheck is the state of the token check for an edited Secret.
+type SeenTokenCheck string
+
+// The states of a SeenToken's check.
+const (
+	SeenTokenPending SeenTokenCheck = "Pending"
+	SeenTokenAbsent  SeenTokenCheck = "Absent"
+)
+
 // A SubscriptionObservation is the state of a subscription as observed on the
 // gateway.
 type SubscriptionObservation struct {
@@ -290,6 +310,12 @@ type SubscriptionObservation struct {
 	// contains the token or a hash of it.
 	// +optional
 	Token *TokenVersion `json:"token,omitempty"`
+
+	// Version of the token's Secret that the provider last saw, if the provider does
+	// not know that the gateway has that token, as after an import. Each later version
+	// gets one token check. Set only on gateways before 2026.10.0.
+	// +optional
+	SeenToken *SeenToken `json:"seenToken,omitempty"`
 
 	// Last value of the annotation gateway.apiplatform.crossplane.io/rotate-token that
 	// the provider handled.

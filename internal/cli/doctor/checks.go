@@ -43,7 +43,7 @@ func checks() []check {
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"policies", checkKeyPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
 		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnusedSecrets},
-		{"owners", checkLostTokens}, {"specs", checkSpecs},
+		{"owners", checkLostTokens}, {"owners", checkEditedTokens}, {"specs", checkSpecs},
 	}
 }
 

@@ -528,9 +528,9 @@ func TestAliasWhileCreatePending(t *testing.T) {
 				happens(w)
 				if name != "Deleted" {
 					w.wait(time.Minute)
-					cr := w.settle("s")
-					wantApplied(t, cr)
-					if got := w.only(); got.ID != cr.Status.AtProvider.ID || w.count(http.MethodDelete) != 0 {
+					checks := w.wantLostCreateFound(g == emulator.Legacy && name == "TokenEdited")
+					cr := w.stored("s")
+					if got := w.only(); got.ID != cr.Status.AtProvider.ID || w.count(http.MethodDelete) != checks {
 						t.Errorf("it holds %q of %+v, after %d DELETEs", cr.Status.AtProvider.ID, got, w.count(http.MethodDelete))
 					}
 					return

@@ -181,7 +181,7 @@ func TestForgedLaterRecordHidesNothing(t *testing.T) {
 				}
 				w.wait(2 * time.Minute)
 				if !tc.deleted {
-					wantApplied(t, w.settle("s"))
+					w.wantLostCreateFound(name == "TokenEdited")
 					if held := w.ownedBy("s").ID; held != id || w.idOf("app") != id {
 						t.Errorf("it holds %s, and %s was made for it", held, id)
 					}

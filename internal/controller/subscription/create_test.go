@@ -196,10 +196,10 @@ func TestLostResponse(t *testing.T) {
 					}
 					b.do(w)
 					w.wait(time.Minute)
-					wantApplied(t, w.settle("s"))
+					checks := w.wantLostCreateFound(g == emulator.Legacy && b.token != secretToken)
 					id := w.only().ID
-					if n := w.count(http.MethodPost); n != 1 {
-						t.Errorf("%d POSTs, want 1", n)
+					if n := w.count(http.MethodPost); n != 1+checks {
+						t.Errorf("%d POSTs, want %d", n, 1+checks)
 					}
 					if g == emulator.InPlace && !w.HoldsToken(id, b.token) {
 						t.Error("the token is not the one in the Secret")

@@ -30,7 +30,7 @@ limitations under the License.
 //	remote       the gateway: lists, missing APIs, and reads that lag
 //	kubestore    every write to Kubernetes, in a crash-safe order        the subscription, the pending create, unansweredWrite
 //	references   resolves the API and the plan
-//	secrets      reads, checks, schedules and publishes the token        token, its times, handledRotation, tokenCheck, tokenFilledIn
+//	secrets      reads, checks, schedules and publishes the token        token, its times, seenToken, handledRotation, tokenCheck, tokenFilledIn
 //	owner        decides whether a subscription is this resource's       unownedIds
 //	leakguard    decides which subscriptions to suspend for a leak       leaks
 //	update       changes a subscription, and gets a revocation through   updatedAt, ignoredUpdate
@@ -55,7 +55,7 @@ limitations under the License.
 // secrets/ledger.go says which of them record the gateway's token, and kubestore/doc.go in which order they are written.
 //
 // The gateway never returns a token. Whether a subscription has a token is decided in one place, package verdict:
-// verify.go gets the verdicts for leaks and takeovers, and restored.go those for a restored Secret.
+// verify.go gets the verdicts for leaks, takeovers and edited Secrets, and restored.go those for a restored Secret.
 //
 // A resource can get its subscription in six ways:
 //

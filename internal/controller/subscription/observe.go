@@ -165,7 +165,8 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 	e.memory.hadSubscription = true
 	e.updater.NoteStatus(in.Desired, live)
 
-	if in, o, err = e.observeToken(ctx, in, live); o != nil || err != nil {
+	given := in
+	if in, o, err = e.observeToken(ctx, given, live); o != nil || err != nil {
 		return o, err
 	}
 	scheduled, err := e.tokens.ScheduleRotation(ctx, in, live)
@@ -173,6 +174,10 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 		return nil, err
 	}
 	in.RotationDue = in.RotationDue || scheduled
+	edited, err := e.tokens.ObserveEdit(ctx, in, live)
+	if err != nil {
+		return nil, err
+	}
 
 	o = &observation{exists: true}
 	if in, o.replace, err = e.replacer.Observe(ctx, in, live); o.replace != nil || err != nil {
@@ -182,5 +187,9 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 		in.Refusal = inheritedTokenKept(live.ID)
 	}
 	o.change, err = e.updater.Compare(ctx, in, live, e.replacer.Wanted())
+	if err == nil && edited != nil {
+		given.Baseline = in.Baseline // The leaks may have stored another.
+		o.check = e.checkEdit(ctx, given, live, edited)
+	}
 	return o, err
 }

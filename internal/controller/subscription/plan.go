@@ -40,7 +40,7 @@ type observation struct {
 	// the runtime call Update or Delete in place of Create: for a token check, a clean-up or a step of a replacement.
 	exists bool
 
-	// At most one of the next six fields is set.
+	// At most one of the next six fields is set, except that the check of an edited Secret can precede a change.
 	create  *creation
 	change  *update.Change
 	replace *replacement.Step
@@ -110,6 +110,13 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		if refused := o.create.Immutable; refused != nil {
 			p.Subscription.Immutable = &writeplan.Problem{Reason: refused.Reason, Message: refused.Message}
 		}
+	case o.check != nil && o.check.ofEdit:
+		if o.change != nil {
+			e.updater.Describe(&p, *o.change)
+		}
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{
+			"the provider asks the gateway whether the token in the Secret is new; this legacy gateway takes a new token only if spec.replacementPolicy allows a replacement",
+		}})
 	case o.change != nil:
 		e.updater.Describe(&p, *o.change)
 	case o.check != nil && o.check.ofSpec != nil:

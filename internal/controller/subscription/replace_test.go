@@ -350,8 +350,10 @@ func TestRestoreOnInactivePlan(t *testing.T) {
 			w.settle("s")
 			w.SetPlanStatus(plan.ID, "INACTIVE")
 			w.restore()
-			if wantApplied(t, w.finish()); w.count(http.MethodPost) != 2 {
-				t.Errorf("%d creates, want the first and one more", w.count(http.MethodPost))
+			// After the first create and the refused one, a legacy gateway gets a token check in place of an update.
+			want := map[emulator.Generation]int{emulator.InPlace: 2, emulator.Legacy: 3}[g]
+			if wantApplied(t, w.finish()); w.count(http.MethodPost) != want {
+				t.Errorf("%d creates, want %d", w.count(http.MethodPost), want)
 			}
 			w.wantWorking(true, secretToken)
 		})

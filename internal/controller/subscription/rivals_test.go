@@ -775,7 +775,7 @@ func TestClockBehind(t *testing.T) {
 				_, _ = w.reconcile("s")
 				w.wait(time.Minute)
 			}
-			wantApplied(t, w.stored("s"))
+			w.wantLostCreateFound(what == "TokenEdited")
 			if n := len(w.Subscriptions()); n != 1 {
 				t.Errorf("%d are there", n)
 			}

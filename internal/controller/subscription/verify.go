@@ -42,8 +42,10 @@ import (
 type tokenCheck struct {
 	secrets.Question
 	in spec.Inputs
-	// ofSpec is the spec's token, if the check is for a takeover or a restore and not for a leak.
+	// ofSpec is the spec's token, if the check is not for a leak. ofEdit is true if it is for an edit of the token's
+	// Secret, and not for a takeover or a restore.
 	ofSpec *token.Token
+	ofEdit bool
 }
 
 // strays are subscriptions that the resource has made, and does not own.
@@ -93,7 +95,7 @@ func (e *external) observeToken(ctx context.Context, given spec.Inputs, live *ga
 // see adds the second subscription to the owned subscription, if a verdict may depend on it.
 func (e *external) see(ctx context.Context, in spec.Inputs, live *gateway.Subscription) secrets.Seen {
 	seen := secrets.Seen{Owned: live, History: e.updater.HistoryOf(live)}
-	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() {
+	if len(e.CR.Status.Leaks) > 0 || e.tokens.MayDoubt() || e.CR.Status.AtProvider.SeenToken != nil {
 		var err error
 		if seen.Second, err = e.replacer.ReadSecond(ctx, in.Baseline, in.Desired.Revokes()); err != nil {
 			// Replacer.Observe reports the error. Here, assume that the second subscription is active.
@@ -126,6 +128,23 @@ func (e *external) checkSpecToken(ctx context.Context, in spec.Inputs, seen secr
 		e.updater.ForgetIgnored()
 	}
 	return nil, nil, err
+}
+
+// checkEdit returns the check for the token of an edited Secret, or nil if that check has to wait.
+func (e *external) checkEdit(ctx context.Context, in spec.Inputs, live *gateway.Subscription, edited *token.Token) *tokenCheck {
+	switch {
+	case !e.tokens.MayAsk(), e.hasOpenLeak():
+		// The plugin's doctor notes a check that the policies forbid. A leak has checks of its own.
+		return nil
+	case in.Desired.Revokes() && live.Status != in.Desired.Status, e.CR.Status.UnansweredWrite:
+		// A slow or failing check must not hold up a withdrawal.
+		scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
+		return nil
+	}
+	e.Found.Outcome = spec.Open // Only the answer shows whether the spec is applied.
+	c := e.newCheck(in, e.see(ctx, in, live), edited.Value)
+	c.ofSpec, c.ofEdit = edited, true
+	return c
 }
 
 // observeLeaksWithout is the phase that settles the leaks of a resource without a subscription. It returns no

@@ -179,6 +179,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	}
 	if len(listed) > 1 && !spec.GeneratesToken(r.CR) {
 		// A user's token may be a sibling's, and a legacy gateway cannot trace the 409.
+		r.tokens.EndEditCheck()
 		return r.giveUpOnSecond(ctx, step)
 	}
 	r.tokens.Ledger.Accepted(step.Token.Value, step.Token.Version)

@@ -144,24 +144,31 @@ func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, err
 // After an adoption, the published token is probably a former subscription's. It is not removed, because a legacy
 // gateway cannot prove that.
 func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gateway.Subscription, t token.Token) (*rules.Problem, error) {
-	copiesToken := !spec.GeneratesToken(k.CR) && connectionsecret.Name(k.CR) != ""
-	if !k.Gateway.UpdatesOnlyStatus() || t.State != token.Unknown || !copiesToken || live.Status != gateway.SubscriptionActive {
+	if !k.Gateway.UpdatesOnlyStatus() || t.State != token.Unknown || live.Status != gateway.SubscriptionActive {
 		return nil, nil
 	}
-	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
-	if s == nil || !kubestore.IsConnectionSecretOf(s, k.CR) {
+	if published, err := k.readCopy(ctx); published == "" || published == t.Value || published == t.Uncleaned {
 		return nil, err
-	}
-	if published := gateway.Secret(s.Data[kubestore.KeyToken]); published == "" || published == t.Value || published == t.Uncleaned {
-		return nil, nil
 	}
 	source, _ := spec.TokenSource(k.CR)
 	if k.LastApplied(in, live) != nil && !spec.Replaceable(k.CR) {
 		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "Secret %q has a new token, and this legacy gateway cannot change the token of a subscription; "+
-			"%s, or restore the earlier token, which stays valid, from connection Secret %q", source, spec.AllowReplacement, s.Name), nil
+			"%s, or restore the earlier token, which stays valid, from connection Secret %q", source, spec.AllowReplacement, connectionsecret.Name(k.CR)), nil
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; "+
-		"set spec.replacementPolicy to ZeroDowntime, and put a new token into Secret %q", s.Name, source, live.ID, source), nil
+		"set spec.replacementPolicy to ZeroDowntime, and put a new token into Secret %q", connectionsecret.Name(k.CR), source, live.ID, source), nil
+}
+
+// readCopy returns the copy of a user's token that the connection Secret has, or "".
+func (k *Keeper) readCopy(ctx context.Context) (gateway.Secret, error) {
+	if spec.GeneratesToken(k.CR) || connectionsecret.Name(k.CR) == "" {
+		return "", nil
+	}
+	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
+	if s == nil || !kubestore.IsConnectionSecretOf(s, k.CR) {
+		return "", err
+	}
+	return gateway.Secret(s.Data[kubestore.KeyToken]), nil
 }
 
 // CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription

@@ -62,6 +62,8 @@ type Memory struct {
 	asked  askMemory
 	// ignored is the MAC of the last token that a legacy gateway ignored.
 	ignored []byte
+	// recalled is the MAC of the spec's token before the commit that diff previews. The provider never sets it.
+	recalled []byte
 	// withdrawn is true once this process has removed a withdrawn token from the connection Secret.
 	withdrawn bool
 	// checked is the version of the last usable token that was read. usesPlaceholder is true if that is a placeholder.
@@ -115,7 +117,12 @@ func (k *Keeper) Remember(ctx context.Context, t token.Token) {
 // Recall learns the applied token from its Secret, unless the Secret has changed. It serves diff, which starts
 // without a running provider's memory.
 func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
-	if t, err := ReadToken(ctx, kube, cr); err == nil && token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
+	t, err := ReadToken(ctx, kube, cr)
+	if err != nil {
+		return
+	}
+	k.memory.recalled = k.key.MAC(t.Value)
+	if token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
 		k.Ledger.Learnt(t.Value)
 		k.Ledger.Verified()
 	}

@@ -95,7 +95,7 @@ func (l Ledger) setStatus(version *v1alpha1.TokenVersion) {
 		m.outdated = append(m.outdated[max(len(m.outdated)+1-maxOutdated, 0):], *at.Token)
 	}
 	m.outdated = slices.DeleteFunc(m.outdated, func(v v1alpha1.TokenVersion) bool { return token.SameVersion(&v, version) })
-	m.latest, at.Token = version, version
+	m.latest, at.Token, at.SeenToken = version, version, nil
 }
 
 // Sending is for a create that is about to be sent. A nil version changes nothing.

@@ -34,7 +34,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -92,7 +91,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 	if rotate || state == token.Unmanaged {
 		return token.Token{State: state, Rotate: rotate, Lost: lost, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
 	}
-	if state == token.Unknown && k.OursHave(t.Value) == verdict.Lacks {
+	if state == token.Unknown && k.isAbsent(t) {
 		state = token.Changed
 	}
 	t.State = state

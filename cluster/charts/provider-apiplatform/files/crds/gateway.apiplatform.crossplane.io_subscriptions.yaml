@@ -631,6 +631,28 @@ spec:
                     - id
                     - until
                     type: object
+                  seenToken:
+                    description: Version of the token's Secret that the provider last
+                      saw, if the provider does not know that the gateway has that
+                      token, as after an import. Each later version gets one token
+                      check. Set only on gateways before 2026.10.0.
+                    properties:
+                      check:
+                        description: Pending if the Secret was edited, and the gateway
+                          has yet to be asked about its token. Absent if the gateway
+                          lacks that token. Otherwise unset.
+                        type: string
+                      key:
+                        description: Key of the Secret that contained the token.
+                        type: string
+                      resourceVersion:
+                        description: Resource version of the Secret when the provider
+                          read the token.
+                        type: string
+                      uid:
+                        description: UID of the Secret.
+                        type: string
+                    type: object
                   status:
                     description: Status of the subscription, exactly as the gateway
                       reports it.

@@ -1,0 +1,136 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package secrets
+
+import (
+	"cmp"
+	"context"
+	"crypto/hmac"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// After an import or a restart, the provider has no MAC of the gateway's token. A new token in the Secret then looks
+// like a new label on that Secret. An in-place gateway simply gets the token again. A legacy gateway would ignore that
+// update, so each new version of the Secret gets a token check. status.atProvider.seenToken records the version and
+// the result, so that no restart hides an edit or repeats a check.
+
+// ObserveEdit keeps status.atProvider.seenToken up to date. It returns the spec's token if that needs a token check.
+func (k *Keeper) ObserveEdit(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
+	at, applied := &k.CR.Status.AtProvider, k.LastApplied(in, live)
+	if !k.Gateway.UpdatesOnlyStatus() || k.Ledger.hasMAC() {
+		at.SeenToken = nil
+		return nil, nil
+	}
+	cached := k.cachedSource(ctx)
+	switch seen := at.SeenToken; {
+	case token.SameVersion(applied, cached):
+		at.SeenToken = nil
+		return nil, nil
+	case seen != nil && seen.TokenVersion == *cached && seen.Check != v1alpha1.SeenTokenPending:
+		return nil, nil
+	}
+
+	t, err := k.Observe(ctx, in, live, false)
+	switch {
+	case err != nil || t.Unreadable || t.Rotate || t.State == token.Applied:
+		return nil, err
+	case t.Value == "":
+		// With this record, a token that appears later counts as an edit, and not as the token of an import.
+		at.SeenToken = &v1alpha1.SeenToken{TokenVersion: *cached}
+		return nil, nil
+	}
+	at.SeenToken = decideSeen(*t.Version, at.SeenToken, applied, at.IgnoredUpdate)
+	if at.SeenToken.Check == v1alpha1.SeenTokenPending && k.weighEdit(ctx, t) == verdict.Ask {
+		return &t, nil
+	}
+	return nil, nil
+}
+
+// cachedSource returns the version of the token's Secret, which is empty if the cache has no such Secret.
+func (k *Keeper) cachedSource(ctx context.Context) (version *v1alpha1.TokenVersion) {
+	if name, key := spec.TokenSource(k.CR); name != "" {
+		version, _ = k.records.CachedVersion(ctx, name, key) // Observe reports the error.
+	}
+	return cmp.Or(version, &v1alpha1.TokenVersion{})
+}
+
+// decideSeen returns the record for the version of a Secret that was just read.
+func decideSeen(read v1alpha1.TokenVersion, seen *v1alpha1.SeenToken, applied *v1alpha1.TokenVersion, ignored *v1alpha1.IgnoredUpdate) *v1alpha1.SeenToken {
+	recorded := applied
+	switch {
+	case seen != nil && seen.TokenVersion == read:
+		return seen
+	case seen != nil:
+		recorded = &seen.TokenVersion
+	case ignored != nil && ignored.Token != nil:
+		recorded = ignored.Token
+	}
+	if recorded == nil || *recorded == read {
+		// An import sends nothing, and a token that the gateway has ignored is reported already.
+		return &v1alpha1.SeenToken{TokenVersion: read}
+	}
+	return &v1alpha1.SeenToken{TokenVersion: read, Check: v1alpha1.SeenTokenPending}
+}
+
+// weighEdit returns the verdict on the token of an edited Secret, and records a final verdict in status.
+func (k *Keeper) weighEdit(ctx context.Context, t token.Token) verdict.Verdict {
+	at, v := &k.CR.Status.AtProvider, k.OursHave(t.Value)
+	switch {
+	case v == verdict.Lacks:
+		at.SeenToken.Check = v1alpha1.SeenTokenAbsent
+	case v == verdict.Has:
+		k.EndEditCheck()
+	case hmac.Equal(k.memory.recalled, k.key.MAC(t.Value)):
+		// The commit that diff previews leaves the token as it is.
+		return verdict.Unknown
+	case t.State == token.Unknown:
+		// A published copy of the former token saves the request. CheckPublished reports a difference or a failed read.
+		if published, _ := k.readCopy(ctx); published == t.Value || published == t.Uncleaned {
+			at.SeenToken.Check, v = "", verdict.Unknown
+		} else if published != "" {
+			v = verdict.Unknown
+		}
+	}
+	return v
+}
+
+// EndEditCheck follows a 409 for the token of an edited Secret. The token stays unknown and unpublished, because
+// another subscription to the API may have caused the 409.
+func (k *Keeper) EndEditCheck() {
+	at := &k.CR.Status.AtProvider
+	if at.SeenToken == nil || k.CR.Status.Replacement != nil {
+		// The old token of an overlap causes a 409 too, so the check is repeated after the overlap.
+		return
+	}
+	at.SeenToken.Check = ""
+	if at.IgnoredUpdate != nil {
+		// The user has put the earlier token back.
+		at.IgnoredUpdate.Token = nil
+	}
+}
+
+// isAbsent reports whether a token check has shown that the gateway lacks a token.
+func (k *Keeper) isAbsent(t token.Token) bool {
+	seen := k.CR.Status.AtProvider.SeenToken
+	inStatus := seen != nil && seen.Check == v1alpha1.SeenTokenAbsent && token.SameVersion(&seen.TokenVersion, t.Version)
+	return inStatus || k.OursHave(t.Value) == verdict.Lacks
+}
