@@ -142,6 +142,7 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		c.APIs, _ = l.byLabels(requireAPIs, gatewayAPIVersion, v1alpha1.RestApiKind, c.Namespace, nil)
 		c.observeDroppedAPIs()
 	}
+	l.observeFormerAPIs(c)
 	kind := v1alpha1.SubscriptionKind
 	if c.Spec.LLM != nil {
 		kind = v1alpha1.ApiKeyKind

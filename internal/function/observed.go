@@ -32,6 +32,9 @@ type resource struct {
 	Keys map[string]bool
 	URL  string
 
+	// dropped is true for a deleted RestApi that Crossplane has forgotten, and a lookup has found.
+	dropped bool
+
 	typed *typed
 }
 

@@ -127,7 +127,7 @@ func decideProduct(c productFacts) decision {
 
 // decideProtection composes the Usage for spec.protected, and returns the condition Protected.
 func (c productFacts) decideProtection(v *decision) condition {
-	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "this product can be deleted once no access is left"}
+	protected := condition{Type: TypeProtected, Status: isFalse, Reason: reasonUnprotected, Message: "this product can be deleted once no access is left" + c.deletionNote()}
 	if c.Spec.Protected {
 		protected = condition{Type: TypeProtected, Status: isTrue, Reason: reasonAsked, Message: "spec.protected is true; set it to false to be able to delete this product"}
 		c.protect(v, nameProtection, compositeAPIVersion, grant.KindProduct, c.Name, protected.Message)
@@ -161,7 +161,7 @@ func (c productFacts) restAPI(a productAPI, planRefs []any) map[string]any {
 		annotate(object, AnnotationDeprecatedAt, string(since))
 		a.ForProvider = c.withDeprecationHeaders(a, since)
 	}
-	if r := c.Observed[prefixAPI+a.Name]; waitsForCallers(r) && ownedHandle(r) == cmp.Or(a.ExternalName, name) {
+	if c.isBack(a) {
 		// The entry is back, but Kubernetes cannot undo a deletion. So let the RestApi go without its API. Crossplane
 		// then creates it again under the same name, which the API's owner annotation still has.
 		spec["managementPolicies"] = []any{string(xpv2.ManagementActionObserve)}

@@ -25,6 +25,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
@@ -68,9 +69,46 @@ func (c productFacts) needsAPILookup() bool {
 func (c productFacts) observeDroppedAPIs() {
 	for _, o := range c.APIs {
 		if p := partOf(c.Status.APIs, o.GetName()); p.Withdrawn && grant.KeepsWhileUsed(o) && c.Observed[prefixAPI+p.Name] == nil {
-			c.Observed[prefixAPI+p.Name] = &resource{Object: o}
+			c.Observed[prefixAPI+p.Name] = &resource{Object: o, dropped: true}
 		}
 	}
+}
+
+// observeFormerAPIs adds the RestApis to Observed that a deleted product of the same name has left waiting. Composing
+// such a RestApi unseen could remove grant.AnnotationKeepWhileUsed, and with it every token.
+func (l lookup) observeFormerAPIs(c productFacts) {
+	for _, a := range c.Spec.APIs {
+		name := prefixAPI + a.Name
+		if c.Observed[name] != nil {
+			continue
+		}
+		// lookBeforeComposing asks for the same object, so this costs no further lookup.
+		if r, _ := l.managed(requireNamePrefix+name, v1alpha1.RestApiKind, c.Namespace, objectName(c.Name, a.Name)); waitsForCallers(r) && !isForeign(r.Object) {
+			r.dropped, c.Observed[name] = true, r
+		}
+	}
+}
+
+// isBack reports whether an entry has returned to the API that its deleted RestApi keeps.
+func (c productFacts) isBack(a productAPI) bool {
+	api, usage := c.Observed[prefixAPI+a.Name], c.Observed[prefixAPIUsage+a.Name]
+	if !waitsForCallers(api) || ownedHandle(api) != cmp.Or(a.ExternalName, api.Object.GetName()) {
+		return false
+	}
+	// The deletion of a namespace can reach the RestApi before the product. The entry has then never left, and Crossplane
+	// could not create the RestApi again. An entry that returns gets a new Usage, which a Terminating namespace refuses.
+	// Crossplane may lack the permission to read the Namespace itself.
+	hasNewUsage := usage != nil && !usage.Object.GetCreationTimestamp().Time.Before(api.Object.GetDeletionTimestamp().Time)
+	return api.dropped || hasNewUsage
+}
+
+// deletionNote says beforehand what a product's deletion waits for, because Crossplane does not call the function for a
+// deleted product.
+func (c productFacts) deletionNote() string {
+	if !slices.ContainsFunc(c.Spec.APIs, func(a productAPI) bool { return a.ExternalName != "" }) {
+		return ""
+	}
+	return ". An API with externalName then stays while it has subscriptions or keys, and a foreground deletion waits for it; see the condition Applied of its RestApi"
 }
 
 // successorOf returns the name of another RestApi that asks for the handle of a removed API, or "". That may be the

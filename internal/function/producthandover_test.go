@@ -62,3 +62,37 @@ func TestKeptAPI(t *testing.T) {
 		t.Errorf("a product without a removed API looks up %v", s)
 	}
 }
+
+// The deletion of a namespace reaches the RestApi, its Usage and the product in any order.
+//
+// contract: R16
+func TestOnlyAReturnedEntryReleasesItsRestApi(t *testing.T) {
+	const before, deleted, after = "2020-01-01T00:00:00Z", "2020-01-02T00:00:00Z", "2020-01-03T00:00:00Z"
+	api := patched(t, "apiV1", owns("old"),
+		`metadata: {deletionTimestamp: "`+deleted+`", annotations: {`+grant.AnnotationKeepWhileUsed+`: "true", `+annotationCompositionName+`: api-v1}}`)
+	for name, tc := range map[string]struct {
+		externalName, usageCreated string
+		forgotten, releases        bool
+	}{
+		"NamespaceDeleted":         {externalName: "old", usageCreated: before},
+		"NamespaceTookTheUsage":    {externalName: "old"},
+		"EntryBack":                {externalName: "old", usageCreated: after, releases: true},
+		"EntryBackAtOnce":          {externalName: "old", usageCreated: deleted, releases: true},
+		"ProductBack":              {externalName: "old", forgotten: true, releases: true},
+		"ProductBackWithoutHandle": {forgotten: true},
+	} {
+		args := testArgs{XR: "product", Change: patch(t, `spec: {apis: [{name: v1, externalName: "`+tc.externalName+`", forProvider: {}}]}`)}
+		if tc.forgotten {
+			args.Required = map[string][]testObject{requireNamePrefix + "api-v1": {api}}
+		} else {
+			args.Observed = map[string]testObserved{"api-v1": {testObject: api}}
+		}
+		if tc.usageCreated != "" {
+			args.Observed[prefixAPIUsage+"v1"] = testObserved{testObject: patched(t, "usage", `metadata: {creationTimestamp: "`+tc.usageCreated+`"}`)}
+		}
+		got := composedIn(runArgs(t, args), "api-v1")
+		if _, releases := fields(got, "spec")["managementPolicies"]; releases != tc.releases || text(got, "metadata", "annotations", grant.AnnotationKeepWhileUsed) != "true" {
+			t.Errorf("%s: the product composes %v", name, got)
+		}
+	}
+}
