@@ -127,7 +127,7 @@ func judge(o *unstructured.Unstructured, ask askVeto, now time.Time) (f failure,
 			cause = &ready
 		}
 	case grant.Group, credential.ClaimKind.Group:
-		cause = judgeComposite(&status.ConditionedStatus)
+		cause = cmp.Or(foregroundWait(o), judgeComposite(&status.ConditionedStatus))
 	default:
 		if cause, f.object.Detail = judgeManaged(o, ask, now); f.object.Detail != "" {
 			f.rank = accessNotEnded
@@ -197,6 +197,15 @@ func judgeTyped(mg gatewayv1alpha1.Managed, ask askVeto, now time.Time) (cause *
 		cause.Message = cmp.Or(verdict.Elsewhere, "the gateway does not have the withdrawal yet; if this lasts, check that the provider runs, and read the resource's other conditions")
 	}
 	return cause, pending
+}
+
+// foregroundWait returns the cause for a product whose deletion waits for its resources, or nil. Crossplane does not call
+// the function for a deleted product, so the product's conditions are outdated.
+func foregroundWait(o *unstructured.Unstructured) *xpv2.Condition {
+	if o.GetKind() != grant.KindProduct || o.GetDeletionTimestamp() == nil || !slices.Contains(o.GetFinalizers(), metav1.FinalizerDeleteDependents) {
+		return nil
+	}
+	return &xpv2.Condition{Reason: xpv2.ReasonDeleting, Message: "the product's foreground deletion waits for its resources, such as an API or plan that is in use; see the findings on those resources"}
 }
 
 // judgeComposite leaves out the accesses that their product refuses on purpose, or that await approval.

@@ -49,7 +49,7 @@ func (a adapter) CheckUnused(ctx context.Context, mg *v1alpha1.RestApi, observed
 	users, err := a.users(ctx, observed)
 	switch {
 	case err != nil:
-		return fmt.Errorf("the API's deletion waits until the provider can list its subscriptions and keys: %w; %s", err, wayOut)
+		return lifecycle.InUse(fmt.Errorf("the API's deletion waits until the provider can list its subscriptions and keys: %w; %s", err, wayOut))
 	case users == "":
 		return nil
 	}

@@ -90,11 +90,13 @@ func (r Reader) HeldByProduct(holder *v1alpha1.RestApi) string {
 }
 
 // KeptAPI ends the wait of a product's deleted RestApi whose API still has callers. No composite resource undoes an
-// edit of that RestApi, so both readers get the same words.
+// edit of that RestApi, so both readers get the same words. The first and the last way create nothing, and so work
+// in a Terminating namespace.
 func KeptAPI(api metav1.Object, handle string) string {
 	force := shell.Command("kubectl annotate gwapi %s -n %s %s-", api.GetName(), api.GetNamespace(), grant.AnnotationKeepWhileUsed)
-	return fmt.Sprintf("to keep the API, give the handle %q to a RestApi of this namespace, or to an entry of a product's spec.apis as its externalName. "+
-		"To delete the API and end every token and key for good, run %s", handle, force)
+	return fmt.Sprintf("to keep the API without a resource, set spec.managementPolicies of RestApi %q to [Observe]. "+
+		"If the namespace stays, you can instead give the handle %q to another RestApi there, or to a product's API as its externalName. "+
+		"To delete the API and end every token and key for good, run %s", api.GetName(), handle, force)
 }
 
 // LostHandle is for an object that an earlier resource of the same name has made under another handle.

@@ -18,12 +18,13 @@ package lifecycle
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -36,11 +37,29 @@ import (
 func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalDelete, error) {
 	err := e.delete(ctx, mg, e.next)
 	if errors.As(err, new(inUseError)) {
-		if failed := scheduling.Maintain(ctx); failed != nil {
-			conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, fmt.Sprintf("%s; meanwhile the provider cannot apply the spec: %s", err, failed)))
-		}
+		e.awaitUsers(ctx, mg, err)
 	}
 	return managed.ExternalDelete{}, rules.Report(mg, err)
+}
+
+// awaitUsers applies the spec of a resource whose deletion waits, and sets its condition Applied.
+func (e *external[M, O, D]) awaitUsers(ctx context.Context, mg M, wait error) {
+	const meanwhile = "; meanwhile the provider cannot apply the spec: "
+	failed := scheduling.Maintain(ctx)
+	message, applied := wait.Error(), mg.GetCondition(v1alpha1.TypeApplied)
+	_, hasCallers := e.adapter.(Keeper[M, O])
+	switch {
+	case failed != nil:
+		message += meanwhile + failed.Error()
+	case !hasCallers:
+		// The wait holds up no withdrawal, so Applied goes on describing the spec.
+		return
+	case applied.Reason == v1alpha1.ReasonPlanMissing:
+		// A deleted product takes its plans along. The API keeps its list of plans, and nobody should create them again.
+	case applied.Status == corev1.ConditionFalse:
+		message += meanwhile + applied.Message
+	}
+	conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, message))
 }
 
 type inUseError struct{ error }
