@@ -180,7 +180,7 @@ spec:
                       maxLength: 255
                       x-kubernetes-validations:
                       - rule: self == oldSelf
-                        message: externalName cannot be changed; add the API under another name. If the product does not have the API at the gateway yet, remove externalName, and then set it again
+                        message: externalName cannot be changed; add the API under another name. If the product does not have the API at the gateway yet, apply the product once without this externalName, and then again with the new value
                     adoptionPolicy:
                       $schemaOf: {kind: RestApi, path: [spec, adoptionPolicy], without: [default]}
                     forProvider:

@@ -106,7 +106,8 @@ func (r Reader) LostHandle() string {
 
 // InvalidHandle is for a handle that the gateway cannot use.
 func (r Reader) InvalidHandle() string {
-	return r.choose("set the annotation crossplane.io/external-name to a valid handle", "remove its externalName, and then set it to a valid handle")
+	return r.choose("set the annotation crossplane.io/external-name to a valid handle",
+		"apply the product once without this API's externalName, because that field cannot be edited. Then apply the product again with a valid handle as externalName")
 }
 
 // OwnedByCluster is for a handle whose object another cluster manages.

@@ -190,7 +190,8 @@ spec:
                       x-kubernetes-validations:
                       - message: externalName cannot be changed; add the API under
                           another name. If the product does not have the API at the
-                          gateway yet, remove externalName, and then set it again
+                          gateway yet, apply the product once without this externalName,
+                          and then again with the new value
                         rule: self == oldSelf
                     forProvider:
                       description: Complete definition of the API on the gateway.
