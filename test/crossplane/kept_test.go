@@ -18,12 +18,14 @@ package crossplane
 
 import (
 	"encoding/json"
+	"errors"
 	"fmt"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
@@ -60,12 +62,12 @@ func TestKeptAPIs(t *testing.T) {
 		{byEntry, []string{leaveAPI, endAPI, passAPIOn, bringBack}},
 		{inBackground, []string{leaveAPI, endAPI, passAPIOn, bringBack}},
 		{inForeground, []string{leaveAPI, endAPI, passAPIOn}},
-		// Kubernetes empties each namespace in another order of kinds.
+		// Kubernetes empties each namespace in another order of kinds. The last four tries force the worst order.
 		{withNamespace, slices.Repeat([]string{leaveAPI, endAPI}, 5)},
 	} {
 		stories := map[string]func(*world){}
 		for try, advice := range tc.advice {
-			k := keptAPI{removal: tc.removal, advice: advice, try: try}
+			k := keptAPI{removal: tc.removal, advice: advice, try: try, apiFirst: try >= 6}
 			stories[k.name()] = k.run
 		}
 		w.sideBySide(tc.removal, stories)
@@ -76,6 +78,8 @@ func TestKeptAPIs(t *testing.T) {
 type keptAPI struct {
 	removal, advice string
 	try             int
+	// apiFirst has the function see the deleted RestApi before the namespace takes the product.
+	apiFirst bool
 }
 
 // name is that of the namespace, the product and the API's handle.
@@ -179,11 +183,28 @@ func (k keptAPI) remove(w *world, namespace, product, plan *unstructured.Unstruc
 		waiting = append(waiting, product)
 	case withNamespace:
 		predicts(w.namespace(k.name() + "-team"))
+		if k.apiFirst {
+			k.deleteAPI(w)
+			w.says(product, "ApisReady", k.howToKeep())
+		}
 		w.delete(namespace)
 		w.gone(product)
 		waiting = append(waiting, namespace)
 	}
 	return waiting
+}
+
+// deleteAPI deletes the RestApi while its entry stays, and gets no new Usage, as in a Terminating namespace.
+func (k keptAPI) deleteAPI(w *world) {
+	api, usageExisted := k.resource(w, "RestApi", ".v1"), time.Now()
+	w.eventually("the RestApi is deleted", func() error {
+		// Timestamps have whole seconds, and Kubernetes waits several seconds before it empties a namespace.
+		if time.Now().Unix() == usageExisted.Unix() {
+			return errors.New("its Usage may be from this second")
+		}
+		w.edit(api, `{"metadata":{"labels":{"crossplane.io/in-use":null}}}`)
+		return w.kube.Delete(w.t.Context(), api.DeepCopy())
+	})
 }
 
 func (k keptAPI) howToKeep() string {

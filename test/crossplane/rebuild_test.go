@@ -95,7 +95,7 @@ func TestRebuild(t *testing.T) {
 	w.sideBySide("Existing", map[string]func(*world){
 		"Adopted": func(w *world) { existing.deploy(w); existing.adopt(w) }, "Taken": productLeavesTakenNames, "Kept": productKeepsItsCustomer,
 		// The nightly TestKeptAPIs has the whole table.
-		"KeptInNamespace": keptAPI{removal: withNamespace, advice: leaveAPI}.run, "KeptInForeground": keptAPI{removal: inForeground, advice: endAPI}.run,
+		"KeptInNamespace": keptAPI{removal: withNamespace, advice: leaveAPI, apiFirst: true}.run, "KeptInForeground": keptAPI{removal: inForeground, advice: endAPI}.run,
 	})
 	stopCalling := w.keepCalling(slices.Concat(tenants, []*tenant{&existing.tenant}))
 	lose()
