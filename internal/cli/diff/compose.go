@@ -69,7 +69,9 @@ func (p *preview) compose(ctx context.Context) {
 		if !c.Pruned || c.action() != "" {
 			continue
 		}
-		if reasons := blockers[c.name]; len(reasons) > 0 {
+		// No Usage blocks the deletion of a namespace. pruneNamespaces removes its objects without their manifests.
+		goesWithNamespace := p.change.removed[c.name] == nil
+		if reasons := blockers[c.name]; len(reasons) > 0 && !goesWithNamespace {
 			c.problem, c.Pruned = Refused, false
 			c.note("it is removed from the files, but Crossplane blocks its deletion: " + firstOf(reasons))
 		} else {
