@@ -15,6 +15,6 @@ limitations under the License.
 */
 
 // Package docs checks the project's Markdown files: links against the repository, commands against
-// a sandbox, manifests against the CRDs, and messages against the sources. CONTRIBUTING.md has the
+// a sandbox, manifests against the CRDs, and messages against the sources. docs/development/docs.md has the
 // rules for a page.
 package docs
