@@ -19,6 +19,7 @@ package scheduling_test
 import (
 	"fmt"
 	"testing"
+	"time"
 
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -65,5 +66,29 @@ func TestWaitingDeletionReplacesNoLostSecret(t *testing.T) {
 				w.wantPasses(false)
 			})
 		}
+	}
+}
+
+// contract: A17
+func TestOverlapEndsDespiteALostSecret(t *testing.T) {
+	t.Parallel()
+	for name, tc := range map[string]struct {
+		of   grantor
+		more string
+	}{"Legacy": {tokenGrantor(), ", replacementPolicy: ZeroDowntime"}, "InPlace": {of: tokenGrantor().inPlace()}, "Key": {of: keyGrantor()}} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, tc.of)
+			w.change("{spec: {rotation: {overlap: 1h}" + tc.more + "}}")
+			w.change(fmt.Sprintf(`{metadata: {annotations: {%s: now}}}`, v1alpha1.AnnotationRotateToken))
+			current := w.published()
+			w.holdDeletion()
+			framework.Must(t, w.Kube.Delete(t.Context(), w.secret(w.name)))
+			w.runPolls()
+			w.wantPasses(true)
+			w.Run(time.Hour)
+			w.wantPasses(false)
+			w.credential = current
+			w.wantPasses(true)
+		})
 	}
 }

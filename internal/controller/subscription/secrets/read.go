@@ -84,12 +84,8 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Equal:      t.Problem == nil && k.Ledger.matches(t.Value),
 		Ignored:    ignored,
 	})
-	lost := rotate && isLost(t, requested, live != nil)
-	if lost && k.DeletionWaits {
-		return token.Token{State: token.Missing, Problem: connectionsecret.LostWhileDeleting(name)}, nil
-	}
 	if rotate || state == token.Unmanaged {
-		return token.Token{State: state, Rotate: rotate, Lost: lost, NoSecret: t.NoSecret, Foreign: t.Foreign}, nil
+		return k.holdWhileDeleting(token.Token{State: state, Rotate: rotate, Lost: rotate && isLost(t, requested, live != nil), NoSecret: t.NoSecret, Foreign: t.Foreign}), nil
 	}
 	if state == token.Unknown && k.isAbsent(t) {
 		state = token.Changed
@@ -97,6 +93,17 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 	t.State = state
 	t.SentBefore = ignored && state == token.Changed && hmac.Equal(k.memory.ignored, k.key.MAC(t.Value))
 	return t, nil
+}
+
+// holdWhileDeleting keeps a lost token from being replaced while the resource's deletion waits.
+func (k *Keeper) holdWhileDeleting(t token.Token) token.Token {
+	state, retiring := k.CR.Status.Replacement, k.CR.Status.AtProvider.Retiring
+	// Only another token can end the old token of an in-place overlap.
+	endsOverlap := state != nil && token.PublishedInSecond(state.Phase) && (retiring == nil || !k.Now().Before(retiring.Until.Time))
+	if !t.Lost || !k.DeletionWaits || endsOverlap {
+		return t
+	}
+	return token.Token{State: token.Missing, Problem: connectionsecret.LostWhileDeleting(connectionsecret.Name(k.CR))}
 }
 
 // isLost reports whether a token is generated because no Secret has the token that callers use. read is the Secret's token.
