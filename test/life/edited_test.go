@@ -75,8 +75,8 @@ func (w *world) wantEditAppliedOrReported(c *consumer) {
 func TestPlainLife(t *testing.T) {
 	spectest.Runs(t, 30)
 	rapid.Check(t, func(t *rapid.T) {
-		flip := func(name string) bool { return rapid.Bool().Draw(t, name) }
-		w := newWorld(t, setup{Keys: flip("keys") && flip("keys"), Legacy: true, Own: true, Unpublished: true, Imported: flip("imported")})
+		keys, imported := rapid.IntRange(0, 3).Draw(t, "kind") == 3, rapid.Bool().Draw(t, "imported")
+		w := newWorld(t, setup{Keys: keys, Legacy: true, Own: true, Unpublished: true, Imported: imported})
 		c := w.consumers[0]
 		w.switchPolicies(manageAll)
 		all := map[string]func(*rapid.T){"": func(*rapid.T) {

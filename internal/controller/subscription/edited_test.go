@@ -162,3 +162,17 @@ func (w *world) wantLostCreateFound(lacksToken bool) (checks int) {
 	wantRefused(w.t, cr, err, v1alpha1.ReasonLegacyGateway)
 	return 1
 }
+
+// contract: S28
+func TestFailingCheckHoldsUpNoResumption(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionInactive)))
+	w.settle("s")
+	w.restart()
+	w.Inject(emulator.Always(emulator.Match{Method: http.MethodPost}, emulator.HTML(http.StatusForbidden)))
+	w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"new": "label"} })
+	w.edit("s", status(v1alpha1.SubscriptionActive))
+	cr, err := w.reconcile("s")
+	if applied := cr.GetCondition(v1alpha1.TypeApplied); err == nil || applied.Status == corev1.ConditionTrue || !w.LetThrough("books", secretToken) {
+		t.Errorf("want the token to pass, and the failed check reported; got %+v, %+v: %v", w.only(), applied, err)
+	}
+}

@@ -143,7 +143,8 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		if o, failed = e.checkTokens(ctx, o); o == nil {
 			return failed
 		}
-		// After a failed check, the rest only suspends a token that has leaked. The error has the check repeated.
+		// After a failed check, the rest suspends a leaked token, or sends a change that needs no answer. The error has
+		// the check repeated.
 		defer func() { err = cmp.Or(failed, err) }()
 		// The check has run the phases of Observe again. A replacement stores status before Update ends.
 		_ = e.finish(ctx, nil, false)

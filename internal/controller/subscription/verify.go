@@ -244,6 +244,10 @@ func (e *external) checkTokens(ctx context.Context, o *observation) (_ *observat
 		if failed != nil && c.ofSpec != nil && c.ofSpec.MayBeWithdrawn {
 			e.Found.Unready = "cannot check whether the gateway has the connection Secret's token; the provider retries; if this lasts, read the gateway's log"
 		}
+		if failed != nil && c.ofEdit && o.change != nil {
+			// The change may resume a caller's access, and does not depend on the answer.
+			return &observation{exists: true, change: o.change}, failed
+		}
 		if failed != nil && (c.Owned == nil || c.ofSpec != nil) {
 			return nil, failed
 		}
