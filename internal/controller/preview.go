@@ -35,7 +35,7 @@ type Preview struct {
 	New  func() v1alpha1.Managed
 	// Index adds the field indexes that Observe needs.
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
-	// Plan runs the controller's Observe, which changes the resource in memory but never writes to a gateway.
+	// Plan runs the controller's Observe, which changes the resource in memory. Give it a read-only gateway client.
 	Plan func(ctx context.Context, mg v1alpha1.Managed, in scheduling.PreviewInput, before Before) (Planned, error)
 	// Withdrawal describes a pending withdrawal that the resource alone does not show, such as a CA that has
 	// left a Certificate's source, or returns "".

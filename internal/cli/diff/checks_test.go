@@ -53,6 +53,7 @@ func TestChecksAreComparedByName(t *testing.T) {
 		want                  notes
 	}{
 		"OverlayReplacesTheList": {both, api("{name: jwt-auth, version: v1, params: {issuers: [prod]}}"), subscriber, 1, notes{removed}},
+		"OtherLosesItsCondition": {api(sometimes("jwt-auth") + ", {name: subscription-validation, version: v1}"), api("<jwt>"), "", 1, notes{removed}},
 		"OneGetsACondition":      {both, api("<jwt>, " + sometimes("subscription-validation")), subscriber, 1, notes{removed}},
 		"ReplacedForSomeCalls":   {both, api("<jwt>, " + sometimes("api-key-auth")), subscriber, 1, notes{removed, needKey}},
 		"FallsToAWildcard":       {api("<jwt>", get("/a", "<token>"), openGet("/*")), api("<jwt>", openGet("/*")), subscriber, 1, notes{removed}},
@@ -122,6 +123,14 @@ func TestProxyMeetsItsProviderAfterTheCommit(t *testing.T) {
 			}
 		})
 	}
+	t.Run("BrokenProxyIsUndeployed", func(t *testing.T) {
+		t.Parallel()
+		w := newWorld(t, emulator.Legacy)
+		w.sync("", documents(lines{keyed, keyless}))
+		if code := w.exitCode(documents(lines{keyed, withField(keyless, "deploymentState: undeployed")}), "--fail-on", "refused"); code != 0 {
+			t.Errorf("diff exits with %d", code)
+		}
+	})
 	t.Run("BrokenBeforeInOtherFiles", func(t *testing.T) {
 		t.Parallel()
 		w := newWorld(t, emulator.Legacy)

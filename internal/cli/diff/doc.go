@@ -16,7 +16,7 @@ limitations under the License.
 
 // Package diff is the command that shows what applying manifests would do at a gateway.
 //
-// It decides nothing itself: it runs each controller's Observe, which never writes to a gateway, on
+// It decides nothing itself: it runs each controller's Observe, with a read-only gateway client, on
 // the cluster as it would be after the apply.
 //
 //   - manifests.go reads the files, and apply.go merges each manifest with its stored resource. kept.go

@@ -85,7 +85,9 @@ func (g Guard) beyond(other Guard) (more Guard) {
 
 // weakens reports whether some calls lose a check of a former guard, and gain none in its place.
 func (g Guard) weakens(former Guard) bool {
-	return !g.beyond(former).keeps(former.beyond(g))
+	// A policy that only drops its condition is nothing new for the calls that met the condition.
+	gained := slices.DeleteFunc(g.beyond(former), func(c check) bool { return slices.Contains(former.Policies(), c.policy) })
+	return !gained.keeps(former.beyond(g))
 }
 
 // Policies returns the sorted names of the checks.

@@ -104,7 +104,9 @@ func (e *external[M, O, D]) Plan(mg M) writeplan.Plan {
 	p.Result = &writeplan.Result{Resource: after, Takes: []writeplan.Unique{{Field: "handle", Value: s.key}}, Document: d.Document, Artifact: d.Artifact, Problem: d.Problem}
 	problem := s.desired.Unresolved
 	// Without the management policy Update, Ready says only that the object exists.
-	if problem == nil && e.Policies.ShouldUpdate() {
+	// And an undeploy is meant to make calls fail, so no gate may hold it up for that.
+	undeploys := d.Artifact != nil && !d.Artifact.After.Deployed
+	if problem == nil && e.Policies.ShouldUpdate() && !undeploys {
 		problem = s.desired.Unusable
 	}
 	if problem != nil {
