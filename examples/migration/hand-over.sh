@@ -32,12 +32,17 @@ list() {
     )) as $ours
     | .[0].items[]
     | [$ours[named(.metadata.name), with_id(.status.id // empty)][]?] as $successors
+    # A Subscription of the same name may have created a second subscription, so only the ID counts.
+    | (if .kind == "Subscription" then .status.id else null end) as $id
+    | any($successors[]; owns and ($id == null or any(.status.atProvider.id, .status.formerIds[]?; . == $id))) as $owned
+    # The same handle in another namespace may be this object, or one at another gateway.
+    | (if .kind | test("^(Subscription|ApiKey|Certificate)") then [] else $ours[with_id(.metadata.name)] // [] end) as $elsewhere
     # The provider can only observe a key that the gateway generated, so such a key follows its API.
     | (.kind == "ApiKey" and .spec.apiKey == null and any($successors[]; .status.atProvider.id != null)
         and any($ours["\(.spec.parentRef.kind) \(.spec.parentRef.name)"][]?; owns)) as $follows
-    | if any($successors[]; owns) or $follows then "taken-over " + named(.metadata.name)
+    | if $owned or $follows then "taken-over " + named(.metadata.name)
       elif .metadata.deletionTimestamp then "deleting " + named(.metadata.name)
-      elif any($successors[]; manages) then "pending " + named(.metadata.name)
+      elif any($successors[], $elsewhere[]; manages) then "pending " + named(.metadata.name)
       else "operator " + named(.metadata.name) end' | LC_ALL=C sort
 }
 
