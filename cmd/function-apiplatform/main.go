@@ -66,7 +66,7 @@ func (o *options) run() error {
 	}
 	listener, err := new(net.ListenConfig).Listen(context.Background(), o.Network, o.Address)
 	if err != nil {
-		return errors.Wrapf(err, "cannot listen at --address %q", o.Address)
+		return errors.Wrapf(err, "cannot listen at %q; correct the flag --address", o.Address)
 	}
 	if address := o.MetricsBindAddress; address != "0" && address != "" {
 		go serveMetrics(address, log)
