@@ -44,7 +44,8 @@ func checkLostTokens(out findings, f *facts) {
 		}
 	}
 	out.group(Note, "imported subscriptions that were recreated with a new token in the last seven days, because the gateway had lost them and no Secret had their token",
-		"Give each customer the new token from the Subscription's connection Secret. Calls with the old token fail.", lost)
+		"Give each customer the new token from the Subscription's connection Secret. Calls with the old token fail. "+
+			"If a restore of the gateway has brought the original subscription back, keep that one instead: delete the Subscription, and apply its manifest with the original ID again.", lost)
 }
 
 func describeLoss(application string, at time.Time) string {
