@@ -204,7 +204,7 @@ type SeenToken struct {
 	TokenVersion `json:",inline"`
 
 	// Pending if the Secret was edited, and the gateway has yet to be asked about its
-	// token. Absent if the gateway lacks that token. Otherwise unset.
+	// token. Absent if the subscription lacks that token. Otherwise unset.
 	// +optional
 	Check SeenTokenCheck `json:"check,omitempty"`
 }

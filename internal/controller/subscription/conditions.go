@@ -141,7 +141,7 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 	case t.State == token.Applied:
 		return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionTrue, "InForce", "")
 	case t.State == token.Changed && updatesOnlyStatus && !t.Replaces:
-		return notInForce(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, and still accepts the token that the subscription was created with")
+		return notInForce(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change a token, so the subscription keeps the token that it was created with")
 	case t.State == token.Changed:
 		return notInForce(v1alpha1.ReasonNotApplied, "the token was changed, and the new token is not in force yet")
 	case t.State == token.Missing:

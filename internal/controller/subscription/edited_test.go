@@ -176,3 +176,19 @@ func TestFailingCheckHoldsUpNoResumption(t *testing.T) {
 		t.Errorf("want the token to pass, and the failed check reported; got %+v, %+v: %v", w.only(), applied, err)
 	}
 }
+
+// contract: S28
+func TestTakenTokenStaysReportedAfterARestart(t *testing.T) {
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", zeroDowntime))
+	w.AddSubscription(emulator.Subscription{APIHandle: "books", ApplicationID: "stranger"}, otherToken)
+	w.settle("s")
+	w.setToken("tok", otherToken)
+	for range 2 {
+		_, _ = w.reconcile("s")
+		cr, err := w.reconcile("s")
+		wantRefused(t, cr, err, v1alpha1.ReasonConflict)
+		w.restart()
+	}
+	w.setToken("tok", secretToken)
+	wantApplied(t, w.settle("s"))
+}

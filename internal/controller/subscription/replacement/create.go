@@ -168,6 +168,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		// If the create then gets another 409, the token is another subscription's.
 		return r.deleteAndCreate(ctx, step)
 	case step.Token.State == token.Changed:
+		r.tokens.NoteAbsent(step.Token)
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
 		}

@@ -37,7 +37,10 @@ import (
 func (k *Keeper) ObserveEdit(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (*token.Token, error) {
 	at, applied := &k.CR.Status.AtProvider, k.LastApplied(in, live)
 	if !k.Gateway.UpdatesOnlyStatus() || k.Ledger.hasMAC() {
-		at.SeenToken = nil
+		// No check is needed. The record of an absent token stays for the next process.
+		if at.SeenToken != nil && at.SeenToken.Check != v1alpha1.SeenTokenAbsent {
+			at.SeenToken = nil
+		}
 		return nil, nil
 	}
 	cached := k.cachedSource(ctx)
@@ -128,7 +131,15 @@ func (k *Keeper) EndEditCheck() {
 	}
 }
 
-// isAbsent reports whether a token check has shown that the gateway lacks a token.
+// NoteAbsent records a new token that another subscription has. After a restart, its 409 would look like that of an
+// unchanged token.
+func (k *Keeper) NoteAbsent(t token.Token) {
+	if t.Version != nil {
+		k.CR.Status.AtProvider.SeenToken = &v1alpha1.SeenToken{TokenVersion: *t.Version, Check: v1alpha1.SeenTokenAbsent}
+	}
+}
+
+// isAbsent reports whether the owned subscription is known to lack a token.
 func (k *Keeper) isAbsent(t token.Token) bool {
 	seen := k.CR.Status.AtProvider.SeenToken
 	inStatus := seen != nil && seen.Check == v1alpha1.SeenTokenAbsent && token.SameVersion(&seen.TokenVersion, t.Version)

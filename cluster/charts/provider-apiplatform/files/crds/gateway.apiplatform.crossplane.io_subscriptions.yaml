@@ -639,7 +639,7 @@ spec:
                     properties:
                       check:
                         description: Pending if the Secret was edited, and the gateway
-                          has yet to be asked about its token. Absent if the gateway
+                          has yet to be asked about its token. Absent if the subscription
                           lacks that token. Otherwise unset.
                         type: string
                       key:
