@@ -104,3 +104,16 @@ func TestBorrowedVariables(t *testing.T) {
 		}
 	}
 }
+
+// A terminal runs the next pasted line after a failed one. If the patch that orphans a resource has failed,
+// the deletion must not run, because it would end the resource's tokens.
+func TestDeletionWaitsForItsPatch(t *testing.T) {
+	unjoined := regexp.MustCompile(`managementPolicies.*[^&\s]\s*\n\s*[$>]? *kubectl .*\bdelete\b`)
+	for _, p := range pages(t) {
+		for _, b := range p.Blocks {
+			if unjoined.MatchString(strings.Join(b.Lines, "\n")) {
+				t.Errorf("%s:%d: the deletion also runs if the patch of managementPolicies has failed; join the commands with &&", p.Path, b.Line)
+			}
+		}
+	}
+}
