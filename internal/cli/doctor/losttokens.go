@@ -45,7 +45,7 @@ func checkLostTokens(out findings, f *facts) {
 	}
 	out.group(Note, "imported subscriptions that were recreated with a new token in the last seven days, because the gateway had lost them and no Secret had their token",
 		"Give each customer the new token from the Subscription's connection Secret. Calls with the old token fail. "+
-			"If a restore of the gateway has brought the original subscription back, keep that one instead: delete the Subscription, and apply its manifest with the original ID again.", lost)
+			"If the restore of a gateway before 2026.10.0 has brought the original subscription back beside the new one, keep the original instead: delete the Subscription, and apply its manifest with the original ID again.", lost)
 }
 
 func describeLoss(application string, at time.Time) string {
