@@ -112,8 +112,8 @@ type denial struct {
 	at  time.Time
 }
 
-// longestRetry is the scheduler's longest wait before it repeats a refused write.
-const longestRetry = 10 * time.Minute
+// LongestRetry is the longest wait before the scheduler repeats a refused write.
+const LongestRetry = 10 * time.Minute
 
 // setEndpoint resets the findings if the endpoint has changed.
 func (h *health) setEndpoint(endpoint string) {
@@ -218,7 +218,7 @@ func (h *health) authorized(c gateway.Call, refusal *gateway.Error, now time.Tim
 	}
 	// After a forbidden resource is deleted or its edit is reverted, no call would ever show the permission.
 	// So a 403 ends when its retry is a minute overdue.
-	maps.DeleteFunc(h.forbidden, func(_ permission, d denial) bool { return now.Sub(d.at) > max(longestRetry, h.poll)+time.Minute })
+	maps.DeleteFunc(h.forbidden, func(_ permission, d denial) bool { return now.Sub(d.at) > max(LongestRetry, h.poll)+time.Minute })
 	if len(h.forbidden) == 0 {
 		h.findings.Authorized = Check{Status: StatusTrue, Reason: "Permitted"}
 		return

@@ -19,10 +19,12 @@ package scheduling
 import (
 	"math/rand/v2"
 	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 )
 
 // maxBlocked is the longest wait before a refused write is repeated.
-const maxBlocked = 600 * time.Second
+const maxBlocked = connection.LongestRetry
 
 // A backoff has the last delays of one managed resource. The work queue's own back-off does not
 // serve, because every RequeueAfter resets it, including those that rate limiting causes under
