@@ -188,7 +188,7 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 	}
 	o.change, err = e.updater.Compare(ctx, in, live, e.replacer.Wanted())
 	if err == nil && edited != nil {
-		given.Baseline = in.Baseline // The leaks may have stored another.
+		given.Baseline = in.Baseline // observeToken may have stored a new baseline for a leak.
 		o.check = e.checkEdit(ctx, given, live, edited)
 	}
 	return o, err
