@@ -305,6 +305,14 @@ func (s *Sandbox) startProvider(ctx context.Context, o Options) error {
 	return nil
 }
 
+// RestartProvider stops a standalone provider, calls meanwhile, and starts the provider again with a new log.
+func (s *Sandbox) RestartProvider(ctx context.Context, o Options, meanwhile func()) error {
+	s.provider.Stop(stopGrace)
+	meanwhile()
+	o.Log = io.Discard
+	return s.startProvider(ctx, o)
+}
+
 func (s *Sandbox) waitReady(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, readyTimeout)
 	defer cancel()

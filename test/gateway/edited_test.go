@@ -1,0 +1,162 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package gateway
+
+import (
+	"fmt"
+	"net/http"
+	"testing"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
+	"github.com/crossplane-contrib/provider-apiplatform/test/life"
+)
+
+// A legacy gateway cannot change a token. The Subscription must say so, although no process knows the former token.
+//
+// contract: S28
+func TestTokenEditedAroundRestart(t *testing.T) {
+	nightly.Only(t, "TestEditedTokenIsReported, which needs no process")
+	o := optionsFromEnvironment(t)
+	if o.Gateway.URL != "" && o.Generation != emulator.Legacy {
+		t.Skip("set GATEWAY_GENERATION=legacy for a real gateway before 2026.10.0")
+	}
+	o.Generation = emulator.Legacy
+	w := emptyWorld(t, o)
+	w.configure(w.Gateway.URL)
+	p := w.newParent(gateway.KindRestAPI, life.Subscriptions, 1)
+	w.createByHand(p)
+	before, during, after, labelled := w.addPlainPair(p), w.addPlainPair(p), w.addPlainPair(p), w.addPlainPair(p)
+
+	edit := func(pair []*consumer) {
+		for _, c := range pair {
+			w.writeSecret(c.spec.OwnSecret, "token", editedToken(c))
+		}
+	}
+	edit(before)
+	w.awaitRefusedEdit(before)
+	framework.Must(t, w.RestartProvider(w.ctx, o, func() { edit(during) }))
+	w.awaitRefusedEdit(during)
+	edit(after)
+	for _, c := range labelled {
+		source := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.spec.OwnSecret}}
+		framework.Edit(t, w.kube, source, func(s *corev1.Secret) { s.Labels = map[string]string{"new": "label"} })
+	}
+	w.awaitRefusedEdit(after)
+	w.awaitSettledCheck(labelled)
+	w.awaitRefusedEdit(before)
+	w.wantTokens(p, http.StatusOK)
+	if got := len(w.list(p)); got != len(p.consumers) {
+		t.Errorf("the gateway has %d subscriptions, want %d: a token check has left one behind", got, len(p.consumers))
+	}
+
+	for _, c := range p.consumers {
+		w.editConsumer(c, func(o resource.ModernManaged) { c.Suspend(o, true) })
+	}
+	for _, c := range p.consumers {
+		w.awaitSubscription(c, "its suspension", func(cr *v1alpha1.Subscription) bool {
+			return cr.Status.AtProvider.Status == string(v1alpha1.SubscriptionInactive)
+		})
+	}
+	w.wantTokens(p, http.StatusForbidden)
+}
+
+func editedToken(c *consumer) string { return "edited-" + c.own }
+
+// addPlainPair returns a created and an imported Subscription, without a connection Secret or a replacementPolicy.
+func (w *world) addPlainPair(p *parent) (pair []*consumer) {
+	for _, origin := range []string{"created", "imported"} {
+		name := w.newName(origin)
+		c := &consumer{Kind: life.Subscriptions, name: name, parent: p, own: "token-of-" + w.prefix + "-" + name}
+		c.spec = life.Spec{Parent: p.Handle, Application: name, OwnSecret: name + "-source"}
+		w.writeSecret(c.spec.OwnSecret, "token", c.own)
+		cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+		cr.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: &p.Handle, ApplicationID: &name, SubscriptionTokenSecretRef: &v1alpha1.TokenSecretReference{Name: c.spec.OwnSecret}}
+		if origin == "imported" {
+			existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: name, SubscriptionToken: gateway.Secret(c.own)})
+			framework.Must(w.t, err)
+			meta.SetExternalName(cr, existing.ID)
+		}
+		framework.Create(w.t, w.kube, cr)
+		pair, p.consumers = append(pair, c), append(p.consumers, c)
+	}
+	for _, c := range pair {
+		w.awaitSubscription(c, "Applied", isApplied)
+	}
+	return pair
+}
+
+func isApplied(cr *v1alpha1.Subscription) bool {
+	return cr.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionTrue
+}
+
+func (w *world) awaitSubscription(c *consumer, state string, reached func(*v1alpha1.Subscription) bool) {
+	w.t.Helper()
+	w.await(func() error {
+		cr := &v1alpha1.Subscription{}
+		if w.read(c.name, cr); !reached(cr) {
+			return fmt.Errorf("%s does not report %s: %+v", c.name, state, cr.Status)
+		}
+		return nil
+	})
+}
+
+func (w *world) awaitRefusedEdit(all []*consumer) {
+	w.t.Helper()
+	for _, c := range all {
+		w.awaitSubscription(c, "LegacyGateway", func(cr *v1alpha1.Subscription) bool {
+			applied := cr.GetCondition(v1alpha1.TypeApplied)
+			return applied.Status == corev1.ConditionFalse && applied.Reason == v1alpha1.ReasonLegacyGateway
+		})
+	}
+}
+
+// awaitSettledCheck waits until the provider has seen the latest version of the token's Secret, and reports Applied.
+func (w *world) awaitSettledCheck(all []*consumer) {
+	w.t.Helper()
+	for _, c := range all {
+		source := &corev1.Secret{}
+		w.read(c.spec.OwnSecret, source)
+		w.awaitSubscription(c, "Applied", func(cr *v1alpha1.Subscription) bool {
+			version := cr.Status.AtProvider.Token
+			if seen := cr.Status.AtProvider.SeenToken; seen != nil && seen.Check == "" {
+				version = &seen.TokenVersion
+			}
+			return version != nil && version.ResourceVersion == source.ResourceVersion && isApplied(cr)
+		})
+	}
+}
+
+// wantTokens expects that status for each original token, and a refusal for each edited token.
+func (w *world) wantTokens(p *parent, status int) {
+	w.t.Helper()
+	for _, r := range w.settledRouters() {
+		for _, c := range p.consumers {
+			if original, edited := w.call(r, p.call(0, c.own)).Status, w.call(r, p.call(0, editedToken(c))).Status; original != status || !isRefusal(edited) {
+				w.t.Errorf("%s gets %d with its original token and %d with the edited token, want %d and a refusal", c.name, original, edited, status)
+			}
+		}
+	}
+}
