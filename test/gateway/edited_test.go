@@ -19,10 +19,12 @@ package gateway
 import (
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -49,22 +51,27 @@ func TestTokenEditedAroundRestart(t *testing.T) {
 	p := w.newParent(gateway.KindRestAPI, life.Subscriptions, 1)
 	w.createByHand(p)
 	before, during, after, labelled := w.addPlainPair(p), w.addPlainPair(p), w.addPlainPair(p), w.addPlainPair(p)
+	observed := w.addPlain(p, v1alpha1.OriginImported, xpv2.ManagementActionObserve)
 
-	edit := func(pair []*consumer) {
-		for _, c := range pair {
+	edit := func(all ...*consumer) {
+		for _, c := range all {
 			w.writeSecret(c.spec.OwnSecret, "token", editedToken(c))
 		}
 	}
-	edit(before)
+	edit(observed)
+	edit(before...)
 	w.awaitRefusedEdit(before)
-	framework.Must(t, w.RestartProvider(w.ctx, o, func() { edit(during) }))
+	framework.Must(t, w.RestartProvider(w.ctx, o, func() { edit(during...) }))
 	w.awaitRefusedEdit(during)
-	edit(after)
+	edit(after...)
+	w.editConsumer(observed, func(o resource.ModernManaged) {
+		o.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionAll})
+	})
 	for _, c := range labelled {
 		source := &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.spec.OwnSecret}}
 		framework.Edit(t, w.kube, source, func(s *corev1.Secret) { s.Labels = map[string]string{"new": "label"} })
 	}
-	w.awaitRefusedEdit(after)
+	w.awaitRefusedEdit(append(after, observed))
 	w.awaitSettledCheck(labelled)
 	w.awaitRefusedEdit(before)
 	w.wantTokens(p, http.StatusOK)
@@ -85,27 +92,28 @@ func TestTokenEditedAroundRestart(t *testing.T) {
 
 func editedToken(c *consumer) string { return "edited-" + c.own }
 
-// addPlainPair returns a created and an imported Subscription, without a connection Secret or a replacementPolicy.
-func (w *world) addPlainPair(p *parent) (pair []*consumer) {
-	for _, origin := range []string{"created", "imported"} {
-		name := w.newName(origin)
-		c := &consumer{Kind: life.Subscriptions, name: name, parent: p, own: "token-of-" + w.prefix + "-" + name}
-		c.spec = life.Spec{Parent: p.Handle, Application: name, OwnSecret: name + "-source"}
-		w.writeSecret(c.spec.OwnSecret, "token", c.own)
-		cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
-		cr.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: &p.Handle, ApplicationID: &name, SubscriptionTokenSecretRef: &v1alpha1.TokenSecretReference{Name: c.spec.OwnSecret}}
-		if origin == "imported" {
-			existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: name, SubscriptionToken: gateway.Secret(c.own)})
-			framework.Must(w.t, err)
-			meta.SetExternalName(cr, existing.ID)
-		}
-		framework.Create(w.t, w.kube, cr)
-		pair, p.consumers = append(pair, c), append(p.consumers, c)
+func (w *world) addPlainPair(p *parent) []*consumer {
+	return []*consumer{w.addPlain(p, v1alpha1.OriginCreated), w.addPlain(p, v1alpha1.OriginImported)}
+}
+
+// addPlain adds a Subscription without a connection Secret or a replacementPolicy.
+func (w *world) addPlain(p *parent, origin v1alpha1.Origin, policies ...xpv2.ManagementAction) *consumer {
+	name := w.newName(strings.ToLower(string(origin)))
+	c := &consumer{Kind: life.Subscriptions, name: name, parent: p, own: "token-of-" + w.prefix + "-" + name}
+	c.spec.OwnSecret = name + "-source"
+	w.writeSecret(c.spec.OwnSecret, "token", c.own)
+	cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
+	cr.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: &p.Handle, ApplicationID: &name, SubscriptionTokenSecretRef: &v1alpha1.TokenSecretReference{Name: c.spec.OwnSecret}}
+	cr.SetManagementPolicies(policies)
+	if origin == v1alpha1.OriginImported {
+		existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: name, SubscriptionToken: gateway.Secret(c.own)})
+		framework.Must(w.t, err)
+		meta.SetExternalName(cr, existing.ID)
 	}
-	for _, c := range pair {
-		w.awaitSubscription(c, "Applied", isApplied)
-	}
-	return pair
+	framework.Create(w.t, w.kube, cr)
+	p.consumers = append(p.consumers, c)
+	w.awaitSubscription(c, "Applied", isApplied)
+	return c
 }
 
 func isApplied(cr *v1alpha1.Subscription) bool {

@@ -192,3 +192,30 @@ func TestTakenTokenStaysReportedAfterARestart(t *testing.T) {
 	w.setToken("tok", secretToken)
 	wantApplied(t, w.settle("s"))
 }
+
+// A migration observes first, and the token's Secret may be edited before the import.
+//
+// contract: S28
+func TestTokenEditedWhileObserved(t *testing.T) {
+	for name, edited := range map[string]bool{"Edited": true, "Unchanged": false} {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken))
+			s, _ := w.AddSubscription(emulator.Subscription{APIHandle: "books"}, secretToken)
+			w.add(subscription("s", externalName(s.ID), policies(xpv2.ManagementActionObserve)))
+			_, _ = w.wantChecks(0)
+			if edited {
+				w.setToken("tok", otherToken)
+			}
+			_, _ = w.wantChecks(0)
+
+			w.edit("s", policies(xpv2.ManagementActionAll))
+			if edited {
+				_, _ = w.reconcile("s") // The runtime stores the late initialization first.
+				cr, err := w.reconcile("s")
+				wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
+			} else if wantApplied(t, w.settle("s")); w.Writes() > 0 {
+				t.Errorf("the import has sent %d writes", w.Writes())
+			}
+		})
+	}
+}

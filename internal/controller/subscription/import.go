@@ -103,6 +103,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		e.owners.NoteObserver(live)
 		e.leaks.ObserveOnly()
 		e.records.ReportObserved(ctx, in, live)
+		e.tokens.NoteObserved(ctx)
 		e.updater.ReportDrift(update.Change{Inputs: in, Live: *live})
 		return &observation{exists: true}, nil
 	}

@@ -68,6 +68,18 @@ func (k *Keeper) ObserveEdit(ctx context.Context, in spec.Inputs, live *gateway.
 	return nil, nil
 }
 
+// NoteObserved records the first version of an observe-only resource's Secret. The import then checks a token that
+// was edited meanwhile, where it would otherwise take that token for the gateway's.
+func (k *Keeper) NoteObserved(ctx context.Context) {
+	at := &k.CR.Status.AtProvider
+	if at.SeenToken != nil || !k.Gateway.UpdatesOnlyStatus() || k.CR.Spec.ForProvider.SubscriptionTokenSecretRef == nil {
+		return
+	}
+	if cached := k.cachedSource(ctx); cached.UID != "" {
+		at.SeenToken = &v1alpha1.SeenToken{TokenVersion: *cached}
+	}
+}
+
 // cachedSource returns the version of the token's Secret, which is empty if the cache has no such Secret.
 func (k *Keeper) cachedSource(ctx context.Context) (version *v1alpha1.TokenVersion) {
 	if name, key := spec.TokenSource(k.CR); name != "" {
