@@ -50,7 +50,7 @@ func (o *object) sharePlan(d draft) bool {
 	}
 	o.sameAs = first.owner
 	if reflect.DeepEqual(first.settings, d.forProvider) {
-		o.note(o.path("planName"), "%q is written once, as %q; Subscriptions in other namespaces use the plan's name", o.planName(), first.owner.fullName())
+		o.note(o.path("planName"), "%q is written once, as %q; Subscriptions in other namespaces use the plan's name or ID", o.planName(), first.owner.fullName())
 	} else {
 		o.alert("", "is left out, because %q is the same plan with other settings; give both the settings that you want", first.owner.fullName())
 	}
