@@ -63,10 +63,10 @@ func TestLostAnswer(t *testing.T) {
 	}
 }
 
-// After a restart between a create and the record of its result, the gateway matches the spec, even
-// if the token was edited meanwhile.
+// After a restart between a create and the record of its result, the gateway matches the spec. A token
+// that was edited meanwhile is applied, or reported if the gateway cannot change it.
 //
-// contract: S3, S11
+// contract: S3, S11, S28
 func TestRestartDuringCreate(t *testing.T) {
 	t.Parallel()
 	for name, change := range map[string]func(w *world, s *gatewayv1alpha1.Subscription){
@@ -92,17 +92,21 @@ func TestRestartDuringCreate(t *testing.T) {
 				close(held)
 				change(w, s)
 				w.start(w.ns)
-				w.ready(s)
-				if w.inPlace && name == "Token" && !w.gw.LetThrough("api", "edited") {
-					t.Error("the edited token is not let through")
+				works, want := "token-of-one", corev1.ConditionTrue
+				switch {
+				case name == "Token" && !w.inPlace:
+					w.refused(s, gatewayv1alpha1.ReasonLegacyGateway)
+					want = corev1.ConditionFalse
+				case name == "Token":
+					w.ready(s)
+					works = "edited"
+				default:
+					w.ready(s)
 				}
-				// Whether the edited token is the one the lost create carried cannot be
-				// found out, and a legacy gateway cannot be given another.
+				if !w.gw.LetThrough("api", works) {
+					t.Errorf("the token %q is not let through", works)
+				}
 				in := s.GetCondition(gatewayv1alpha1.TypeTokenInForce)
-				want := corev1.ConditionTrue
-				if name == "Token" && !w.inPlace {
-					want = corev1.ConditionUnknown
-				}
 				if in.Status != want {
 					t.Errorf("want TokenInForce %s, got %+v", want, in)
 				}

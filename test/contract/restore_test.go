@@ -100,8 +100,14 @@ func TestRestored(t *testing.T) {
 					w.polled(externalName(o), 3)
 				}
 				w.ready(restored...)
-				if n := w.gw.Count(emulator.Match{Method: http.MethodPost}) - posts + w.gw.Count(emulator.Match{Method: http.MethodDelete}); n != 0 {
-					t.Errorf("%d creates and deletions", n)
+				checks := 0
+				if name == "Annotations" && !w.inPlace {
+					// The annotations record the former Secrets, so each restored Secret gets one token check, which ends in a 409.
+					checks = 2
+				}
+				creates, deletions := w.gw.Count(emulator.Match{Method: http.MethodPost})-posts, w.gw.Count(emulator.Match{Method: http.MethodDelete})
+				if creates != checks || deletions != 0 {
+					t.Errorf("%d creates and %d deletions, want only %d token checks", creates, deletions, checks)
 				}
 				after := w.gw.Subscriptions()
 				for i := range after {
