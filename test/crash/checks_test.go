@@ -19,6 +19,7 @@ package crash
 import (
 	"net/http"
 	"reflect"
+	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -48,14 +49,17 @@ func (c *scene) violation() error {
 }
 
 // duplicates checks that the gateway neither has nor has created more objects than there are
-// managed resources.
+// managed resources. The inactive subscription of a token check is no duplicate, and hasSubscription
+// checks that it is gone in the end.
 func (c *scene) duplicates() error {
 	asked, are, created := map[emulator.Kind]int{}, map[emulator.Kind]int{}, map[emulator.Kind]int{}
 	for _, s := range c.topics() {
 		asked[s.at]++
 	}
-	for of := range c.things() {
-		if c.others[of] == nil {
+	for of, is := range c.things() {
+		s, _ := is.(emulator.Subscription)
+		isCheck := strings.HasPrefix(s.ApplicationID, tokenCheckPrefix) && s.Status == "INACTIVE"
+		if c.others[of] == nil && !isCheck {
 			are[of.at]++
 		}
 	}
@@ -63,6 +67,10 @@ func (c *scene) duplicates() error {
 		if r.Committed {
 			created[r.Kind]++
 		}
+	}
+	if !c.inPlace {
+		// The check of an edited token succeeds, because a legacy gateway lacks that token.
+		created[emulator.Subscriptions] -= c.tokenChecks()
 	}
 	if c.rotates {
 		// A restart may discard the second subscription and create another, but never keeps a third.
@@ -75,6 +83,16 @@ func (c *scene) duplicates() error {
 		}
 	}
 	return nil
+}
+
+const tokenCheckPrefix = "token-check-"
+
+// tokenChecks counts the token checks that have begun. The journal has no bodies, but a check first
+// lists the leftovers of earlier checks.
+func (c *scene) tokenChecks() int {
+	return c.gw.Count(emulator.Match{Lists: true, Where: func(r emulator.Request) bool {
+		return strings.HasPrefix(r.Query.Get("applicationId"), tokenCheckPrefix)
+	}})
 }
 
 // foreignChanges checks that the gateway's foreign objects are unchanged.

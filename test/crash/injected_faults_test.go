@@ -373,7 +373,7 @@ func (c *scene) checkSingleCreate(j journey, answered bool) {
 		posts := c.gw.Requests(emulator.Match{Method: http.MethodPost, Kind: s.at})
 		// If the create's record was refused, the provider recovers the subscription and checks its generated token (S53).
 		mayCheck := !answered && c.inPlace && s.at == emulator.Subscriptions && c.s.Spec.ForProvider.SubscriptionTokenSecretRef == nil
-		checked := mayCheck && len(posts) == 2 && posts[1].Status == http.StatusConflict && c.beganTokenCheck()
+		checked := mayCheck && len(posts) == 2 && posts[1].Status == http.StatusConflict && c.tokenChecks() > 0
 		if len(posts) != 1 && !checked {
 			c.t.Errorf("the gateway was asked %d times to create %T", len(posts), s.mg)
 		}
@@ -381,14 +381,6 @@ func (c *scene) checkSingleCreate(j journey, answered bool) {
 			c.t.Errorf("the gateway was asked %d times to change %T, which was just created", n, s.mg)
 		}
 	}
-}
-
-// beganTokenCheck tells a token check from a repeated create, which gets a 409 too. The journal has no bodies, but
-// a check first lists the leftovers of earlier checks.
-func (c *scene) beganTokenCheck() bool {
-	return c.gw.Count(emulator.Match{Lists: true, Where: func(r emulator.Request) bool {
-		return strings.HasPrefix(r.Query.Get("applicationId"), "token-check-")
-	}}) > 0
 }
 
 func runWithFault(t *testing.T, j journey, g emulator.Generation, h fault) {

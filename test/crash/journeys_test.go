@@ -279,14 +279,14 @@ func (c *scene) hasPublishedToken(api string, old ...string) error {
 	return c.hasSubscription(api, token, old...)
 }
 
-// createdWithEditedToken allows for a legacy gateway, which can neither change nor reveal the
-// token of a subscription that it has already.
+// createdWithEditedToken allows for a legacy gateway, which cannot change the token of a
+// subscription that it has already. The Subscription must then say so.
 func createdWithEditedToken(c *scene) error {
 	asEdited := func() error {
 		return all(c.hasSubscription(theAPI, editedToken, firstToken), c.hasID(), c.ready(), c.tokenApplied())
 	}
 	asBefore := func() error {
-		return all(c.hasSubscription(theAPI, firstToken, editedToken), c.hasID(), c.tokenNotApplied(), either(c.ready(), c.refused(gatewayv1alpha1.ReasonLegacyGateway)))
+		return all(c.hasSubscription(theAPI, firstToken, editedToken), c.hasID(), c.tokenNotApplied(), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
 	}
 	switch {
 	case !c.firstKill.happened:
@@ -385,17 +385,12 @@ func planChanged(c *scene) error {
 	return all(c.hasSubscription(theAPI, firstToken), c.hasPlan(c.gold), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
 }
 
-// tokenEdited allows for a legacy gateway: only a process that read both tokens knows that the
-// gateway has the old token.
+// tokenEdited checks that the new token is applied, or that a legacy gateway's refusal is reported.
 func tokenEdited(c *scene) error {
 	if c.inPlace {
 		return all(c.hasSubscription(theAPI, editedToken, firstToken), c.ready(), c.tokenApplied())
 	}
-	says := c.refused(gatewayv1alpha1.ReasonLegacyGateway)
-	if c.firstKill.happened {
-		says = either(says, c.ready())
-	}
-	return all(c.hasSubscription(theAPI, firstToken, editedToken), c.tokenNotApplied(), says)
+	return all(c.hasSubscription(theAPI, firstToken, editedToken), c.tokenNotApplied(), c.refused(gatewayv1alpha1.ReasonLegacyGateway))
 }
 
 func rotated(c *scene) error {
