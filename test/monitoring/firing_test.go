@@ -240,7 +240,8 @@ func (s *story) writesRefused(t *testing.T) {
 		status int
 		alert  string
 	}{{http.StatusMethodNotAllowed, configFailing}, {http.StatusForbidden, "ApiPlatformCredentialsInsufficient"}} {
-		allow := s.gateway.Inject(emulator.Always(emulator.Match{Writes: true}, emulator.HTML(fault.status)))
+		// Only the API is refused, because the ApiKey of an earlier step may still be removing its former key.
+		allow := s.gateway.Inject(emulator.Always(emulator.Match{Writes: true, Kind: emulator.RestAPIs}, emulator.HTML(fault.status)))
 		s.patch(t, api, `{"spec":{"forProvider":{"displayName":"Forecast"}}}`)
 		framework.Eventually(t, patience, fault.alert+" fires", func() error {
 			o := s.replay(t, retrying(faultLasts, s.scrape(t))...)
