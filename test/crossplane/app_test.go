@@ -48,8 +48,9 @@ spec:
 
 	nestedForm.ask(w, team, "karaoke", "v1", "gold")
 	for _, o := range before {
-		w.shell(fmt.Sprintf(`timeout 60 sh -c 'until kubectl -n %s describe app/karaoke |
-			grep "the %s %s already exists.*delete the App karaoke, and give it another name"; do sleep 0.2; done'`, team, o.GetKind(), o.GetName()))
+		w.shell(fmt.Sprintf(`timeout %.0f sh -c 'until kubectl -n %[2]s describe app/karaoke |
+			grep "the %s %s already exists.*delete the App karaoke, and give it another name"; do sleep 1; done' ||
+			{ kubectl -n %[2]s describe app/karaoke; false; }`, patience.Seconds(), team, o.GetKind(), o.GetName()))
 	}
 	w.shell(`kubectl -n ` + team + ` wait app/karaoke --for=condition=Synced=False --timeout=1m
 		kubectl -n ` + team + ` delete app/karaoke --cascade=foreground --timeout=2m`)
