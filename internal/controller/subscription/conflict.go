@@ -78,7 +78,7 @@ func (e *external) checkMissedRead(c creation, there owner.Obstacles) error {
 
 // refuseConflict records and reports a 409 that led to no adoption.
 func (e *external) refuseConflict(ctx context.Context, c creation, t token.Token, there owner.Obstacles) error {
-	e.memory.refusals.fingerprint = e.conflictFingerprint(t, there)
+	e.memory.refusals.fingerprint = e.conflictFingerprint(c, t, there)
 	if !c.earlierInFlight {
 		kubestore.SetConflict(e.CR, *c.Attempt, e.memory.refusals.fingerprint)
 	}
@@ -91,14 +91,14 @@ func (e *external) refuseConflict(ctx context.Context, c creation, t token.Token
 func (e *external) checkKnownConflict(ctx context.Context, c creation, t token.Token) (string, error) {
 	e.memory.refusals.fingerprint = cmp.Or(e.memory.refusals.fingerprint, c.Attempt.Conflict)
 	if c.Desired.ExternalRefID == "" || e.memory.refusals.fingerprint == "" {
-		return e.conflictFingerprint(t, owner.Obstacles{}), nil
+		return e.conflictFingerprint(c, t, owner.Obstacles{}), nil
 	}
 	there, err := e.owners.FindObstacles(ctx, c.Inputs)
 	if err != nil {
 		return "", err
 	}
 	e.awaitObstacles(ctx, c.Desired.APIID, c.Attempt.RequestedID, there)
-	if fingerprint := e.conflictFingerprint(t, there); fingerprint != e.memory.refusals.fingerprint {
+	if fingerprint := e.conflictFingerprint(c, t, there); fingerprint != e.memory.refusals.fingerprint {
 		return fingerprint, nil
 	}
 	return "", e.owners.ConflictWith(ctx, c.Inputs, there)
@@ -106,7 +106,12 @@ func (e *external) checkKnownConflict(ctx context.Context, c creation, t token.T
 
 // conflictFingerprint changes whenever a create that got a 409 is worth repeating. It is a hash, because it is
 // stored in an annotation and may cover any number of IDs. It includes a Secret's version, never its content.
-func (e *external) conflictFingerprint(t token.Token, o owner.Obstacles) string {
-	sum := sha256.Sum256(fmt.Append(nil, e.CR.GetGeneration(), t.Version, e.Gateway.ConfigVersion(), o.Key()))
+func (e *external) conflictFingerprint(c creation, t token.Token, o owner.Obstacles) string {
+	state := fmt.Append(nil, e.CR.GetGeneration(), t.Version, e.Gateway.ConfigVersion(), o.Key())
+	if c.Desired.ExternalRefID != "" && e.owners.DecideConflict(c.Inputs, o).NeedsProof {
+		// An upgrade of the gateway or the provider makes the proof possible, and changes none of the other values.
+		state = append(state, "proof"...)
+	}
+	sum := sha256.Sum256(state)
 	return hex.EncodeToString(sum[:8])
 }

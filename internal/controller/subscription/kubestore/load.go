@@ -84,10 +84,15 @@ func createdOrAdopted(cr *v1alpha1.Subscription) bool {
 // new access is granted.
 func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	at, p := cr.Status.AtProvider, cr.Spec.ForProvider
+	requested := at.ExternalRefID
+	if requested == "" || spec.MayBeAssigned(requested) && requested != string(cr.GetUID()) {
+		// A legacy gateway has chosen the ID, so status does not show which ID the spec has asked for.
+		requested = cmp.Or(spec.Value(p.ExternalRefID), requested)
+	}
 	b := &record.Baseline{
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID, FormerIDs: cr.Status.FormerIDs,
 		Fields: spec.Desired{
-			ExternalRefID:         cmp.Or(at.ExternalRefID, spec.Value(p.ExternalRefID)),
+			ExternalRefID:         requested,
 			APIID:                 at.APIID,
 			ApplicationID:         strings.TrimSpace(at.ApplicationID),
 			BillingCustomerID:     at.BillingCustomerID,

@@ -41,7 +41,23 @@ import (
 // A subscription is ours only if its immutable fields fit, no other resource has it, and the evidence singles
 // it out. Candidates are never ranked, because a wrong guess would end another consumer's access.
 func Decide(d spec.Desired, listed []gateway.Subscription, taken func(id string) bool, evidence Evidence) Verdict {
-	return evidence.weigh(d, listed, unownedCandidates(d, listed, taken))
+	anyID := d
+	anyID.ExternalRefID = ""
+	provable := slices.DeleteFunc(unownedCandidates(anyID, listed, taken), func(s gateway.Subscription) bool {
+		return !describes(d, s) && !spec.MayBeAssigned(s.ID)
+	})
+	return evidence.weigh(d, choices{listed: listed, candidates: unownedCandidates(d, listed, taken), provable: provable})
+}
+
+// choices are the subscriptions that evidence is weighed against.
+type choices struct {
+	// listed are all subscriptions. candidates are those that fit the spec, and that no other resource has.
+	listed, candidates []gateway.Subscription
+
+	// provable are the candidates, and the subscriptions that would be candidates but for an assigned ID. This resource
+	// may have made such a subscription before the gateway's upgrade, or for an overlap. But a subscription that was
+	// made by hand has an assigned ID too, so only evidence that names the ID or shows the token may choose one.
+	provable []gateway.Subscription
 }
 
 // A Verdict is empty if no subscription can be ours.
@@ -74,14 +90,14 @@ func doubtOfPolicy() *Doubt {
 
 // Evidence is a reason to think that a subscription is ours. This file has all four kinds.
 type Evidence interface {
-	weigh(d spec.Desired, listed, candidates []gateway.Subscription) Verdict
+	weigh(d spec.Desired, all choices) Verdict
 }
 
 // Named is the ID that an external-name or a baseline gives.
 type Named string
 
-func (id Named) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
-	return Verdict{Ours: withID(candidates, string(id))}
+func (id Named) weigh(_ spec.Desired, all choices) Verdict {
+	return Verdict{Ours: withID(all.provable, string(id))}
 }
 
 // A collision is a create that got a 409: its ID or its token is at the gateway already.
@@ -98,18 +114,19 @@ type collision struct {
 // maxProofs limits the updates that look for the token among an application's subscriptions.
 const maxProofs = 5
 
-func (c collision) weigh(d spec.Desired, listed, candidates []gateway.Subscription) Verdict {
-	only := len(spec.OfApplication(listed, d.ApplicationID)) == 1
-	mayTryToken := only || c.Exclusive && len(candidates) <= maxProofs
-	switch requested := withID(candidates, c.RequestedID); {
-	case c.Policy == v1alpha1.SubscriptionAdoptNever, len(candidates) == 0:
+func (c collision) weigh(d spec.Desired, all choices) Verdict {
+	only := len(spec.OfApplication(all.listed, d.ApplicationID)) == 1
+	// On a shared gateway, externalRefId asks for that very subscription and no other.
+	mayTryToken := only && d.ExternalRefID == "" || c.Exclusive && len(all.provable) <= maxProofs
+	switch requested := withID(all.provable, c.RequestedID); {
+	case c.Policy == v1alpha1.SubscriptionAdoptNever, len(all.provable) == 0:
 	case requested != nil:
 		return Verdict{Ours: requested}
-	case c.Generation == connection.GenerationLegacy && only && (c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(listed) == 1):
-		return Verdict{Ours: &candidates[0]}
-	case c.Generation == connection.GenerationInPlace && mayTryToken && d.ExternalRefID == "" && !c.RequestedExists:
+	case c.Generation == connection.GenerationLegacy && only && len(all.candidates) == 1 && (c.Policy != v1alpha1.SubscriptionAdoptIfProven || len(all.listed) == 1):
+		return Verdict{Ours: &all.candidates[0]}
+	case c.Generation == connection.GenerationInPlace && mayTryToken && !c.RequestedExists:
 		// The token proves ownership only if the token, and not the ID, collided.
-		return Verdict{Candidates: candidates, NeedsProof: true}
+		return Verdict{Candidates: all.provable, NeedsProof: true}
 	}
 	return Verdict{}
 }
@@ -127,10 +144,10 @@ type lostCreate struct {
 	Landed verdict.Verdict
 }
 
-func (c lostCreate) weigh(_ spec.Desired, _, candidates []gateway.Subscription) Verdict {
+func (c lostCreate) weigh(_ spec.Desired, all choices) Verdict {
 	var results []gateway.Subscription
 	needsProof := false
-	for _, s := range candidates {
+	for _, s := range all.candidates {
 		switch a := c.Attempt; {
 		case !a.MayHavePlan(s.SubscriptionPlanID), s.BillingCustomerID != a.BillingCustomerID, s.BillingSubscriptionID != a.BillingSubscriptionID:
 		case s.ID == a.RequestedID:
@@ -210,14 +227,14 @@ type predecessor struct {
 
 // weigh also requires the spec's plan if the Subscription only takes over. The plan can rule a match out,
 // but never chooses among candidates.
-func (p predecessor) weigh(d spec.Desired, _, candidates []gateway.Subscription) Verdict {
-	v := p.match(d, candidates)
+func (p predecessor) weigh(d spec.Desired, all choices) Verdict {
+	v := p.match(d, all)
 	switch {
 	case !p.OnlyTakesOver, v.Ours == nil && v.Doubt == nil:
 		return v
 	case d.Plan.Problem != nil:
 		return Verdict{NeedsPlan: true}
-	case v.Ours != nil && !d.Plan.Has(*v.Ours), !slices.ContainsFunc(candidates, d.Plan.Has):
+	case v.Ours != nil && !d.Plan.Has(*v.Ours), v.Ours == nil && !slices.ContainsFunc(all.candidates, d.Plan.Has):
 		return Verdict{}
 	}
 	return v
@@ -226,16 +243,17 @@ func (p predecessor) weigh(d spec.Desired, _, candidates []gateway.Subscription)
 // match picks the candidate that this resource takes over. First it looks for the ID in the connection Secret,
 // the external-name and externalRefId. If none of these names a candidate and the provider config's ownership is
 // Exclusive, it picks a sole candidate that no other Subscription could claim.
-func (p predecessor) match(d spec.Desired, candidates []gateway.Subscription) Verdict {
+func (p predecessor) match(d spec.Desired, all choices) Verdict {
+	candidates := all.candidates
 	// A revoked token must not come back to life under a resource that never had it.
 	usable := func(s gateway.Subscription) bool { return !spec.Revives(s.Status, d.Status) }
 	unsure := func(why *Doubt) Verdict { return Verdict{Candidates: candidates, Doubt: why} }
 	const assignOthers = "To get a new subscription, first set that annotation on the Subscriptions that they belong to, and delete at the gateway any that nobody uses"
 
-	inSecret, chosen, requested := withID(candidates, p.Secret.ID), withID(candidates, p.Chosen), withID(candidates, d.ExternalRefID)
+	inSecret, chosen, requested := withID(all.provable, p.Secret.ID), withID(all.provable, p.Chosen), withID(candidates, d.ExternalRefID)
 	switch {
 	case inSecret != nil:
-		return Verdict{Ours: inSecret, Second: withID(candidates, p.Secret.SecondID)}
+		return Verdict{Ours: inSecret, Second: withID(all.provable, p.Secret.SecondID)}
 	case p.Exclusive && chosen != nil:
 		return Verdict{Ours: chosen}
 	case !p.Exclusive || !slices.ContainsFunc(candidates, usable):

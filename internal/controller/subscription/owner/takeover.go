@@ -55,7 +55,7 @@ func (j *Judge) FindPredecessor(ctx context.Context, in spec.Inputs, listed []ga
 		}
 	}
 	if candidates := unownedCandidates(in.Desired, unowned, nil); p.Exclusive && len(candidates) == 1 {
-		if p.HasRival, err = j.hasRival(ctx, in.Desired, candidates[0]); err != nil {
+		if p.HasRival, err = j.hasRival(ctx, in.Desired, candidates[0], listed); err != nil {
 			return Verdict{}, nil, err
 		}
 	}
@@ -81,7 +81,7 @@ func MaySucceed(cr *v1alpha1.Subscription, b *record.Baseline, s gateway.Subscri
 
 // hasRival reports whether another Subscription may fit a subscription. A resource that owns a
 // subscription counts too, because the candidate may be left from its overlap.
-func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscription) (bool, error) {
+func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscription, listed []gateway.Subscription) (bool, error) {
 	others, err := j.others(ctx, indexApplication, d.ApplicationID)
 	if err != nil {
 		return false, err
@@ -91,6 +91,10 @@ func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscrip
 		theirs := spec.Desired{
 			ApplicationID: d.ApplicationID, ExternalRefID: spec.Value(p.ExternalRefID),
 			BillingCustomerID: spec.Value(p.BillingCustomerID), BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
+		}
+		if spec.MayBeAssigned(s.ID) && !slices.ContainsFunc(listed, spec.HasID(theirs.ExternalRefID)) {
+			// The other Subscription may have got this ID from a legacy gateway, in place of the ID that it asks for.
+			theirs.ExternalRefID = ""
 		}
 		if !describes(theirs, s) {
 			continue

@@ -18,6 +18,7 @@ package spec
 
 import (
 	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -77,6 +78,12 @@ func OfApplication(listed []gateway.Subscription, application string) []gateway.
 func HasID(id string) func(gateway.Subscription) bool {
 	return func(s gateway.Subscription) bool { return s.ID == id }
 }
+
+var uuid = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
+
+// MayBeAssigned reports whether an ID is a UUID, like each ID that a legacy gateway or the provider chooses. An
+// in-place gateway reports such an ID as externalRefId too, although the spec may have asked for another ID.
+func MayBeAssigned(id string) bool { return uuid.MatchString(id) }
 
 // KnownStatus reports whether a request can set a status.
 func KnownStatus(s string) bool {
