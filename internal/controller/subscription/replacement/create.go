@@ -29,8 +29,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -158,33 +160,47 @@ func (r *Replacer) postReplacement(ctx context.Context, step Step, planID string
 // handleTakenToken handles the 409 of createSecond: a subscription to the API has the token. The
 // gateway checks the plan first, so the 409 also shows that the plan is active and offered.
 func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict error) error {
-	switch {
-	case !r.Gateway.UpdatesOnlyStatus():
+	if !r.Gateway.UpdatesOnlyStatus() {
 		return r.giveUpOnSecond(ctx, step)
-	case step.Token.State == token.Applied:
-		return r.deleteAndCreate(ctx, step)
-	case step.Token.State == token.Unknown && r.leaks.State().PublishedLeaked:
+	}
+	if step.Token.State == token.Unknown && r.leaks.State().PublishedLeaked {
 		// The suspended subscription has either this token or a leaked token, and only its deletion shows which.
 		// If the create then gets another 409, the token is another subscription's.
 		return r.deleteAndCreate(ctx, step)
-	case step.Token.State == token.Changed:
+	}
+	answer, err := r.traceConflict(ctx, step)
+	if err != nil {
+		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+	}
+	switch found := r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer); {
+	case found == secrets.Absent:
 		r.tokens.NoteAbsent(step.Token)
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step.Baseline), conflict))
+	case step.Token.State == token.Applied, found == secrets.Presumed && step.recreates:
+		return r.deleteAndCreate(ctx, step)
+	case found == secrets.Proven:
+		r.tokens.EndEditCheck()
+		r.tokens.Ledger.Accepted(step.Token.Value, step.Token.Version)
+		return r.forgetCreate(ctx, step.Baseline)
+	}
+	r.tokens.EndEditCheck()
+	return r.giveUpOnSecond(ctx, step)
+}
+
+// traceConflict says which subscription has caused the 409 for an unknown token. A legacy gateway shows that only
+// if the API has no other subscription.
+func (r *Replacer) traceConflict(ctx context.Context, step Step) (verdict.Answer, error) {
+	if step.Token.State != token.Unknown {
+		return verdict.Taken, nil
 	}
 	listed, err := r.ListAPI(ctx, step.Attempt.APIID)
-	if err != nil {
-		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+	if len(listed) > 1 {
+		return verdict.Untraceable, err
 	}
-	if len(listed) > 1 && !spec.GeneratesToken(r.CR) {
-		// A user's token may be a sibling's, and a legacy gateway cannot trace the 409.
-		r.tokens.EndEditCheck()
-		return r.giveUpOnSecond(ctx, step)
-	}
-	r.tokens.Ledger.Accepted(step.Token.Value, step.Token.Version)
-	return r.forgetCreate(ctx, step.Baseline)
+	return verdict.Here, err
 }
 
 // giveUpOnSecond handles a refused create whose token the owned subscription may already have. An in-place

@@ -177,9 +177,14 @@ func (f replacementFacts) newToken() bool {
 	return f.Token == token.Changed || f.Token == token.Unknown && !f.TokenUnverifiable
 }
 
+// recreates reports whether a new plan has the subscription deleted and created again.
+func (f replacementFacts) recreates() bool {
+	return f.UpdatesOnlyStatus && f.AllowDowntime && f.PlanDiffers
+}
+
 // decideStart decides whether a change needs a new subscription.
 func decideStart(f replacementFacts) stepKind {
-	recreates := f.UpdatesOnlyStatus && f.AllowDowntime && f.PlanDiffers
+	recreates := f.recreates()
 	switch {
 	case f.Gone, f.Blocked, !f.Wanted, !f.newToken() && !recreates:
 		return stepNone

@@ -27,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -48,6 +49,11 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 	active := r.CR.Status.Replacement != nil || kubestore.PendingReplacement(in) != nil
 	if !active && (!r.Wanted() || live == nil) {
 		return in, nil, nil
+	}
+	if state := r.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) {
+		// The upgraded gateway has taken the token that it once ignored. With that record, the token would count as new
+		// again, and its 409 would keep the overlap from ending.
+		r.updater.ForgetIgnored()
 	}
 	step, f, err := r.gatherFacts(ctx, in, live)
 	if err != nil {
@@ -124,10 +130,11 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		r.tokens.Remember(ctx, step.Token)
 		step.Live, step.status = *live, statusForBoth(r.CR, in, live)
 		f.Blocked = step.Blocked(r.CR)
-		f.Token, f.TokenUnverifiable = step.Token.State, tokenUnverifiable(in, step.Token) && !r.leaks.State().PublishedLeaked
 		f.StatusDiffers = step.status != live.Status
 		f.MustRevoke = f.StatusDiffers && d.Revokes()
 		f.PlanDiffers = spec.DiffersBeyondStatus(d, live)
+		step.recreates = f.recreates()
+		f.Token, f.TokenUnverifiable = step.Token.State, r.isTokenUnverifiable(ctx, step)
 	}
 
 	if state := r.CR.Status.Replacement; state != nil {
@@ -234,10 +241,16 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
 
-// tokenUnverifiable reports whether a create with this version of the token's Secret was refused.
-func tokenUnverifiable(in spec.Inputs, t token.Token) bool {
-	a := in.Attempt
-	return a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == in.Baseline.ID && token.SameVersion(a.Replaces.Token, t.Version)
+// isTokenUnverifiable reports whether a create with this version of the token's Secret was refused, and another
+// such create would lead no further.
+func (r *Replacer) isTokenUnverifiable(ctx context.Context, step Step) bool {
+	a := step.Attempt
+	refused := a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == step.Baseline.ID && token.SameVersion(a.Replaces.Token, step.Token.Version)
+	if !refused || r.leaks.State().PublishedLeaked {
+		return false
+	}
+	// A new plan is worth the create if its 409 would count, as it does once the user has set ownership Exclusive.
+	return !step.recreates || r.tokens.OwnedHas(ctx, step.Token, &step.Live, verdict.Untraceable) == secrets.Unproven
 }
 
 // refusalOf returns the problem of a step that refuses a replacement, and nil for other steps.

@@ -72,6 +72,8 @@ type Step struct {
 	update.Change
 
 	kind stepKind
+	// recreates is true if the spec has a new plan, and allows the downtime of a delete and a create.
+	recreates bool
 
 	// status is the desired status of the owned subscription, and of a new subscription. secondStatus differs
 	// only if the product refuses the second subscription's plan, or one of the two tokens has leaked.

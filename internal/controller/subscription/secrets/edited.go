@@ -62,7 +62,7 @@ func (k *Keeper) ObserveEdit(ctx context.Context, in spec.Inputs, live *gateway.
 		return nil, nil
 	}
 	at.SeenToken = decideSeen(*t.Version, at.SeenToken, applied, at.IgnoredUpdate)
-	if at.SeenToken.Check == v1alpha1.SeenTokenPending && k.weighEdit(ctx, t) == verdict.Ask {
+	if at.SeenToken.Check == v1alpha1.SeenTokenPending && k.needsEditCheck(ctx, t, live) {
 		return &t, nil
 	}
 	return nil, nil
@@ -106,36 +106,61 @@ func decideSeen(read v1alpha1.TokenVersion, seen *v1alpha1.SeenToken, applied *v
 	return &v1alpha1.SeenToken{TokenVersion: read, Check: v1alpha1.SeenTokenPending}
 }
 
-// weighEdit returns the verdict on the token of an edited Secret, and records a final verdict in status.
-func (k *Keeper) weighEdit(ctx context.Context, t token.Token) verdict.Verdict {
-	at, v := &k.CR.Status.AtProvider, k.OursHave(t.Value)
-	switch {
+// needsEditCheck reports whether the gateway has to be asked about the token of an edited Secret. It records the
+// result in status, once there is one.
+func (k *Keeper) needsEditCheck(ctx context.Context, t token.Token, live *gateway.Subscription) bool {
+	answer := k.memory.asked.answers[string(k.key.MAC(t.Value))].Answer
+	switch v := k.OursHave(t.Value); {
 	case v == verdict.Lacks:
-		at.SeenToken.Check = v1alpha1.SeenTokenAbsent
+		k.NoteAbsent(t)
+	case v == verdict.Has && k.CR.Status.Replacement == nil && k.OwnedHas(ctx, t, live, answer) == Proven:
+		k.EndEditCheck()
+		k.Ledger.Accepted(t.Value, t.Version)
 	case v == verdict.Has:
 		k.EndEditCheck()
-	case hmac.Equal(k.memory.recalled, k.key.MAC(t.Value)):
+	case k.isRecalled(t):
 		// The commit that diff previews leaves the token as it is.
-		return verdict.Unknown
 	case t.State == token.Unknown:
-		// A published copy of the former token saves the request. CheckPublished reports a difference or a failed read.
-		if published, _ := k.readCopy(ctx); published == t.Value || published == t.Uncleaned {
-			at.SeenToken.Check, v = "", verdict.Unknown
-		} else if published != "" {
-			v = verdict.Unknown
+		// A published copy of the former token saves the request. If the copy differs, CheckPublished reports that
+		// for an active subscription. It also reports a failed read.
+		published, _ := k.readCopy(ctx)
+		if published == t.Value || published == t.Uncleaned {
+			k.endEditCheck()
+			return false
 		}
+		return v == verdict.Ask && (published == "" || live.Status != gateway.SubscriptionActive)
+	default:
+		return v == verdict.Ask
 	}
-	return v
+	return false
 }
 
-// EndEditCheck follows a 409 for the token of an edited Secret. The token stays unknown and unpublished, because
-// another subscription to the API may have caused the 409.
-func (k *Keeper) EndEditCheck() {
-	at := &k.CR.Status.AtProvider
-	if at.SeenToken == nil || k.CR.Status.Replacement != nil {
-		// The old token of an overlap causes a 409 too, so the check is repeated after the overlap.
-		return
+func (k *Keeper) isRecalled(t token.Token) bool {
+	return hmac.Equal(k.memory.recalled, k.key.MAC(t.Value))
+}
+
+// wasIgnored reports whether a token that cannot be compared counts as the token that the gateway has ignored.
+func (k *Keeper) wasIgnored(t token.Token) bool {
+	ignored := k.CR.Status.AtProvider.IgnoredUpdate
+	if ignored == nil || ignored.Token == nil {
+		return false
 	}
+	// A later version of the Secret may have the earlier token again, which only a token check shows.
+	getsCheck := k.Gateway.UpdatesOnlyStatus() && k.MayAsk() && !token.SameVersion(ignored.Token, t.Version) && !k.isRecalled(t)
+	return !getsCheck
+}
+
+// EndEditCheck follows a 409 for the token of an edited Secret. Without proof the token stays unknown and
+// unpublished, because another subscription to the API may have caused the 409.
+func (k *Keeper) EndEditCheck() {
+	// The old token of an overlap causes a 409 too, so the check is repeated after the overlap.
+	if k.CR.Status.AtProvider.SeenToken != nil && k.CR.Status.Replacement == nil {
+		k.endEditCheck()
+	}
+}
+
+func (k *Keeper) endEditCheck() {
+	at := &k.CR.Status.AtProvider
 	at.SeenToken.Check = ""
 	if at.IgnoredUpdate != nil {
 		// The user has put the earlier token back.
@@ -143,8 +168,8 @@ func (k *Keeper) EndEditCheck() {
 	}
 }
 
-// NoteAbsent records a new token that another subscription has. After a restart, its 409 would look like that of an
-// unchanged token.
+// NoteAbsent records a token that the owned subscription lacks. If another subscription has that token, its 409 would
+// look like that of an unchanged token after a restart.
 func (k *Keeper) NoteAbsent(t token.Token) {
 	if t.Version != nil {
 		k.CR.Status.AtProvider.SeenToken = &v1alpha1.SeenToken{TokenVersion: *t.Version, Check: v1alpha1.SeenTokenAbsent}

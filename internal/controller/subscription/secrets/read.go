@@ -82,7 +82,7 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 		Known:      last != nil || k.memory.withdrawn || in.Baseline != nil && !kubestore.Imported(in.Baseline),
 		Comparable: k.Ledger.hasMAC() && !unsure,
 		Equal:      t.Problem == nil && k.Ledger.matches(t.Value),
-		Ignored:    ignored,
+		Ignored:    k.wasIgnored(t),
 	})
 	if rotate || state == token.Unmanaged {
 		return k.holdWhileDeleting(token.Token{State: state, Rotate: rotate, Lost: rotate && isLost(t, requested, live != nil), NoSecret: t.NoSecret, Foreign: t.Foreign}), nil
