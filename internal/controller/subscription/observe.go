@@ -124,7 +124,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 		// The recreate would do too, but it may never be possible.
 		return &observation{exists: true, resend: &resend{in: in}}, nil
 	}
-	if in.Baseline, err = e.followRenamedAPI(ctx, in); err != nil {
+	if in, err = e.followRenamedAPI(ctx, in); err != nil {
 		return nil, err
 	}
 	refusedEdit := checkImmutable(e.CR, in.Baseline, in.Desired, &gateway.Subscription{})

@@ -66,7 +66,7 @@ func AddReferences[M resource.ModernManaged](k *scheduling.Kind[M], kube client.
 
 // Resolve returns the resource that mg names or selects, or nil. R is the type that r.New returns.
 // A selector keeps the resource that chosenBefore accepts for as long as that resource matches,
-// and otherwise takes the lowest name.
+// and otherwise takes the lowest name. It takes a deleted resource only if no other matches.
 func Resolve[M resource.ModernManaged, R client.Object](ctx context.Context, kube client.Reader, r Reference[M], mg M, chosenBefore func(R) bool) (R, error) {
 	var chosen R
 	candidates, err := r.read(ctx, kube, mg)
@@ -96,7 +96,7 @@ func (r Reference[M]) targets(mg M) ([]string, *v1alpha1.Selector) {
 	return nil, selector
 }
 
-// read returns the named resources that exist, or the selected resources in the order of their names.
+// read returns the named resources that exist, or the selected resources, the best first.
 func (r Reference[M]) read(ctx context.Context, kube client.Reader, mg M) (found []client.Object, err error) {
 	names, selector := r.targets(mg)
 	if selector != nil {
@@ -124,7 +124,16 @@ func (r Reference[M]) selected(ctx context.Context, kube client.Reader, mg M, s 
 			found = append(found, o)
 		}
 	}
-	slices.SortFunc(found, func(a, b client.Object) int { return cmp.Compare(a.GetName(), b.GetName()) })
+	slices.SortFunc(found, func(a, b client.Object) int {
+		switch {
+		case meta.WasDeleted(a) == meta.WasDeleted(b):
+			return cmp.Compare(a.GetName(), b.GetName())
+		case meta.WasDeleted(a):
+			// A deleted resource may wait for its last user, and its successor has the same labels.
+			return 1
+		}
+		return -1
+	})
 	return found, nil
 }
 
