@@ -17,6 +17,7 @@ limitations under the License.
 package emulator
 
 import (
+	"encoding/json"
 	"net/http"
 	"net/url"
 	"slices"
@@ -94,6 +95,9 @@ type Request struct {
 
 	// Query parameters.
 	Query url.Values
+
+	// ApplicationID is the application in the body of a request about a subscription.
+	ApplicationID string
 
 	// CorrelationIDGiven says whether the client sent a correlation ID.
 	CorrelationIDGiven bool
@@ -196,6 +200,10 @@ func newJournal(limit int, now func() time.Time) *journal {
 // begin notes that a request has arrived.
 func (j *journal) begin(r *http.Request, body []byte, correlationIDGiven bool) Request {
 	kind, id := target(r.URL)
+	var sent struct{ ApplicationID string }
+	if kind == Subscriptions && len(body) > 0 {
+		_ = json.Unmarshal(body, &sent) // The handler refuses an invalid body.
+	}
 	j.mu.Lock()
 	defer j.mu.Unlock()
 	j.seq++
@@ -204,7 +212,7 @@ func (j *journal) begin(r *http.Request, body []byte, correlationIDGiven bool) R
 	j.nth[perID]++
 	req := Request{
 		Seq: j.seq, N: j.nth[perKind], NthOfID: j.nth[perID],
-		Method: r.Method, Kind: kind, ID: id, Query: r.URL.Query(),
+		Method: r.Method, Kind: kind, ID: id, Query: r.URL.Query(), ApplicationID: sent.ApplicationID,
 		CorrelationIDGiven: correlationIDGiven, body: body,
 	}
 	rec := &Record{Request: req, Time: j.now(), Outcome: OutcomePending}

@@ -64,13 +64,10 @@ func (c *scene) duplicates() error {
 		}
 	}
 	for _, r := range c.gw.Requests(emulator.Match{Method: http.MethodPost}) {
-		if r.Committed {
+		// The check of an edited token succeeds, because a legacy gateway lacks that token.
+		if r.Committed && (c.inPlace || !isTokenCheck(r)) {
 			created[r.Kind]++
 		}
-	}
-	if !c.inPlace {
-		// The check of an edited token succeeds, because a legacy gateway lacks that token.
-		created[emulator.Subscriptions] -= c.tokenChecks()
 	}
 	if c.rotates {
 		// A restart may discard the second subscription and create another, but never keeps a third.
@@ -87,12 +84,8 @@ func (c *scene) duplicates() error {
 
 const tokenCheckPrefix = "token-check-"
 
-// tokenChecks counts the token checks that have begun. The journal has no bodies, but a check first
-// lists the leftovers of earlier checks.
-func (c *scene) tokenChecks() int {
-	return c.gw.Count(emulator.Match{Lists: true, Where: func(r emulator.Request) bool {
-		return strings.HasPrefix(r.Query.Get("applicationId"), tokenCheckPrefix)
-	}})
+func isTokenCheck(create emulator.Record) bool {
+	return strings.HasPrefix(create.ApplicationID, tokenCheckPrefix)
 }
 
 // foreignChanges checks that the gateway's foreign objects are unchanged.

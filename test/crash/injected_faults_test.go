@@ -373,7 +373,7 @@ func (c *scene) checkSingleCreate(j journey, answered bool) {
 		posts := c.gw.Requests(emulator.Match{Method: http.MethodPost, Kind: s.at})
 		// If the create's record was refused, the provider recovers the subscription and checks its generated token (S53).
 		mayCheck := !answered && c.inPlace && s.at == emulator.Subscriptions && c.s.Spec.ForProvider.SubscriptionTokenSecretRef == nil
-		checked := mayCheck && len(posts) == 2 && posts[1].Status == http.StatusConflict && c.tokenChecks() > 0
+		checked := mayCheck && len(posts) == 2 && posts[1].Status == http.StatusConflict && isTokenCheck(posts[1])
 		if len(posts) != 1 && !checked {
 			c.t.Errorf("the gateway was asked %d times to create %T", len(posts), s.mg)
 		}
