@@ -19,7 +19,6 @@ package gateway
 import (
 	"fmt"
 	"net/http"
-	"strings"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -31,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
@@ -41,13 +41,7 @@ import (
 // contract: S28
 func TestTokenEditedAroundRestart(t *testing.T) {
 	nightly.Only(t, "TestEditedTokenIsReported, which needs no process")
-	o := optionsFromEnvironment(t)
-	if o.Gateway.URL != "" && o.Generation != emulator.Legacy {
-		t.Skip("set GATEWAY_GENERATION=legacy for a real gateway before 2026.10.0")
-	}
-	o.Generation = emulator.Legacy
-	w := emptyWorld(t, o)
-	w.configure(w.Gateway.URL)
+	w, o := legacyWorld(t)
 	p := w.newParent(gateway.KindRestAPI, life.Subscriptions, 1)
 	w.createByHand(p)
 	before, during, after, labelled := w.addPlainPair(p), w.addPlainPair(p), w.addPlainPair(p), w.addPlainPair(p)
@@ -90,6 +84,18 @@ func TestTokenEditedAroundRestart(t *testing.T) {
 	w.wantTokens(p, http.StatusForbidden)
 }
 
+func legacyWorld(t *testing.T) (*world, sandbox.Options) {
+	t.Helper()
+	o := optionsFromEnvironment(t)
+	if o.Gateway.URL != "" && o.Generation != emulator.Legacy {
+		t.Skip("set GATEWAY_GENERATION=legacy for a real gateway before 2026.10.0")
+	}
+	o.Generation = emulator.Legacy
+	w := emptyWorld(t, o)
+	w.configure(w.Gateway.URL)
+	return w, o
+}
+
 func editedToken(c *consumer) string { return "edited-" + c.own }
 
 func (w *world) addPlainPair(p *parent) []*consumer {
@@ -98,18 +104,27 @@ func (w *world) addPlainPair(p *parent) []*consumer {
 
 // addPlain adds a Subscription without a connection Secret or a replacementPolicy.
 func (w *world) addPlain(p *parent, origin v1alpha1.Origin, policies ...xpv2.ManagementAction) *consumer {
-	name := w.newName(strings.ToLower(string(origin)))
-	c := &consumer{Kind: life.Subscriptions, name: name, parent: p, own: "token-of-" + w.prefix + "-" + name}
+	return w.addSubscription(p, func(cr *v1alpha1.Subscription) {
+		cr.SetManagementPolicies(policies)
+		if origin == v1alpha1.OriginImported {
+			existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: cr.Name, SubscriptionToken: gateway.Secret(w.firstToken(cr.Name))})
+			framework.Must(w.t, err)
+			meta.SetExternalName(cr, existing.ID)
+		}
+	})
+}
+
+func (w *world) firstToken(name string) string { return "token-of-" + w.prefix + "-" + name }
+
+// addSubscription adds a Subscription with a token of its own, and waits until it is Applied.
+func (w *world) addSubscription(p *parent, change func(*v1alpha1.Subscription)) *consumer {
+	name := w.newName("subscription")
+	c := &consumer{Kind: life.Subscriptions, name: name, parent: p, own: w.firstToken(name)}
 	c.spec.OwnSecret = name + "-source"
 	w.writeSecret(c.spec.OwnSecret, "token", c.own)
 	cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	cr.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: &p.Handle, ApplicationID: &name, SubscriptionTokenSecretRef: &v1alpha1.TokenSecretReference{Name: c.spec.OwnSecret}}
-	cr.SetManagementPolicies(policies)
-	if origin == v1alpha1.OriginImported {
-		existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: name, SubscriptionToken: gateway.Secret(c.own)})
-		framework.Must(w.t, err)
-		meta.SetExternalName(cr, existing.ID)
-	}
+	change(cr)
 	framework.Create(w.t, w.kube, cr)
 	p.consumers = append(p.consumers, c)
 	w.awaitSubscription(c, "Applied", isApplied)

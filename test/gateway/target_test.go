@@ -153,7 +153,7 @@ func (w *world) createByHand(p *parent) {
 	framework.Must(w.t, err)
 }
 
-// tidy deletes the parents, and with them all keys and subscriptions. It needs no provider, which may have failed.
+// tidy deletes the parents, with their keys and subscriptions, and the plans. It needs no provider, which may have failed.
 func (w *world) tidy() {
 	ctx := context.WithoutCancel(w.ctx)
 	for _, p := range w.created {
@@ -164,5 +164,14 @@ func (w *world) tidy() {
 		if err := remove(ctx, p.Handle); err != nil && !gateway.IsNotFound(err) {
 			w.t.Errorf("the %s is left at the gateway: %v", p, err)
 		}
+	}
+	plans, err := w.client.ListSubscriptionPlans(ctx)
+	for _, p := range plans {
+		if strings.HasPrefix(p.PlanName, w.prefix) {
+			err = cmp.Or(err, w.client.DeleteSubscriptionPlan(ctx, p.ID))
+		}
+	}
+	if err != nil {
+		w.t.Errorf("plans may be left at the gateway: %v", err)
 	}
 }

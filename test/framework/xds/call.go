@@ -167,7 +167,10 @@ func (p chainedPolicy) appliesTo(provider string) bool {
 func (s *Snapshots) run(p chainedPolicy, api string, header http.Header) int {
 	switch p.Name {
 	case "subscription-validation":
-		if !slices.Contains(s.Subscriptions, struct{ APIID, SubscriptionToken, Status string }{api, HashOf(header.Get(cmp.Or(p.Parameters.SubscriptionKeyHeader, tokenHeader))), "ACTIVE"}) {
+		hash := HashOf(header.Get(cmp.Or(p.Parameters.SubscriptionKeyHeader, tokenHeader)))
+		if !slices.ContainsFunc(s.Subscriptions, func(sub subscription) bool {
+			return sub.APIID == api && sub.SubscriptionToken == hash && sub.Status == "ACTIVE"
+		}) {
 			return http.StatusForbidden
 		}
 	case "api-key-auth":

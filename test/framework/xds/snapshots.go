@@ -40,7 +40,7 @@ type Snapshots struct {
 	}
 	Clusters      map[string]struct{ Upstream string }
 	Chains        map[string]policyChain
-	Subscriptions []struct{ APIID, SubscriptionToken, Status string }
+	Subscriptions []subscription
 	Keys          []Key
 	Bytes         map[string]int
 	// Refusals say why Envoy would refuse all clusters, all listeners or all routes.
@@ -51,6 +51,21 @@ type Snapshots struct {
 
 	// raw is the whole output, also the parts that no call depends on.
 	raw []byte
+}
+
+type subscription struct {
+	APIID, SubscriptionToken, Status string
+	ThrottleLimitCount               int64
+}
+
+// LimitOf returns the number of calls that a token's plan allows, or 0.
+func (s *Snapshots) LimitOf(token string) int64 {
+	for _, sub := range s.Subscriptions {
+		if sub.SubscriptionToken == HashOf(token) {
+			return sub.ThrottleLimitCount
+		}
+	}
+	return 0
 }
 
 // A Key is an API key in the snapshots. APIKey is the hash of its value.
