@@ -56,7 +56,7 @@ func TestCluster(t *testing.T) {
 		})
 		w.then("TwoReplicas", func(w *world) {
 			w.sh(`helm upgrade provider-apiplatform cluster/charts/provider-apiplatform --namespace $1 --reuse-values --set replicas=2`, system)
-			w.play("docs/install.md#upgrade-with-helm")
+			w.play("docs/upgrade.md#upgrade-with-helm")
 			w.runs(2, version)
 		})
 		w.then("KilledLeader", killLeader)
@@ -181,11 +181,11 @@ func mistypeFlag(w *world) {
 func upgrade(w *world) {
 	jukebox := w.caller("/music/v1.0/albums", "shop", "jukebox")
 	w.measure(w.webShop(), func() {
-		w.play("docs/install.md#upgrade-with-crossplane")
+		w.play("docs/upgrade.md#upgrade-with-crossplane")
 		w.measureGapWithoutPods()
 		w.runs(2, nextVersion)
 	})
-	w.play("docs/self-service.md#upgrade")
+	w.play("docs/upgrade.md#upgrade-self-service")
 	w.succeeds(`kubectl -n $1 get pods -l pkg.crossplane.io/function -o jsonpath='{.items[*].spec.containers[0].image}' | grep -x "[^ ]*:$2"`, system, nextVersion)
 	w.passes(jukebox)
 	w.sh(`kubectl -n shop patch apiaccess jukebox --type merge -p '{"spec":{"suspended":true}}'`)

@@ -152,7 +152,7 @@ func TestHelm(t *testing.T) {
 	sharedCluster.join(t)
 	w := in(t)
 	w.play("docs/install.md#install-with-helm")
-	w.play("docs/install.md#upgrade-with-helm")
+	w.play("docs/upgrade.md#upgrade-with-helm")
 	w.play("docs/uninstall.md#uninstall-with-helm")
 	w.play("cluster/charts/provider-apiplatform/README.md")
 	w.play("docs/uninstall.md#uninstall-with-helm")

@@ -223,7 +223,7 @@ spec:
 	w.then("Upgrade", func(w *world) {
 		before, writes := w.snapshot(of(managed...)...), w.writes()
 		was := w.pod(providerName)
-		w.play("docs/install.md#upgrade-with-crossplane")
+		w.play("docs/upgrade.md#upgrade-with-crossplane")
 		w.eventually("another revision runs, alone", func() error {
 			if pods := w.core.Pods(); len(pods) != 1 || pods[providerName].Name == was.Name {
 				return fmt.Errorf("these run: %v", pods)

@@ -113,10 +113,10 @@ func (w *world) upgradeSelfService(product, ask *unstructured.Unstructured) {
 	before := w.gives(secret, "gives access", w.letThrough)
 
 	// That section pushes the new version.
-	if link := "docs/install.md#upgrade-with-crossplane"; !shared.pages.wasPlayed(link) {
+	if link := "docs/upgrade.md#upgrade-with-crossplane"; !shared.pages.wasPlayed(link) {
 		w.play(link)
 	}
-	w.play("docs/self-service.md#upgrade")
+	w.play("docs/upgrade.md#upgrade-self-service")
 	for kind, name := range map[string]string{"Provider": providerName, "Function": functionName, "Configuration": "configuration-apiplatform"} {
 		p := &unstructured.Unstructured{}
 		p.SetGroupVersionKind(schema.GroupVersionKind{Group: "pkg.crossplane.io", Version: "v1", Kind: kind})
