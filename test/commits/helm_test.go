@@ -87,7 +87,7 @@ func TestRollback(t *testing.T) {
 	s.shell("kubectl -n " + s.namespace + " wait gwsub/the-shop --for=condition=Reconciling")
 	s.shell("kubectl -n " + s.namespace + " wait gwsub/the-partner --for=condition=Stalled")
 
-	s.follow("docs/install.md", "roll-back")
+	s.follow("docs/upgrade.md", "roll-back")
 	s.start(old)
 	if old.predates("v0.6.0") {
 		s.follow("docs/upgrade-notes.md", "roll-back-to-v050")
