@@ -166,9 +166,10 @@ func (w *world) getStarted() {
 	w.apply(slices.Concat(w.example("access/roles.yaml"), w.example("access/policy.yaml"), w.example("access/owner.yaml"),
 		w.example("access/teams/1-namespaces.yaml"), w.example("quickstart/1-gateway.yaml"), product)...)
 	w.has(ready, product...)
-	w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
 	w.play("docs/teams.md#request-access")
 	w.play("docs/teams.md#call-the-api")
+	// The sandbox has no invocationURL, so the page must work without one. The later steps need apiUrl.
+	w.edit(w.example("quickstart/1-gateway.yaml")[1], `{"spec":{"gateway":{"invocationURL":"`+calledAt+`"}}}`)
 	w.play("test/crossplane/sandbox.md")
 	w.play("docs/teams.md#approve-in-the-sandbox")
 	w.has(ready, w.example("access/teams/4-claim.yaml")...)
