@@ -11,23 +11,21 @@ nav:
 - Tutorial:
   - getting-started.md
 - Tasks:
-  - Set up:
+  - Start:
     - install.md
-    - upgrade.md
     - connect.md
-    - adopt.md
-    - production.md
-    - from-gateway-operator.md
-    - uninstall.md
-  - Publish:
     - resources.md
     - subscriptions.md
+  - Take over:
+    - adopt.md
+    - from-gateway-operator.md
     - import.md
-    - retire.md
+  - Publish:
     - backends.md
     - graphql.md
     - ai-gateway.md
     - agents.md
+    - retire.md
   - Protect:
     - api-keys.md
     - jwt.md
@@ -41,6 +39,7 @@ nav:
     - models.md
     - compositions.md
   - Operate:
+    - production.md
     - gitops.md
     - environments.md
     - rotation.md
@@ -49,12 +48,13 @@ nav:
     - troubleshooting.md
     - backup.md
     - move.md
+    - upgrade.md
     - upgrade-gateway.md
+    - uninstall.md
 - Concepts:
   - guarantees.md
   - security.md
   - performance.md
-  - architecture.md
   - testing.md
 - Reference:
   - glossary.md
@@ -69,6 +69,7 @@ nav:
   - Kinds:
     - All kinds: reference.md
 - Development:
+  - architecture.md
   - development/controllers.md
   - development/add-a-field.md
   - development/add-a-kind.md
