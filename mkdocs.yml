@@ -4,7 +4,7 @@ site_description: A Crossplane provider for WSO2 API Platform gateways
 site_url: !ENV [SITE_URL, "https://crossplane-contrib.github.io/provider-apiplatform/"]
 repo_url: !ENV [REPO_URL, "https://github.com/crossplane-contrib/provider-apiplatform"]
 site_dir: _output/site
-watch: [README.md, hack/site]
+watch: [README.md, test/contract/SPECIFICATION.md, hack/site]
 
 nav:
 - Home: index.md
@@ -65,6 +65,8 @@ nav:
   - plugin.md
   - upgrade-notes.md
   - operations.md
+  # hack/site/github_markdown.py makes this page of test/contract/SPECIFICATION.md.
+  - specification.md
   # hack/site/reference.py adds the page of each kind.
   - Kinds:
     - All kinds: reference.md

@@ -1,7 +1,7 @@
 """Makes Markdown that is written for GitHub work on the site.
 
-The README becomes the home page, headings get GitHub's anchors, and a link to a file
-outside docs/ leads to the repository.
+The README and the specification become pages, headings get GitHub's anchors, and a link to
+any other file outside docs/ leads to the repository.
 """
 
 import html
@@ -14,25 +14,35 @@ from pathlib import Path
 from mkdocs.structure.files import File
 
 ROOT = Path(__file__).resolve().parents[2]
-HOME = "index.md"
+SPECIFICATION = "specification.md"
+# The files outside docs/ that the site includes, and the name of each one's page.
+INCLUDED = {"README.md": "index.md", "test/contract/SPECIFICATION.md": SPECIFICATION}
+SOURCES = {name: source for source, name in INCLUDED.items()}
 
 FENCED = r"^[ \t]*```(?s:.*?)^[ \t]*```"
 # Code is matched first, so that text in code never counts as a link or a heading.
 LINK = re.compile(FENCED + r"|``.*?``|`[^`\n]*`|\]\(([^)\s]+)\)", re.M)
 HEADING = re.compile(FENCED + r"|^#{1,6} +(.*)", re.M)
+# GitHub starts a list directly after a line of text, and MkDocs only after a blank line.
+LIST_AFTER_TEXT = re.compile(FENCED + r"|^(\w.*:)\n(?=- )", re.M)
 
 log = logging.getLogger("mkdocs.hooks")
 
 
 def on_files(files, config):
-    files.append(File.generated(config, HOME, abs_src_path=str(ROOT / "README.md")))
+    for source, name in INCLUDED.items():
+        files.append(File.generated(config, name, abs_src_path=str(ROOT / source)))
 
 
 def on_page_markdown(markdown, page, config, **_):
-    source = "README.md" if page.file.src_uri == HOME else "docs/" + page.file.src_uri
+    source = SOURCES.get(page.file.src_uri, "docs/" + page.file.src_uri)
+    if page.file.src_uri == SPECIFICATION:
+        # The specification mentions every subject, and must not push the tasks out of the first results.
+        page.meta["search"] = {"boost": 0.3}
     config.mdx_configs["toc"]["slugify"] = anchor_namer()
     # MkDocs takes the title from the first element, which must not be a comment for the tests.
     markdown = re.sub(r"\A(\s*<!--.*-->\n)+", "", markdown)
+    markdown = LIST_AFTER_TEXT.sub(lambda m: m[0] + "\n" if m[1] else m[0], markdown)
     return LINK.sub(lambda m: f"]({site_link(source, m[1], config.repo_url)})" if m[1] else m[0], markdown)
 
 
@@ -61,9 +71,9 @@ def site_link(source, link, repo_url):
     relative, hash_sign, anchor = link.partition("#")
     path = posixpath.normpath(posixpath.join(posixpath.dirname(source), relative))
     file, fragment = ROOT / path, hash_sign + anchor
-    folder = posixpath.dirname(source) or "docs"
-    if path == "README.md":
-        return posixpath.relpath("docs/" + HOME, folder) + fragment
+    folder = "docs" if source in INCLUDED else posixpath.dirname(source)
+    if path in INCLUDED:
+        return posixpath.relpath("docs/" + INCLUDED[path], folder) + fragment
     if path.startswith("docs/") and not file.is_dir():
         return posixpath.relpath(path, folder) + fragment
 
