@@ -115,3 +115,34 @@ metadata:
 spec:
   policyName: apiplatform-claims
   validationActions: [Deny]
+---
+# This policy only warns. Crossplane gives every claim the field writeConnectionSecretToRef, and kubectl get
+# shows its name under CONNECTION-SECRET. But this claim's token goes to the Secret in spec.secretName.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: apiplatform-claim-secrets
+spec:
+  failurePolicy: Ignore
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [legacy.apiplatform.crossplane.io]
+      apiVersions: ["*"]
+      operations: [CREATE, UPDATE]
+      resources: [apiaccesses]
+  validations:
+  # Only a request that sets or changes the field gets the warning, so that Crossplane's own updates get none.
+  - expression: >-
+      !has(object.spec.writeConnectionSecretToRef) ||
+      oldObject != null && oldObject.spec.?writeConnectionSecretToRef == object.spec.?writeConnectionSecretToRef
+    message: >-
+      spec.writeConnectionSecretToRef has no effect on this claim, whose token goes to the Secret in spec.secretName,
+      or else to a Secret with the claim's name: remove the field, and set spec.secretName
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: apiplatform-claim-secrets
+spec:
+  policyName: apiplatform-claim-secrets
+  validationActions: [Warn]

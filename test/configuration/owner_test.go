@@ -109,6 +109,7 @@ func TestWithKubectl(t *testing.T) {
 	t.Run("NextApply", func(t *testing.T) { nextApply(t, in) })
 	t.Run("AgainstTheManifest", func(t *testing.T) { againstTheManifest(in(t)) })
 	t.Run("Claims", func(t *testing.T) { claimsAreAccesses(in(t)) })
+	t.Run("ClaimWarning", func(t *testing.T) { claimsAreWarned(in(t)) })
 }
 
 const (
