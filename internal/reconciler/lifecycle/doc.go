@@ -22,8 +22,9 @@ limitations under the License.
 //
 //  1. observe (observe.go) loads the resource's records, reads the gateway and decides on an
 //     action. It returns an observation, which nothing changes afterwards.
-//  2. act (observe.go) carries out the part of the action that needs no write to the gateway:
-//     it stores the baseline (records.go), compares (compare.go), or records a pending create.
+//  2. act (observe.go) stores the baseline (records.go), compares (compare.go), or records a pending
+//     create. Its only write to the gateway removes the secrets that an interrupted update or
+//     deletion has left, which is why kubectl apiplatform diff uses a read-only client.
 //  3. decideSteps (plan.go) makes the plan, which kubectl apiplatform diff prints.
 //  4. Crossplane's reconciler calls Create, Update or Delete to carry it out. Create also handles
 //     a 409, by observing again and adopting the object if the decision allows it.
