@@ -32,7 +32,8 @@ type resource struct {
 	Keys map[string]bool
 	URL  string
 
-	// dropped is true for a deleted RestApi that Crossplane has forgotten, and a lookup has found.
+	// dropped is true for a RestApi whose deletion waits, and that is no longer among the composed resources
+	// in Crossplane's request. The function has looked that RestApi up itself.
 	dropped bool
 
 	typed *typed

@@ -89,7 +89,8 @@ func (l lookup) observeFormerAPIs(c productFacts) {
 	}
 }
 
-// isBack reports whether an entry has returned to the API that its deleted RestApi keeps.
+// isBack reports whether an entry was removed from spec.apis and then added again, while its deleted RestApi
+// still keeps the API at the gateway for that API's callers.
 func (c productFacts) isBack(a productAPI) bool {
 	api, usage := c.Observed[prefixAPI+a.Name], c.Observed[prefixAPIUsage+a.Name]
 	if !waitsForCallers(api) || ownedHandle(api) != cmp.Or(a.ExternalName, api.Object.GetName()) {
