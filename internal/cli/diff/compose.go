@@ -69,13 +69,19 @@ func (p *preview) compose(ctx context.Context) {
 		if !c.Pruned || c.action() != "" {
 			continue
 		}
-		// No Usage blocks the deletion of a namespace. pruneNamespaces removes its objects without their manifests.
+		// pruneNamespaces removes a namespace's objects without their manifests.
 		goesWithNamespace := p.change.removed[c.name] == nil
-		if reasons := blockers[c.name]; len(reasons) > 0 && !goesWithNamespace {
+		switch reasons := blockers[c.name]; {
+		case len(reasons) == 0:
+			s.prune(c)
+		case goesWithNamespace:
+			// No Usage blocks the deletion of a namespace, so the gate is the product's only protection.
+			s.prune(c)
+			c.reason, c.partlyRefused = string(v1alpha1.ReasonRefused), true
+			c.note("it is deleted with its Namespace, although Crossplane would block its own deletion; keep the Namespace until an earlier commit has dealt with this: " + firstOf(reasons))
+		default:
 			c.problem, c.Pruned = Refused, false
 			c.note("it is removed from the files, but Crossplane blocks its deletion: " + firstOf(reasons))
-		} else {
-			s.prune(c)
 		}
 	}
 	s.settle(ctx)

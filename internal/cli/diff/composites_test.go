@@ -403,3 +403,37 @@ func TestFieldRemovedFromAProduct(t *testing.T) {
 		}
 	}
 }
+
+// Kubernetes deletes a namespace's products although a Usage protects them.
+//
+// contract: G4
+func TestProductGoesWithItsNamespace(t *testing.T) {
+	const namespace = "---\n{apiVersion: v1, kind: Namespace, metadata: {name: default}}\n"
+	for name, tc := range map[string]struct {
+		inNamespace, elsewhere string
+		// blocker is a part of the reason for which Crossplane would keep the product alone.
+		blocker string
+	}{
+		"Protected":      {inNamespace: productYAML + "  protected: true\n", blocker: "spec.protected is true"},
+		"UsedElsewhere":  {inNamespace: productYAML, elsewhere: guestsYAML, blocker: "It has APIAccesses"},
+		"UsedOnlyInside": {inNamespace: productYAML + homeYAML},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w, files := newWorld(t, emulator.InPlace), teamYAML+tc.elsewhere
+			base := namespace + tc.inNamespace + files
+			w.offer(base)
+			results := w.predictPruning(base, files)
+			for _, name := range []string{"Namespace/default", "APIProduct/maps", "RestApi/maps.v1"} {
+				if results[name].Action != Delete {
+					t.Errorf("want %s to be deleted, got %+v", name, results[name])
+				}
+			}
+			folder := writeFolder(t, map[string]string{"base.yaml": base})
+			got := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube, Stdin: files}, "-f", "-", "--base", folder, "--fail-on", "refused")
+			if fails := tc.blocker != ""; (got.Code == 1) != fails || isRefusal(results["APIProduct/maps"]) != fails || !strings.Contains(got.Stdout, tc.blocker) {
+				t.Errorf("want --fail-on refused to fail: %t, and %q, got %+v", fails, tc.blocker, got)
+			}
+		})
+	}
+}

@@ -36,7 +36,8 @@ type findings struct {
 	problem Action
 	// reason is the condition's reason that the provider would report. Without a problem, it says why the resource is not Ready after the write.
 	reason string
-	// partlyRefused is true for a write after which the resource is not Ready.
+	// partlyRefused is true for a write that happens, and still fails --fail-on refused: the resource is not Ready
+	// afterwards, or it is a product that its namespace takes along in spite of a Usage.
 	partlyRefused bool
 	// failed is true if an error kept the resource from being compared.
 	failed bool

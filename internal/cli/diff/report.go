@@ -65,7 +65,7 @@ type Result struct {
 	Name      string `json:"name"`
 	Action    Action `json:"action"`
 	// Reason is that of the condition Applied, after a conflict or a refusal, or after a write that applies
-	// only a part of the spec.
+	// only a part of the spec. It is Refused for a protected or used product that is deleted with its namespace.
 	Reason  string   `json:"reason,omitempty"`
 	Changes []Change `json:"changes,omitempty"`
 	Notes   []string `json:"notes,omitempty"`
@@ -85,7 +85,7 @@ type Result struct {
 
 	// failed is true if an error kept the resource from being compared.
 	failed bool
-	// partlyRefused is true for a write after which the resource is not Ready.
+	// partlyRefused is true for a write that happens, and still fails --fail-on refused.
 	partlyRefused bool
 }
 
