@@ -60,14 +60,14 @@ type batch struct {
 	// byHandle finds an object by the name that its source has, and byID by its ID at the gateway.
 	byHandle, byID map[key]*object
 	configMaps     map[key]*input.Document
-	// plans has the plans in the output, by ID, or by name if they are new.
-	plans map[key]writtenPlan
+	// plans has the input's plans by ID, or by name if they are new.
+	plans map[key]*sharedPlan
 	// taken has the names in the output, and those of the Secrets that the input has or refers to.
 	taken map[key]bool
 }
 
 func newBatch(o options) *batch {
-	return &batch{options: o, byHandle: map[key]*object{}, byID: map[key]*object{}, configMaps: map[key]*input.Document{}, plans: map[key]writtenPlan{}, taken: map[key]bool{}}
+	return &batch{options: o, byHandle: map[key]*object{}, byID: map[key]*object{}, configMaps: map[key]*input.Document{}, plans: map[key]*sharedPlan{}, taken: map[key]bool{}}
 }
 
 func (b *batch) add(doc *input.Document) error {
@@ -121,7 +121,7 @@ func (b *batch) reserveSecrets(n *yaml.Node, namespace string) {
 
 // convert calls step after each object. It fails only if the context ends.
 func (b *batch) convert(ctx context.Context, step func()) error {
-	slices.SortStableFunc(b.objects, func(x, y *object) int { return slices.Index(kinds, x.kind) - slices.Index(kinds, y.kind) })
+	slices.SortStableFunc(b.objects, byKind)
 	// Valid names first, so that no object loses its name to one that had to be made valid.
 	for _, valid := range []bool{true, false} {
 		for _, o := range b.objects {
@@ -131,6 +131,7 @@ func (b *batch) convert(ctx context.Context, step func()) error {
 		}
 	}
 	b.identify()
+	b.outdatedPlansLast()
 	for _, o := range b.objects {
 		if err := ctx.Err(); err != nil {
 			return err
@@ -140,6 +141,8 @@ func (b *batch) convert(ctx context.Context, step func()) error {
 	}
 	return nil
 }
+
+func byKind(x, y *object) int { return slices.Index(kinds, x.kind) - slices.Index(kinds, y.kind) }
 
 // claim returns a valid name that resembles text, and that no other object of the kind has.
 func (b *batch) claim(kind gateway.Kind, namespace, text, identity string) string {

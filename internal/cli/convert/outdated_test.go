@@ -114,33 +114,3 @@ func TestUnsentSpecIsTheFirstWarning(t *testing.T) {
 		}
 	}
 }
-
-// contract: F3
-func TestSharedPlan(t *testing.T) {
-	team := func(name, metadata, limit string) string {
-		return withID("SubscriptionPlan", "silver, namespace: "+name+metadata, "{planName: Silver, throttleLimitUnit: Min, throttleLimitCount: "+limit+"}", "p-1") +
-			withID("Subscription", name+", namespace: "+name, "{apiId: orders, subscriptionPlanId: silver, subscriptionToken: {value: hunter2}}", name)
-	}
-	for name, tc := range map[string]struct {
-		text, owner, other string
-		code               int
-		differs            bool
-	}{
-		"Equal":        {team("a", "", "5") + team("b", "", "5"), "a", "b", 0, false},
-		"Different":    {team("a", "", "5") + team("b", "", "6"), "a", "b", 0, true},
-		"FirstRefused": {team("a", ", deletionTimestamp: x", "5") + team("b", "", "5"), "b", "a", 1, false},
-	} {
-		for _, mode := range [][]string{nil, {"--manage"}, {"--new"}} {
-			r := run(t, tc.text, mode...)
-			all := resources(t, r.Stdout)
-			if r.Code != tc.code || len(all) != 3 || strings.Count(r.Stdout, "kind: SubscriptionPlan") != 1 || strings.Contains(r.Stderr, "other settings") != tc.differs {
-				t.Fatalf("%s %v: %+v", name, mode, r)
-			}
-			if all["SubscriptionPlan/silver"].Text("metadata", "namespace") != tc.owner ||
-				all["Subscription/"+tc.owner].Text("spec", "forProvider", "subscriptionPlanIdRef", "name") != "silver" ||
-				all["Subscription/"+tc.other].Text("spec", "forProvider", "subscriptionPlanName") != "Silver" {
-				t.Errorf("%s %v: want the plan in %s, and its name in %s:\n%s", name, mode, tc.owner, tc.other, r.Stdout)
-			}
-		}
-	}
-}

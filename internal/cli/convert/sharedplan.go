@@ -17,17 +17,25 @@ limitations under the License.
 package convert
 
 import (
+	"cmp"
+	"fmt"
 	"reflect"
+	"slices"
 	"strings"
+
+	"k8s.io/apimachinery/pkg/util/sets"
 
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A writtenPlan is the object whose resource owns a plan of the gateway.
-type writtenPlan struct {
-	owner    *object
+// A sharedPlan is one plan of the gateway, with the objects that declare it.
+type sharedPlan struct {
+	// The first copy gets the resource, and settings are its fields.
+	copies   []*object
 	settings fields
+	// conflict says which copies differ, or is empty.
+	conflict string
 }
 
 // sharePlan reports whether an earlier object has the same plan. The operator's users declare a plan
@@ -43,18 +51,45 @@ func (o *object) sharePlan(d draft) bool {
 			at.namespace = o.namespace // Each namespace's ProviderConfig can name another gateway.
 		}
 	}
-	first, shared := o.batch.plans[at]
-	if !shared {
-		o.batch.plans[at] = writtenPlan{o, d.forProvider}
+	plan := o.batch.plans[at]
+	if plan == nil {
+		o.batch.plans[at] = &sharedPlan{copies: []*object{o}, settings: d.forProvider}
 		return false
 	}
-	o.sameAs = first.owner
-	if reflect.DeepEqual(first.settings, d.forProvider) {
-		o.note(o.path("planName"), "%q is written once, as %q; Subscriptions in other namespaces use the plan's name or ID", o.planName(), first.owner.fullName())
-	} else {
-		o.alert("", "is left out, because %q is the same plan with other settings; give both the settings that you want", first.owner.fullName())
+	first := plan.copies[0]
+	plan.copies = append(plan.copies, o)
+	if names := differingFields(plan.settings, d.forProvider); len(names) > 0 {
+		plan.conflict = fmt.Sprintf("%q and %q are one plan at the gateway, but differ in %s", first.fullName(), o.fullName(), strings.Join(names, ", "))
+	}
+	if plan.conflict == "" {
+		o.sameAs = first
+		o.note(o.path("planName"), "%q is written once, as %q; Subscriptions in other namespaces use the plan's name or ID", o.planName(), first.fullName())
+		return true
+	}
+	// The first copy is refused too. A pipe to kubectl ignores the exit code, and would give its limit to every subscriber.
+	for _, c := range plan.copies {
+		if len(c.errors) == 0 {
+			c.resources, c.sameAs = nil, nil
+			c.refuse("", "%s; edit the input so that every copy has the values that the gateway should have", plan.conflict)
+		}
 	}
 	return true
+}
+
+func differingFields(a, b fields) []string {
+	return slices.DeleteFunc(sets.List(sets.KeySet(a).Union(sets.KeySet(b))), func(name string) bool { return reflect.DeepEqual(a[name], b[name]) })
+}
+
+// outdatedPlansLast puts the copies that state a former ID of their plan behind the other plans. The operator's
+// resource with the current ID is the one that has made the plan, so its namespace keeps the plan.
+func (b *batch) outdatedPlansLast() {
+	rank := func(o *object) int {
+		if o.kind == gateway.KindSubscriptionPlan && o.id != "" && o.statedID() != "" && o.statedID() != o.id {
+			return 1
+		}
+		return 0
+	}
+	slices.SortStableFunc(b.objects, func(x, y *object) int { return cmp.Or(byKind(x, y), rank(x)-rank(y)) })
 }
 
 func (o *object) planName() string { return strings.TrimSpace(o.text("planName")) }
