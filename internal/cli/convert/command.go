@@ -87,7 +87,10 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		}
 	}
 	reading := env.Log.Progress("Reading", 0)
-	for doc, err := range (input.Reader{Stdin: env.Stdin, Concerns: concernsConvert}).Read(c.Filename) {
+	warnOfEmpty := func(file string) {
+		env.Log.Warnf("%s: the file is empty, or has only comments or an empty list; check -f, and the command that wrote the file", file)
+	}
+	for doc, err := range (input.Reader{Stdin: env.Stdin, Concerns: concernsConvert, OnEmpty: warnOfEmpty}).Read(c.Filename) {
 		if err == nil {
 			err = b.add(doc)
 		}

@@ -346,3 +346,19 @@ func TestForeignFilesInAFolder(t *testing.T) {
 		t.Errorf("with a broken file of the gateway: %+v", got)
 	}
 }
+
+func TestEmptyFile(t *testing.T) {
+	const plan = "{planName: Gold}"
+	for name, text := range map[string]string{"Nothing": "", "Comment": "# later\n---\n", "EmptyList": "{apiVersion: v1, kind: List, items: []}"} {
+		file := filepath.Join(t.TempDir(), "before.yaml")
+		if err := os.WriteFile(file, []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+		if r := run(t, text); r.Code != 2 || !strings.Contains(r.Stderr, "standard input: the file is empty") {
+			t.Errorf("%s alone: %+v", name, r)
+		}
+		if r := run(t, plan, "--new", "-f", file); r.Code != 0 || !strings.Contains(r.Stderr, "before.yaml: the file is empty") || strings.Count(r.Stderr, "is empty") != 1 {
+			t.Errorf("%s beside another file: %+v", name, r)
+		}
+	}
+}

@@ -45,6 +45,8 @@ type Reader struct {
 	Kustomize bool
 	// Warn is told of what is left out although it may concern the command. Kustomize requires it.
 	Warn func(*Error)
+	// OnEmpty is told of each file that the user has named, and that has no object. Optional.
+	OnEmpty func(file string)
 }
 
 // Read yields the objects at the paths, with the problems of all files.
@@ -68,10 +70,14 @@ func (r Reader) Read(paths []string) iter.Seq2[*Document, error] {
 					continue
 				}
 				seen[filepath.Clean(s.path)] = true
+				empty := true
 				for doc, err := range r.read(s) {
-					if !yield(doc, err) {
+					if empty = false; !yield(doc, err) {
 						return
 					}
+				}
+				if empty && !s.found && r.OnEmpty != nil {
+					r.OnEmpty(Name(s.path))
 				}
 			}
 		}
