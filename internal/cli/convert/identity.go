@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -39,8 +40,8 @@ type index struct {
 	// handles maps the handles and internal IDs of APIs to handles.
 	handles       map[string]string
 	subscriptions map[traits][]string
-	// onAnyPlan has a subscription's ID for traits without the plan.
-	onAnyPlan map[traits]string
+	// onAnyPlan has the subscriptions for traits without the plan.
+	onAnyPlan map[traits][]string
 	// apiOf maps the IDs of subscriptions to handles.
 	apiOf map[string]string
 	// ids has the IDs of each kind that was listed completely.
@@ -48,7 +49,7 @@ type index struct {
 }
 
 func newIndex(g *inventory.Gateway) *index {
-	x := &index{planIDs: map[string]string{}, handles: map[string]string{}, subscriptions: map[traits][]string{}, onAnyPlan: map[traits]string{}, apiOf: map[string]string{}}
+	x := &index{planIDs: map[string]string{}, handles: map[string]string{}, subscriptions: map[traits][]string{}, onAnyPlan: map[traits][]string{}, apiOf: map[string]string{}}
 	x.ids = map[gateway.Kind]map[string]bool{gateway.KindSubscriptionPlan: {}, gateway.KindSubscription: {}}
 	if g.Failed[gateway.KindAPIKey] == nil {
 		x.ids[gateway.KindAPIKey] = map[string]bool{}
@@ -69,7 +70,7 @@ func newIndex(g *inventory.Gateway) *index {
 		x.subscriptions[t] = append(x.subscriptions[t], s.ID)
 		x.handles[s.APIID], x.apiOf[s.ID] = s.API, s.API
 		t.plan = ""
-		x.onAnyPlan[t] = s.ID
+		x.onAnyPlan[t] = append(x.onAnyPlan[t], s.ID)
 	}
 	return x
 }
@@ -241,32 +242,38 @@ func (o *object) findSubscription(candidates []string, rivals int) {
 	case len(candidates) == 0:
 		o.refuse(o.idPath(), "is missing, and no subscription at the gateway has the same %s; set the ID, or convert this object with --new to create the subscription", same)
 	case len(candidates) > 1 || rivals > 1:
-		o.refuse(o.idPath(), "is missing, and the same %s are in %d of the input's objects and %d of the gateway's subscriptions, such as %s; set the ID",
-			same, rivals, len(candidates), strings.Join(candidates[:min(len(candidates), 3)], ", "))
+		named, _ := remedy.Candidates(o.text("applicationId"), candidates)
+		o.refuse(o.idPath(), "is missing, and the same %s are in %d of the input's objects and in the gateway's %s; find out which subscription is this customer's, and set its ID", same, rivals, named)
 	default:
 		o.identifyAs(candidates[0])
+		if named, certain := remedy.Candidates(o.text("applicationId"), candidates); !certain {
+			o.alert("", "has no application and no ID, and is taken for the gateway's %s; make sure that it is this customer's before you manage it", named)
+		}
 	}
 }
 
 // refuseExisting refuses a new subscription that the gateway seems to have. The gateway itself would
 // accept a second subscription with another token.
 func (o *object) refuseExisting() {
+	const orCreate = "or without naming the gateway to create a second subscription"
 	x, t := o.batch.atGateway, o.traits()
 	if plan := o.plan(); plan != nil {
 		t.plan = cmp.Or(x.planIDs[plan.planName()], t.plan)
 	}
-	id := cmp.Or(o.statedID(), o.text("externalRefId"))
-	switch {
+	switch id := cmp.Or(o.statedID(), o.text("externalRefId")); {
 	case o.api != "" && x.apiOf[id] == o.api:
+		o.refuse("", "has the ID of the gateway's subscription %s; convert this object without --new to import it, %s", id, orCreate)
 	case len(x.subscriptions[t]) > 0:
-		id = x.subscriptions[t][0]
-	case o.plan() == nil && o.namesPlanResource():
-		if t.plan = ""; x.onAnyPlan[t] != "" {
-			o.refuse(o.path("subscriptionPlanId"), "names a SubscriptionPlan that is not in the input, so this may be the gateway's subscription %s; add that plan", x.onAnyPlan[t])
+		named, certain := remedy.Candidates(t.application, x.subscriptions[t])
+		toImport := "convert this object without --new to import it"
+		if !certain {
+			toImport = "if you know which subscription is this customer's, set " + o.idPath() + " and " + toImport
 		}
-		return
-	default:
-		return
+		o.refuse("", "matches the gateway's %s; %s, %s", named, toImport, orCreate)
+	case o.plan() == nil && o.namesPlanResource():
+		if t.plan = ""; len(x.onAnyPlan[t]) > 0 {
+			named, _ := remedy.Candidates(t.application, x.onAnyPlan[t])
+			o.refuse(o.path("subscriptionPlanId"), "names a SubscriptionPlan that is not in the input, so this object may match the gateway's %s; add that plan", named)
+		}
 	}
-	o.refuse("", "matches the gateway's subscription %s; convert this object without --new to import it, or without naming the gateway to create a second subscription", id)
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -108,8 +109,10 @@ func planName(ctx context.Context, it *item, id any) any {
 // checkSubscription adds what the gateway would answer to the write of a subscription.
 func (p *preview) checkSubscription(ctx context.Context, it *item, s *writeplan.Subscription) error {
 	creates, id := it.plan.Has(writeplan.Create), it.plan.ID
+	var listed []gateway.Subscription
 	if creates {
-		if _, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: s.API}); gateway.IsAPIMissing(err) {
+		var err error
+		if listed, err = it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: s.API}); gateway.IsAPIMissing(err) {
 			return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", s.API)
 		}
 		it.unique = append(it.unique, uniqueValue{it.Kind, writeplan.Unique{Field: "ID", Value: id}})
@@ -127,18 +130,38 @@ func (p *preview) checkSubscription(ctx context.Context, it *item, s *writeplan.
 	isOwned := func(id string) bool {
 		return slices.ContainsFunc(p.stored.WithID(gateway.KindSubscription, id), func(r *inventory.Resource) bool { return r.Owns && it.site.has(r) })
 	}
-	switch unowned := slices.IndexFunc(s.Siblings, func(id string) bool { return !isOwned(id) }); {
+	switch {
 	case !creates:
 	case s.IDTaken && (isOwned(id) || !s.MayAdopt):
 		return rules.Problemf(v1alpha1.ReasonConflict, "the ID %q is taken at the gateway; choose another spec.forProvider.externalRefId", id)
 	case s.IDTaken:
 		it.doubt.write = true
 		it.note("the gateway has a subscription with this ID, which the provider adopts if it matches; to see the changes, set the annotation crossplane.io/external-name to " + id)
-	case unowned >= 0:
-		it.note("no resource owns subscription " + s.Siblings[unowned] + " of " + cmp.Or(s.Application, "no application") +
-			" on this API; unless the token is the same, this creates a second one. To import it, set the annotation crossplane.io/external-name to its ID")
+	case len(s.Siblings) > 0:
+		// The IDs are from the list, because a create records only a time in place of very many siblings.
+		var unowned []string
+		for _, other := range listed {
+			if strings.TrimSpace(other.ApplicationID) == s.Application && !isOwned(other.ID) {
+				unowned = append(unowned, other.ID)
+			}
+		}
+		it.noteUnowned(s.Application, unowned)
 	}
 	return nil
+}
+
+// noteUnowned names the subscriptions that a new Subscription may be meant to import.
+func (it *item) noteUnowned(application string, ids []string) {
+	if len(ids) == 0 {
+		return
+	}
+	candidates, certain := remedy.Candidates(application, ids)
+	toImport := "Make sure that a subscription is this customer's before you import it by the annotation crossplane.io/external-name"
+	if certain {
+		toImport = "To import it, set the annotation crossplane.io/external-name to its ID"
+	}
+	it.note(fmt.Sprintf("no resource owns %s; unless the token is the same, this creates another subscription to this API for %s. %s",
+		candidates, cmp.Or(application, "callers without an application"), toImport))
 }
 
 // checkPlan refuses a plan that the gateway would not give to a subscription of an API.
