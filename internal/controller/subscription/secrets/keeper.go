@@ -114,17 +114,27 @@ func (k *Keeper) Remember(ctx context.Context, t token.Token) {
 	}
 }
 
-// Recall learns the applied token from its Secret, unless the Secret has changed. It serves diff, which starts
+// Recall learns the applied token from a Secret that still has it. It serves diff, which starts
 // without a running provider's memory.
 func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) {
 	t, err := ReadToken(ctx, kube, cr)
 	if err != nil {
 		return
 	}
-	k.memory.recalled = k.key.MAC(t.Value)
-	if token.SameVersion(t.Version, cr.Status.AtProvider.Token) && t.Uncleaned == t.Value {
+	at := cr.Status.AtProvider
+	ignored := at.IgnoredUpdate != nil && at.IgnoredUpdate.Token != nil
+	if !ignored || token.SameVersion(at.IgnoredUpdate.Token, t.Version) {
+		// A later version of the Secret may have the earlier token again, so it must not count as the ignored one.
+		k.memory.recalled = k.key.MAC(t.Value)
+	}
+	if token.SameVersion(t.Version, at.Token) && t.Uncleaned == t.Value {
 		k.Ledger.Learnt(t.Value)
 		k.Ledger.Verified()
+	} else if ignored && at.Token != nil {
+		// A legacy gateway has ignored the Secret's token, so the applied token is still the published one.
+		if published, _ := k.readCopy(ctx); published != "" {
+			k.Ledger.Learnt(published)
+		}
 	}
 }
 
