@@ -39,7 +39,8 @@ import (
 )
 
 // TestPredictions has the provider apply random edits and deletions. Then some credentials leak, and the cluster
-// is restored to the time before. In a second estate, the edits change the checks that callers must pass.
+// is restored to the time before. In a second estate, the edits change the checks that callers must pass. In a
+// third, each commit is reverted.
 //
 // contract: G1, G4, G7
 func TestPredictions(t *testing.T) {
@@ -54,6 +55,14 @@ func TestPredictions(t *testing.T) {
 				predicted := w.checkPrediction(all)
 				w.checkCallers(predicted, before, w.callEverything(all))
 			}
+		})
+	}
+	// In the first of these, a Secret changes while its Subscription, which once had a token ignored, lacks its plan.
+	const firstRevert = 41
+	for i := range nightly.Else[uint64](60, 3) {
+		t.Run(fmt.Sprint("Reverts", firstRevert+i), func(t *testing.T) {
+			t.Parallel()
+			checkReverts(t, firstRevert+i)
 		})
 	}
 	// In the last of these, a template changes while the deletion of its LLM provider waits for a proxy.

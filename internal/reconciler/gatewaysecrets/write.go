@@ -155,6 +155,10 @@ func (s *Set) removeUnused(ctx context.Context) error {
 		if err != nil {
 			return err
 		}
+		if s.env.Preview {
+			// Observe removes the secrets that a refused write has left. diff may not, and must still compare the resource.
+			continue
+		}
 		// The event comes first, because nothing looks at a retired secret again.
 		if warning := removal.Warning(); warning != nil {
 			s.env.Recorder.Event(s.mg, *warning)

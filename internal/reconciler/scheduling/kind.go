@@ -162,6 +162,9 @@ type Environment struct {
 	// DeletionWaits is true if the resource is the copy of a deleted resource: see terminating.go.
 	DeletionWaits bool
 
+	// Preview is true in the plugin's diff, whose gateway client refuses every write.
+	Preview bool
+
 	// Veto is the answer of the resource's APIProduct and team, if an APIAccess composed the resource.
 	Veto selfservice.Veto
 

@@ -42,5 +42,6 @@ func (k *Kind[T]) Preview(ctx context.Context, mg T, in PreviewInput) (managed.T
 	env := c.environmentAt(ctx, mg, in.Gateway)
 	// A preview's lists are only seconds old. Fresh reads would cost a request for each resource.
 	env.Read = connection.ReadOptions{Subscriber: env.Read.Subscriber}
+	env.Preview = true
 	return k.Client(ctx, mg, env)
 }
