@@ -53,6 +53,23 @@ var mutants = []mutant{
 		test: "TestEditedTokenIsReported",
 	},
 
+	// Proof identifies a subscription whose ID a gateway has chosen, and nothing else does.
+	{
+		name: "assigned-id-is-proof", promise: "S52",
+		pkg: subscription + "/owner", fn: "unownedCandidates", edit: forces("describes", true),
+		test: "TestExternalRefSparesAHandMadeSubscription", testPkg: subscription,
+	},
+	{
+		name: "assigned-id-has-no-rival", promise: "S52",
+		pkg: subscription + "/owner", fn: "Judge.hasRival", edit: forces("MayBeAssigned", false),
+		test: "TestAssignedIDMayBeThatOfASubscriptionWithExternalRef", testPkg: subscription,
+	},
+	{
+		name: "conflict-outlasts-proof", promise: "S52",
+		pkg: subscription, fn: "external.conflictFingerprint", edit: forces("NeedsProof", false),
+		test: "TestGatewayUpgradeEndsAConflictByProof",
+	},
+
 	// The router gets every change, before a token is published.
 	{
 		name: "writes-overtake", promise: "A4",

@@ -56,6 +56,7 @@ limitations under the License.
 //
 // The gateway never returns a token. Whether a subscription has a token is decided in one place, package verdict:
 // verify.go gets the verdicts for leaks, takeovers and edited Secrets, and restored.go those for a restored Secret.
+// On a legacy gateway, an edit, a replacement and a change of plan all read that verdict through secrets/owned.go.
 //
 // A resource can get its subscription in six ways:
 //

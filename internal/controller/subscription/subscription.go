@@ -143,10 +143,11 @@ func (e *external) update(ctx context.Context, o *observation) (err error) {
 		if o, failed = e.checkTokens(ctx, o); o == nil {
 			return failed
 		}
-		// After a failed check, the rest suspends a leaked token, or sends a change that needs no answer. The error has
-		// the check repeated.
+		// Update goes on after a failed check, because a suspension for a leak and some changes need no answer.
+		// Returning the check's error makes the next reconcile repeat the check.
 		defer func() { err = cmp.Or(failed, err) }()
-		// The check has run the phases of Observe again. A replacement stores status before Update ends.
+		// The check has run the phases of Observe again. Set their conditions now, because a replacement stores status
+		// before Update ends.
 		_ = e.finish(ctx, nil, false)
 	}
 	if o.strays != nil {

@@ -70,6 +70,12 @@ func unlabelled(o client.Object) client.Object {
 	return o
 }
 
+func deleted(o client.Object) client.Object {
+	o.SetFinalizers([]string{"example.org/waits"})
+	o.SetDeletionTimestamp(new(metav1.Now()))
+	return o
+}
+
 func inOtherNamespace(o client.Object) client.Object {
 	o.SetNamespace("other")
 	return o
@@ -147,6 +153,16 @@ func TestResolve(t *testing.T) {
 		"Kept": {
 			reason: "A selector keeps its earlier choice.",
 			args:   args{selector: byLabel, plans: []client.Object{goldPlan("b", ""), goldPlan("a", "")}, chosenBefore: "b"},
+			want:   "b",
+		},
+		"LiveFirst": {
+			reason: "A deleted resource may still wait for its last user.",
+			args:   args{selector: byLabel, plans: []client.Object{deleted(goldPlan("a", "")), goldPlan("b", "")}},
+			want:   "b",
+		},
+		"KeptDeleted": {
+			reason: "A present user keeps a deleted resource.",
+			args:   args{selector: byLabel, plans: []client.Object{goldPlan("a", ""), deleted(goldPlan("b", ""))}, chosenBefore: "b"},
 			want:   "b",
 		},
 		"KeptGone": {

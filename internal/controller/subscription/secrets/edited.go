@@ -119,7 +119,7 @@ func (k *Keeper) needsEditCheck(ctx context.Context, t token.Token, live *gatewa
 	case v == verdict.Has:
 		k.EndEditCheck()
 	case k.isRecalled(t):
-		// The commit that diff previews leaves the token as it is.
+		// This is a preview by diff, and the cluster's Secret has this token already. So the commit causes no check.
 	case t.State == token.Unknown:
 		// A published copy of the former token saves the request. If the copy differs, CheckPublished reports that
 		// for an active subscription. It also reports a failed read.

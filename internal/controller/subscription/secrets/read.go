@@ -98,7 +98,8 @@ func (k *Keeper) Observe(ctx context.Context, in spec.Inputs, live *gateway.Subs
 // holdWhileDeleting keeps a lost token from being replaced while the resource's deletion waits.
 func (k *Keeper) holdWhileDeleting(t token.Token) token.Token {
 	state, retiring := k.CR.Status.Replacement, k.CR.Status.AtProvider.Retiring
-	// Only another token can end the old token of an in-place overlap.
+	// On an in-place gateway, an overlap ends when the owned subscription gets another token. So a new token is
+	// needed even now, or the old token would stay valid.
 	endsOverlap := state != nil && token.PublishedInSecond(state.Phase) && (retiring == nil || !k.Now().Before(retiring.Until.Time))
 	if !t.Lost || !k.DeletionWaits || endsOverlap {
 		return t
