@@ -74,7 +74,7 @@ var problems = map[string]func(a *adoption, on bool){
 	}),
 	"another owner's connection Secret": func(a *adoption, on bool) {
 		a.commit(a.c, func(o object) {
-			o.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: either(on, "foreign", a.c.api)})
+			o.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: either(on, "foreign", a.c.secret)})
 		})
 	},
 	paused: func(a *adoption, on bool) {

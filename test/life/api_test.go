@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"pgregory.net/rapid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -46,7 +45,7 @@ var obstacles = map[string]func(*v1alpha1.RestApi){
 func (w *world) addAPI(c *consumer) {
 	c.invocation = v1alpha1.Invocation{Path: "/" + c.api, Header: w.kind.Header()}
 	w.kind.Invoke(c.git, c.invocation)
-	w.Add(&v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: c.api}})
+	w.Add(&v1alpha1.RestApi{ObjectMeta: w.selectable(c.api, c.secret)})
 	w.deployAPI(c)
 }
 
@@ -107,7 +106,7 @@ func (w *world) deployAPIs() bool {
 // loseAPIStatus has a consumer reconciled before its restored RestApi.
 func (w *world) loseAPIStatus() bool {
 	c := w.drawConsumer()
-	api, before := w.apiOf(c), w.secret(c.api).Data
+	api, before := w.apiOf(c), w.secret(c.secret).Data
 	if w.down || meta.IsPaused(api) {
 		return false
 	}
@@ -116,7 +115,7 @@ func (w *world) loseAPIStatus() bool {
 	w.restart()
 	w.step()
 	for _, key := range []string{"apiUrl", "header"} {
-		if after := w.secret(c.api).Data; len(before[key]) > 0 && string(before[key]) != string(after[key]) {
+		if after := w.secret(c.secret).Data; len(before[key]) > 0 && string(before[key]) != string(after[key]) {
 			w.fail(c, "the loss of the API's status has changed the Secret's "+key)
 		}
 	}
@@ -129,5 +128,5 @@ func (w *world) secretWorks(c *consumer) bool {
 	if !may(w.get(c), xpv2.ManagementActionUpdate) {
 		return w.passes(c, w.published(c)) // A resource that only observes need not write its Secret.
 	}
-	return w.Gateway.Call(CallWith(w.kind, w.secret(c.api), "/")).Status == http.StatusOK
+	return w.Gateway.Call(CallWith(w.kind, w.secret(c.secret), "/")).Status == http.StatusOK
 }

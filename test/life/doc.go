@@ -23,6 +23,11 @@ limitations under the License.
 // reconcile, team_test.go a team's withdrawal while Crossplane is stalled, and judge_test.go
 // and time_test.go the invariants. The lives in adopted_test.go begin with a credential that the resource does not
 // own. A fault that needs a combination of events belongs here, as a new step or invariant.
+//
+// An invariant accepts any result that a resource reports, also a needless refusal. So twins_test.go plays each story
+// of stories_test.go twice, with one difference that should not matter, and expects the same result. forced_test.go
+// lists the exceptions, and spellings_test.go has the ways to name an API and a plan.
+//
 // To try more lives, or other ones:
 //
 //	RAPID_SEED=7 go test ./test/life -rapid.checks=2000 -timeout 1h

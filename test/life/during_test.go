@@ -66,7 +66,7 @@ func (w *world) overwritePublished() bool {
 	}
 	w.giveCause()
 	value := w.newValue()
-	w.editSecret(c.api, value)
+	w.editSecret(c.secret, value)
 	w.overwrites = append(w.overwrites, value)
 	w.undo = nil // Only the provider writes the Secret back.
 	return true

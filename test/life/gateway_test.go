@@ -113,9 +113,7 @@ func (w *world) afterLoss() {
 func (w *world) wipe() bool {
 	w.afterLoss()
 	w.Gateway.Clear()
-	for _, plan := range plans {
-		w.Gateway.AddPlan(plan)
-	}
+	w.deployPlans()
 	w.deployAPIs()
 	// The backup of the old database no longer fits the plans and APIs.
 	w.clusterBackup.beforeWipe, w.restoreGateway = true, w.Gateway.BackUpCredentials()
@@ -124,6 +122,18 @@ func (w *world) wipe() bool {
 			w.noteSecretsRestored(c) // The provider has not claimed the restored Secret yet.
 		}
 	}
+	return true
+}
+
+// upgradeGateway turns gateway 1.2.0 into 2026.10.0, under the same address and with its content.
+func (w *world) upgradeGateway() bool {
+	if !w.Legacy {
+		return false
+	}
+	w.giveCause() // The upgrade applies a rotation that the legacy gateway has ignored.
+	w.Legacy = false
+	w.Gateway.SetVersion(emulator.Version2026100)
+	w.Gateway.SetGeneration(emulator.InPlace)
 	return true
 }
 
@@ -167,7 +177,7 @@ func (w *world) addUnowned() bool {
 }
 
 func (w *world) addUnownedTo(c *consumer) {
-	plan, _ := w.Gateway.Plan(*asSubscription(c.git).Spec.ForProvider.SubscriptionPlanName)
+	plan, _ := w.Gateway.Plan(planOf(c.git))
 	w.Gateway.AddSubscription(emulator.Subscription{APIHandle: c.api, ApplicationID: application, SubscriptionPlanID: plan.ID}, w.newStranger())
 	if w.down {
 		// If the consumer's subscription also goes meanwhile, the new one looks like its replacement, after a

@@ -46,6 +46,20 @@ func (w *world) sync() bool {
 	return true
 }
 
+// replaceManifests is kubectl replace, which drops the provider's annotations and finalizer, and keeps status.
+func (w *world) replaceManifests() bool {
+	for _, c := range w.consumers {
+		w.patch(c, func(o object) {
+			config := o.GetProviderConfigReference() // The API server sets this default again.
+			revertTo(clone(c.git), o)
+			o.SetProviderConfigReference(config)
+			o.SetAnnotations(clone(c.git).GetAnnotations())
+			o.SetFinalizers(nil)
+		})
+	}
+	return true
+}
+
 // An undo reverts an edit, while the cluster has the resources that it had then.
 type undo struct {
 	resources []types.UID

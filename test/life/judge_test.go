@@ -286,7 +286,7 @@ func (w *world) expectToPass(c *consumer, value, otherwise string) {
 // hasForeignSecret reports whether a resource has refused the Secret that its spec names, which it then neither
 // reads nor writes.
 func (w *world) hasForeignSecret(c *consumer) bool {
-	s := w.secret(c.api)
+	s := w.secret(c.secret)
 	return s.Name != "" && !metav1.IsControlledBy(s, w.get(c))
 }
 

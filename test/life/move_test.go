@@ -165,11 +165,11 @@ func TestMoves(t *testing.T) {
 			const router = "https://second.example.org"
 			w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Gateway.InvocationURL = router })
 			w.moveTo(w.anotherGateway())
-			if strings.Contains(fmt.Sprintf("%s", w.secret(c.api).Data), router) {
+			if strings.Contains(fmt.Sprintf("%s", w.secret(c.secret).Data), router) {
 				w.fail(c, "the Secret names a gateway that lacks the API")
 			}
 			w.deployAPIs()
-			if w.catchUp(); string(w.secret(c.api).Data["apiUrl"]) != router+c.invocation.Path {
+			if w.catchUp(); string(w.secret(c.secret).Data["apiUrl"]) != router+c.invocation.Path {
 				w.fail(c, "the Secret does not name the new gateway")
 			}
 		},

@@ -116,7 +116,7 @@ func (w *world) stateOf(c *consumer) string {
 	o := w.get(c)
 	o.SetLabels(nil)
 	o.SetResourceVersion("")
-	return fmt.Sprintf("%s %q", transitionTime.ReplaceAllString(w.describe(o), ""), w.secret(c.api).Data)
+	return fmt.Sprintf("%s %q", transitionTime.ReplaceAllString(w.describe(o), ""), w.secret(c.secret).Data)
 }
 
 func isTokenCheck(s emulator.Subscription) bool {

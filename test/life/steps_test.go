@@ -74,6 +74,7 @@ var steps = map[string]func(*world) bool{
 	"restore the gateway":       (*world).restoreDatabase,
 	"restore the gateway while the provider is down": (*world).restoreDatabaseUnseen,
 	"wipe the gateway":            (*world).wipe,
+	"upgrade the gateway":         (*world).upgradeGateway,
 	"fail a write":                (*world).failWrite,
 	"lose a create in a burst":    (*world).loseCreateInBurst,
 	"add a rival":                 (*world).addRival,
@@ -152,8 +153,8 @@ func (w *world) changePlan() bool {
 		return false
 	}
 	c := w.drawConsumer()
-	other := plans[1-slices.Index(plans, *asSubscription(c.git).Spec.ForProvider.SubscriptionPlanName)]
-	w.edit(func(o object) { asSubscription(o).Spec.ForProvider.SubscriptionPlanName = &other }, c)
+	other := plans[1-slices.Index(plans, planOf(c.git))]
+	w.edit(func(o object) { w.namePlan(o, other) }, c)
 	return true
 }
 
@@ -412,7 +413,9 @@ func (w *world) recreate(o client.Object) {
 	o.SetUID("")
 	o.SetResourceVersion("")
 	o.SetCreationTimestamp(metav1.Time{})
-	o.SetOwnerReferences(nil)
+	if _, isSecret := o.(*corev1.Secret); isSecret {
+		o.SetOwnerReferences(nil) // A resource keeps its composite, which stays in the cluster.
+	}
 	w.Add(o)
 }
 
@@ -451,8 +454,10 @@ func (w *world) restore() bool {
 }
 
 // rebuild applies Git to a new cluster. The user's own Secret comes from a vault.
-func (w *world) rebuild() bool {
-	secrets, withSecrets := w.secrets(), w.flip("with connection Secrets")
+func (w *world) rebuild() bool { return w.rebuildWith(w.flip("with connection Secrets")) }
+
+func (w *world) rebuildWith(withSecrets bool) bool {
+	secrets := w.secrets()
 	w.loseCluster()
 	for _, s := range secrets {
 		if withSecrets || s.Name == w.ownName() {

@@ -37,13 +37,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscriptionplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
-// A setup is the part of a life that no step changes.
+// A setup is the part of a life that no step changes, except that an upgrade of the gateway ends Legacy.
 type setup struct {
 	Keys, Legacy, Exclusive bool
 	// Own is true if the user supplies the value. Only then can a second resource share the value, and can
@@ -55,6 +56,11 @@ type setup struct {
 	Imported bool
 	// ByReference is true if an ApiKey names its RestApi, and not the API's ID.
 	ByReference bool
+	// API and Plan say how a Subscription names them. ExternalRefID is true if a Subscription asks for an ID.
+	API, Plan     spelling
+	ExternalRefID bool
+	// Policies are those of an import. If there are none, the life draws them.
+	Policies string
 }
 
 func (s setup) spec(api string) Spec {
@@ -78,6 +84,9 @@ func drawSetup(t *rapid.T) (s setup) {
 	if !s.Keys {
 		s.Exclusive = flip("exclusive")
 		s.Replacement = rapid.SampledFrom([]v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime}).Draw(t, "replacement")
+		s.API = rapid.SampledFrom([]spelling{byValue, byReference, byLabels, byController}).Draw(t, "spelling of the API")
+		s.Plan = rapid.SampledFrom([]spelling{byValue, byReference, byLabels}).Draw(t, "spelling of the plan")
+		s.ExternalRefID = flip("externalRefId")
 	}
 	// The import of a key needs its value.
 	s.Imported = (s.Own || !s.Keys) && flip("imported")
@@ -87,7 +96,8 @@ func drawSetup(t *rapid.T) (s setup) {
 
 // A consumer is one resource, through all its names and clusters.
 type consumer struct {
-	api string
+	// api names the RestApi and its API, and secret the connection Secret.
+	api, secret string
 	// invocation has the API's context and header in Git. The gateway may have earlier ones.
 	invocation v1alpha1.Invocation
 	// git is the manifest that a rebuild applies.
@@ -167,7 +177,7 @@ func newWorld(t *rapid.T, s setup) *world {
 		o.Gateway.Generation = emulator.Legacy
 	}
 	name, controller := w.kind.scheduled()
-	w.kindName, w.Manager = name, scenario.NewManager(t, o, scenario.Scheduled(restapi.Kind), controller)
+	w.kindName, w.Manager = name, scenario.NewManager(t, o, scenario.Scheduled(subscriptionplan.Kind), scenario.Scheduled(restapi.Kind), controller)
 	w.Around = w.checkReconcile
 	w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) {
 		c.Spec.Gateway = &configv1alpha1.GatewaySettings{InvocationURL: Router}
@@ -175,9 +185,7 @@ func newWorld(t *rapid.T, s setup) *world {
 	if s.Exclusive {
 		w.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipExclusive })
 	}
-	for _, plan := range plans {
-		w.Gateway.AddPlan(plan)
-	}
+	w.deployPlans()
 
 	first := w.newValue()
 	if s.Own {
@@ -188,7 +196,7 @@ func newWorld(t *rapid.T, s setup) *world {
 		apis = append(apis, "south")
 	}
 	for i, api := range apis {
-		c := &consumer{api: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, hadValue: map[string]bool{}, predatesWipe: map[string]bool{}}
+		c := &consumer{api: api, secret: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, hadValue: map[string]bool{}, predatesWipe: map[string]bool{}}
 		w.addAPI(c)
 		c.git.SetNamespace(team)
 		c.git.SetName(api)
@@ -199,8 +207,11 @@ func newWorld(t *rapid.T, s setup) *world {
 		// A gateway accepts the value of a key only once.
 		if s.Imported && (i == 0 || !s.Keys) {
 			meta.SetExternalName(c.git, w.kind.byHand(w.Gateway, api, first))
-			c.git.SetManagementPolicies(w.drawPolicies())
+			if c.git.SetManagementPolicies(policySets[s.Policies]); s.Policies == "" {
+				c.git.SetManagementPolicies(w.drawPolicies())
+			}
 		}
+		w.spell(c)
 		w.consumers = append(w.consumers, c)
 	}
 	w.Advance(time.Minute)
@@ -297,7 +308,7 @@ func (w *world) secret(name string) *corev1.Secret {
 
 // published returns the value in a consumer's connection Secret, or "".
 func (w *world) published(c *consumer) string {
-	return string(w.secret(c.api).Data[w.kind.SecretKey()])
+	return string(w.secret(c.secret).Data[w.kind.SecretKey()])
 }
 
 // own returns the value in the user's Secret, or "".
@@ -313,7 +324,7 @@ func (w *world) ownName() string {
 
 // inSecrets returns the values that a consumer's Secrets hold.
 func (w *world) inSecrets(c *consumer) (values []string) {
-	for _, name := range []string{c.api, w.ownName()} {
+	for _, name := range []string{c.secret, w.ownName()} {
 		data := w.secret(name).Data
 		for _, key := range []string{w.kind.SecretKey(), "previousToken", "previousApiKey", "nextApiKey"} {
 			if len(data[key]) > 0 {
