@@ -54,7 +54,8 @@ func (w *world) stalled(c *consumer) *stall {
 
 func (w *world) withdrawByTeam() bool {
 	c, s := w.consumers[0], &stall{}
-	if w.stalled(c) != nil {
+	// A resource has only one controller, and the selector needs that of the API.
+	if w.stalled(c) != nil || w.API == byController {
 		return false
 	}
 	const past = "2020-01-01T00:00:00Z"
