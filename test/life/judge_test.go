@@ -257,6 +257,10 @@ func (w *world) expectOthersSpared(c *consumer, reported string) {
 		return
 	}
 	spared := w.inSecrets(c)
+	if w.needsDeleteToTell(c) && asSubscription(w.get(c)).Status.AtProvider.Origin != v1alpha1.OriginCreated {
+		// Nothing proves the published token of such a subscription, so its successor gets the spec's token (S50).
+		spared = []string{w.own()}
+	}
 	if slices.Contains(spared, reported) && !w.gatewayHas(c, reported) {
 		spared = w.values // The provider can ask the gateway about this value, and so knows that it is no other.
 	}

@@ -149,6 +149,8 @@ func TestShortLives(t *testing.T) {
 		"LeakInARestoredSuspension":           {setup{Own: true}, []string{suspend, "back up", suspend, suspend, report, "restore the gateway", "idle"}},
 		"ImportAfterDataLoss":                 {setup{Legacy: true, Imported: true}, []string{"manage all", "wipe the gateway", sync, "wipe the gateway", sync, suspend}},
 		"FormerIDComesBack":                   {setup{Legacy: true, Imported: true}, []string{"manage all", "delete at the gateway", sync, "restore the gateway", suspend}},
+		"FormerIDComesBackToAnObserver":       {setup{Legacy: true, Own: true, Imported: true}, []string{"manage all", "delete at the gateway", "only observe", sync, "restore the gateway while the provider is down", suspend}},
+		"ReportDuringAnIgnoredRotation":       {setup{Legacy: true, Own: true, Imported: true}, []string{"manage all", "add a rival", "rotate", unrelated}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},
 	} {
 		t.Run(name, func(t *testing.T) {
