@@ -23,6 +23,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"pgregory.net/rapid"
 
@@ -83,9 +84,20 @@ func (w *world) isValid(c *consumer) bool {
 		// Only a user can choose among subscriptions or keys that the resource does not own. And the old token of an
 		// overlap can return only once that overlap has ended.
 		returnsEarly := w.Own && len(v.ids) > 1 && w.gatewayHas(c, w.own())
-		return !w.hasUnowned(c) && !returnsEarly
+		return !w.hasUnowned(c) && !returnsEarly && !w.asksForTwoIDs(o)
 	}
 	return true
+}
+
+// asksForTwoIDs reports whether a Subscription without a subscription has an external-name that differs from its
+// externalRefId. It creates nothing until the user removes one of them (S3).
+func (w *world) asksForTwoIDs(o object) bool {
+	if !w.ExternalRefID {
+		return false
+	}
+	cr, name := asSubscription(o), meta.GetExternalName(o)
+	exists := slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return s.ID == name })
+	return !cr.Status.Deployed && name != "" && name != *cr.Spec.ForProvider.ExternalRefID && !exists
 }
 
 // wantValidToRest checks that a valid resource is Ready once the faults have stopped, and that it sends no
