@@ -144,6 +144,28 @@ func TestExclusiveCreatesBesideAStrangerWhoHasAnotherToken(t *testing.T) {
 	}
 }
 
+// In a rename, the deleted Subscription still has the token. Its 409 must not pass for the unowned subscription's.
+//
+// contract: S45
+func TestExclusiveWaitsForADeletedSubscriptionWithTheToken(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		t.Run(name, func(t *testing.T) {
+			spec := []change{application("app"), zeroDowntime}
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("old", spec...))
+			w.exclusive()
+			w.settle("old")
+			w.twin(otherToken)
+
+			w.remove("old")
+			w.add(subscription("s", spec...))
+			w.reconcileThrice("s")
+			w.awaitGone("old")
+			wantApplied(t, w.finish())
+			w.wantCalls(true, secretToken)
+		})
+	}
+}
+
 // contract: S45
 func TestExclusiveGoesByImmutableIDs(t *testing.T) {
 	billed := func(customer string) change {

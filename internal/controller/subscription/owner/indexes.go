@@ -23,7 +23,6 @@ import (
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -41,7 +40,7 @@ const (
 	// indexConfirmed finds Subscriptions with a create in status: by the requested ID, and by the
 	// application if the gateway may choose the ID.
 	indexConfirmed = "subscription.confirmed"
-	// indexApplication finds the Subscriptions that have an application, unless they are being deleted.
+	// indexApplication finds the Subscriptions that have an application.
 	indexApplication = "subscription.application"
 )
 
@@ -69,7 +68,7 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 			}
 		}),
 		addIndex(ctx, indexer, indexApplication, func(cr *v1alpha1.Subscription) []string {
-			if name := strings.TrimSpace(spec.Value(cr.Spec.ForProvider.ApplicationID)); name != "" && !meta.WasDeleted(cr) {
+			if name := strings.TrimSpace(spec.Value(cr.Spec.ForProvider.ApplicationID)); name != "" {
 				return []string{name}
 			}
 			return nil

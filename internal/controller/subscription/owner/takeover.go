@@ -88,6 +88,11 @@ func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscrip
 	}
 	for i := range others {
 		o, p := &others[i], others[i].Spec.ForProvider
+		// A deleted Subscription takes nothing over. But until its subscription is gone, that one may cause the 409
+		// that would prove the token.
+		if meta.WasDeleted(o) && !slices.ContainsFunc(listed, spec.HasID(o.Status.AtProvider.ID)) {
+			continue
+		}
 		theirs := spec.Desired{
 			ApplicationID: d.ApplicationID, ExternalRefID: spec.Value(p.ExternalRefID),
 			BillingCustomerID: spec.Value(p.BillingCustomerID), BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
