@@ -405,11 +405,13 @@ func parentMissing(p gateway.APIKeyParent) *rules.Problem {
 }
 
 func (e *external) keyMissing(id gateway.APIKeyID) *rules.Problem {
-	remedy := "check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"
+	advice := "check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"
 	if e.withdraws() || len(e.cr.Status.Leaks) > 0 {
-		remedy = "if the key was deleted to end access for good, remove this ApiKey, and otherwise " + remedy
+		advice = "if the key was deleted to end access for good, remove this ApiKey, and otherwise " + advice
+	} else if e.ObserveOnly() {
+		advice += remedy.IfObservedIsOwned(v1alpha1.ApiKeyKind)
 	}
-	return rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; %s", id, remedy)
+	return rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; %s", id, advice)
 }
 
 func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {

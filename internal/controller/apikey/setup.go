@@ -152,6 +152,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 	for _, r := range parentReferences {
 		rules.AddReferences(k, kube, r)
 	}
+	rules.WakeObservers(k, kube)
 	return k
 }
 

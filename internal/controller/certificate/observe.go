@@ -32,6 +32,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -241,8 +242,11 @@ func (e *external) baselineFor(f facts) baseline {
 func (e *external) reportAbsent(mg certificate, f facts) (managed.ExternalObservation, error) {
 	conditions.Drop(&mg.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	if !e.plan.Has(writeplan.Create) {
-		rules.Problemf(v1alpha1.ReasonCertificateMissing, "the gateway has no certificate %q, or another resource owns it; "+
-			"check the annotation crossplane.io/external-name, or add Create to spec.managementPolicies", f.base).SetConditions(mg)
+		advice := "check the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"
+		if e.ObserveOnly() {
+			advice += remedy.IfObservedIsOwned(v1alpha1.CertificateKind)
+		}
+		rules.Problemf(v1alpha1.ReasonCertificateMissing, "the gateway has no certificate %q, or another resource owns it; %s", f.base, advice).SetConditions(mg)
 		// Up to date, so that Crossplane tries no update.
 		return managed.ExternalObservation{ResourceUpToDate: true}, nil
 	}

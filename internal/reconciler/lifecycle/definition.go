@@ -203,6 +203,7 @@ func newKind[M resource.ModernManaged, O, D any](
 		return nil
 	})
 	rules.AddReferences(k, kube, def.References...)
+	rules.WakeObservers(k, kube)
 	addUsers(k, kube, def.Users...)
 	return k
 }

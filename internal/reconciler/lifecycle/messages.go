@@ -58,7 +58,7 @@ func (w words) copiedBaseline(id string) string {
 }
 
 func (w words) notObservable(key string) string {
-	return fmt.Sprintf("the gateway has no %s %q, or another resource owns it; check the spec and the annotation crossplane.io/external-name", w.noun, key)
+	return fmt.Sprintf("the gateway has no %s %q, or another resource owns it; check the spec and the annotation crossplane.io/external-name%s", w.noun, key, remedy.IfObservedIsOwned(w.kind))
 }
 
 func (w words) notCreatable(key string) string {

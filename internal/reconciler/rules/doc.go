@@ -23,6 +23,7 @@ limitations under the License.
 //   - env.go: what a reconcile works with.
 //   - records.go: loading the annotations that name the owned object and the last create.
 //   - owner.go: the string that names an owner at a gateway.
+//   - observers.go: waking the observers of an object that gets an owner.
 //   - gateway.go: the refusal to act on another gateway than the recorded one.
 //   - readlag.go: an absence right after a create is no deletion.
 package rules
