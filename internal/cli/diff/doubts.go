@@ -111,7 +111,9 @@ func (p *preview) refersToMissingObject(it *item, targets []target) bool {
 	}
 	// PlanMissing is also the reason for a plan that exists, and that an API with an unknown value may offer.
 	return slices.ContainsFunc(refs, func(ref reference) bool {
-		isNamed := func(other *item) bool { return ref == reference{other.Kind, other.Namespace, other.Name} }
+		isNamed := func(other *item) bool {
+			return ref == reference{kind: other.Kind, namespace: other.Namespace, name: other.Name}
+		}
 		return ref.namespace != "" && ref.name != "" && !slices.ContainsFunc(p.items, isNamed) &&
 			p.stored.Get(gateway.Kind(kind), ref.namespace, ref.name) == nil && firstTarget(targets, []reference{ref}) == ""
 	})
@@ -193,7 +195,7 @@ func (p *preview) retractUnprovenComposites() {
 		}
 		refs, product := referencesIn(ownSpec(c.object), c.Namespace), productOf(c.object, c.Namespace)
 		if c.Kind != kindProduct {
-			refs = append(refs, reference{kindProduct, product.key.Namespace, product.key.Name})
+			refs = append(refs, reference{kind: kindProduct, namespace: product.key.Namespace, name: product.key.Name})
 		}
 		cause := firstTarget(targets, refs)
 		// The function does not tell a new access whether a product that it may not use exists.

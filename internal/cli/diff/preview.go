@@ -190,6 +190,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	p.retractUnproven()
 	noteCutOff(cutOff)
 	p.noteClosedPlans(ctx)
+	p.noteObservers()
 	deletions.finish()
 	p.warnOfGuesses()
 	for _, it := range p.items {

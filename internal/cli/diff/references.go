@@ -32,7 +32,11 @@ import (
 
 // A reference is an object that a resource needs. It has no namespace if it names an object at the gateway,
 // and no name if it is a selector.
-type reference struct{ kind, namespace, name string }
+type reference struct {
+	kind, namespace, name string
+	// label and value are one of a selector's matchLabels.
+	label, value string
+}
 
 // referringFields has the fields that name or select each kind. The kind "" is that of a key's parent.
 var referringFields = map[string]*regexp.Regexp{
@@ -61,7 +65,7 @@ var (
 
 func valueReferences(mg managedResource) (all []reference) {
 	for _, value := range valuesReadBy(mg) {
-		all = append(all, reference{value.kind, value.key.Namespace, value.key.Name})
+		all = append(all, reference{kind: value.kind, namespace: value.key.Namespace, name: value.key.Name})
 	}
 	return all
 }
@@ -73,9 +77,9 @@ func referencesIn(spec fields, namespace string) (all []reference) {
 			if !field.MatchString(path) {
 				continue
 			}
-			ref := reference{cmp.Or(kind, textAt(spec, "forProvider", "parent", "kind")), namespace, text}
-			if strings.Contains(path, "Selector.") {
-				ref.name = ""
+			ref := reference{kind: cmp.Or(kind, textAt(spec, "forProvider", "parent", "kind")), namespace: namespace, name: text}
+			if _, label, ok := strings.Cut(path, "Selector.matchLabels."); ok {
+				ref.name, ref.label, ref.value = "", label, text
 			} else if !strings.HasSuffix(path, ".name") {
 				ref.namespace = ""
 			}

@@ -144,8 +144,7 @@ func (c *Cluster) add(kind gateway.Kind, mg v1alpha1.Managed) {
 		kept = slices.DeleteFunc(all, func(e metav1.ManagedFieldsEntry) bool { return e.Subresource != "" })
 	}
 	mg.SetManagedFields(kept)
-	r := describe(mg)
-	r.Managed, r.Kind = mg, kind
+	r := Describe(kind, mg)
 	c.Resources = append(c.Resources, &r)
 	c.byName[resourceName{kind, mg.GetNamespace(), mg.GetName()}] = &r
 	c.byID[objectID{kind, r.ID}] = append(c.byID[objectID{kind, r.ID}], &r)
@@ -172,9 +171,10 @@ func (c *Cluster) add(kind gateway.Kind, mg v1alpha1.Managed) {
 	}
 }
 
-func describe(mg v1alpha1.Managed) Resource {
+// Describe returns a managed resource with the fields of its status.
+func Describe(kind gateway.Kind, mg v1alpha1.Managed) Resource {
 	s := mg.CommonStatus()
-	r := Resource{ID: s.ID, Endpoint: s.Endpoint, stamp: s.CreationStamp, Owns: *s.Deployed}
+	r := Resource{Managed: mg, Kind: kind, ID: s.ID, Endpoint: s.Endpoint, stamp: s.CreationStamp, Owns: *s.Deployed}
 	if key, ok := mg.(*v1alpha1.ApiKey); ok {
 		r.ID = keyOf(key, cmp.Or(key.Status.AtProvider.CurrentID, s.ID))
 	}
