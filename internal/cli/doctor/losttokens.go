@@ -45,7 +45,8 @@ func checkLostTokens(out findings, f *facts) {
 	}
 	out.group(Note, "imported subscriptions that were recreated with a new token in the last seven days, because the gateway had lost them and no Secret had their token",
 		"Give each customer the new token from the Subscription's connection Secret. Calls with the old token fail. "+
-			"If the restore of a gateway before 2026.10.0 has brought the original subscription back beside the new one, keep the original instead: delete the Subscription, and apply its manifest with the original ID again.", lost)
+			"On a gateway older than 2026.10.0, restoring a backup can bring the original subscription back beside the new one. "+
+			"In that case the customer can keep the old token: delete the Subscription, and apply its manifest again with the original ID in the annotation crossplane.io/external-name.", lost)
 }
 
 func describeLoss(application string, at time.Time) string {

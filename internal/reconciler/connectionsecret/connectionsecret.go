@@ -172,5 +172,5 @@ func unwritable(err error, name string) error {
 // LostWhileDeleting is the problem of a deleted resource whose Secret has lost a generated value. In a foreground
 // deletion the garbage collector takes the Secret first, and a new value would lock the callers out.
 func LostWhileDeleting(name string) *rules.Problem {
-	return rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "connection Secret %q no longer has the generated value, and a deleted resource does not replace that value; let the deletion finish", name)
+	return rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "connection Secret %q has lost the generated token or key, and the provider generates no new one while this resource is being deleted; let the deletion finish", name)
 }
