@@ -139,8 +139,8 @@ func noteCutOff(all []cutOff) {
 	}
 }
 
-// recheckProxies follows the write of an LLM provider that had to wait for a route. The proxies that have their
-// write by then were judged against that provider's former key policy.
+// recheckProxies checks again whether the proxies send the key that their LLM providers ask for. An LLM provider
+// that has to wait for a route is compared after its proxies, so they were checked against its old key policy.
 func (p *preview) recheckProxies(ctx context.Context) {
 	isAboutKey := func(reason string) bool {
 		return reason == string(v1alpha1.ReasonAuthMissing) || reason == string(v1alpha1.ReasonAuthHeaderMismatch)
