@@ -28,6 +28,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/client/fake"
@@ -159,6 +160,36 @@ func TestResourcesAndExitCode(t *testing.T) {
 			run := clitest.Run[Command](t, clitest.Options{Cluster: tc.cluster}, tc.args...)
 			if run.Code != tc.code || strings.Contains(run.Stdout, "Subscription/failing") != tc.reports {
 				t.Errorf("%s\ngot %+v", tc.reason, run)
+			}
+		})
+	}
+}
+
+// Crossplane does not update the conditions of a deleted product, so only its finalizer shows the wait.
+//
+// contract: G9
+func TestProductInForegroundDeletion(t *testing.T) {
+	const wait = "the product's foreground deletion waits for its resources"
+	for name, tc := range map[string]struct {
+		kind, finalizer string
+		deleted, waits  bool
+	}{
+		"Foreground": {kind: grant.KindProduct, finalizer: metav1.FinalizerDeleteDependents, deleted: true, waits: true},
+		"Background": {kind: grant.KindProduct, finalizer: "composite.apiextensions.crossplane.io", deleted: true},
+		"NotDeleted": {kind: grant.KindProduct, finalizer: metav1.FinalizerDeleteDependents},
+		"Access":     {kind: grant.KindAccess, finalizer: metav1.FinalizerDeleteDependents, deleted: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			o := &unstructured.Unstructured{}
+			o.SetGroupVersionKind(schema.GroupVersionKind{Group: grant.Group, Version: "v1alpha1", Kind: tc.kind})
+			o.SetNamespace("default")
+			o.SetName("maps")
+			if o.SetFinalizers([]string{tc.finalizer}); tc.deleted {
+				o.SetDeletionTimestamp(new(metav1.Now()))
+			}
+			run := clitest.Run[Command](t, clitest.Options{Cluster: asTeam(o)})
+			if strings.Contains(run.Stdout, wait) != tc.waits || (run.Code == 1) != tc.waits {
+				t.Errorf("want a finding on the wait: %t, got %+v", tc.waits, run)
 			}
 		})
 	}

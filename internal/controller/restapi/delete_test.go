@@ -101,6 +101,40 @@ func TestKeptAPIStaysWhileItsCallersAreUnknown(t *testing.T) {
 	}
 }
 
+// doctor and kstatus read Applied, so the wait must come first there, whatever else is wrong.
+//
+// contract: R16, A17
+func TestKeptAPIReportsItsWait(t *testing.T) {
+	for name, tc := range map[string]struct {
+		edit func(mg restAPI)
+		// problem is a part of what the message says after the wait, or "" if it ends with the wait's advice.
+		problem string
+	}{
+		"NoOtherProblem": {edit: func(restAPI) {}},
+		"PlanIsGone":     {edit: func(mg restAPI) { mg.Spec.ForProvider.SubscriptionPlanRefs = []v1alpha1.Reference{{Name: "gone"}} }},
+		"OpensAccess":    {edit: func(mg restAPI) { mg.Spec.ForProvider.Policies = nil }, problem: "would let more calls pass"},
+	} {
+		t.Run(name, func(t *testing.T) {
+			api := libraryAt("shop", "library", "/library")
+			api.Spec.ForProvider.Policies = []v1alpha1.Policy{{Name: "subscription-validation", Version: new("v1")}}
+			keptWhileUsed(api)
+			h := scenario.New(t, restapi.Kind, scenario.Options{Unrecorded: true}, api)
+			api = h.Settle(api)
+			h.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library"}, "token-1")
+			h.Delete(api)
+			h.Edit(api, tc.edit)
+			if api, _ = h.Reconcile(api); api == nil {
+				t.Fatal("the deletion does not wait")
+			}
+			applied := api.GetCondition(v1alpha1.TypeApplied)
+			wait, problem, _ := strings.Cut(applied.Message, "; meanwhile ")
+			if applied.Reason != xpv2.ReasonDeleting || !strings.HasPrefix(wait, "the API's deletion waits") || !strings.Contains(problem, tc.problem) || (problem == "") != (tc.problem == "") {
+				t.Errorf("want the wait, and then %q, got %+v", tc.problem, applied)
+			}
+		})
+	}
+}
+
 // contract: R16, A17
 func TestKeptAPIFollowsItsSpec(t *testing.T) {
 	api := libraryAt("shop", "library", "/library")
