@@ -691,8 +691,8 @@ spec:
                 - message: context or vhost must be given
                   rule: has(self.context) || has(self.vhost)
                 - fieldPath: .displayName
-                  message: displayName must be 1 to 100 letters, digits, spaces, hyphens,
-                    underscores and dots
+                  message: displayName must be 1 to 100 ASCII letters, digits, spaces,
+                    hyphens, underscores and dots
                   rule: self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
                 - message: specVersion and specVersions cannot be combined
                   rule: '!has(self.specVersion) || !has(self.specVersions)'

@@ -156,8 +156,8 @@ spec:
                     minLength: 1
                     type: string
                     x-kubernetes-validations:
-                    - message: displayName must be 1 to 100 letters, digits, spaces,
-                        hyphens, underscores and dots
+                    - message: displayName must be 1 to 100 ASCII letters, digits,
+                        spaces, hyphens, underscores and dots
                       rule: self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
                   faultPolicies:
                     description: Policies that run in list order when a request to

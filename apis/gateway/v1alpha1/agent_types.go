@@ -184,7 +184,7 @@ type A2A struct {
 
 // AgentParameters are the complete definition of an agent on the gateway.
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.ref) || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d, d.name == self.upstream.ref))",message="upstream.ref must be the name of one of upstreamDefinitions"
-// +kubebuilder:validation:XValidation:rule=`self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,fieldPath=".displayName",message="displayName must be 1 to 100 letters, digits, spaces, hyphens, underscores and dots"
+// +kubebuilder:validation:XValidation:rule=`self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,fieldPath=".displayName",message="displayName must be 1 to 100 ASCII letters, digits, spaces, hyphens, underscores and dots"
 // +kubebuilder:validation:XValidation:rule=`self.version.matches(r'^(v\d+\.\d+|.*\{\{.+\}\}.*)$')`,fieldPath=".version",message="the version of an agent must look like v1.0"
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.auth) || !has(self.upstream.auth.policyName) && !has(self.upstream.auth.policyVersion) && !has(self.upstream.auth.policyParams)",fieldPath=".upstream.auth",message="the gateway ignores policyName, policyVersion and policyParams in an agent's auth; use header and a Secret, or add the policy to a2a.operationConfigs.policies"
 type AgentParameters struct {

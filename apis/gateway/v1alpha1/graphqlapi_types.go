@@ -58,7 +58,7 @@ type GraphQLApiParameters struct {
 	// among the gateway's GraphQL APIs.
 	// +kubebuilder:validation:MinLength=1
 	// +kubebuilder:validation:MaxLength=512
-	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,message="displayName must be 1 to 100 letters, digits, spaces, hyphens, underscores and dots"
+	// +kubebuilder:validation:XValidation:rule=`self.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,message="displayName must be 1 to 100 ASCII letters, digits, spaces, hyphens, underscores and dots"
 	DisplayName string `json:"displayName"`
 
 	// Version of the API, for example v1.0.

@@ -134,7 +134,7 @@ type McpPrompt struct {
 // McpParameters are the complete definition of an MCP proxy on the gateway.
 // +kubebuilder:validation:XValidation:rule="!has(self.upstream.ref) || (has(self.upstreamDefinitions) && self.upstreamDefinitions.exists(d, d.name == self.upstream.ref))",message="upstream.ref must be the name of one of upstreamDefinitions"
 // +kubebuilder:validation:XValidation:rule="has(self.context) || has(self.vhost)",message="context or vhost must be given"
-// +kubebuilder:validation:XValidation:rule=`self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,fieldPath=".displayName",message="displayName must be 1 to 100 letters, digits, spaces, hyphens, underscores and dots"
+// +kubebuilder:validation:XValidation:rule=`self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')`,fieldPath=".displayName",message="displayName must be 1 to 100 ASCII letters, digits, spaces, hyphens, underscores and dots"
 // +kubebuilder:validation:XValidation:rule="!has(self.specVersion) || !has(self.specVersions)",message="specVersion and specVersions cannot be combined"
 // +kubebuilder:validation:XValidation:rule="!has(self.upstreamDefinitions) || self.upstreamDefinitions.all(d, !has(d.tls))",fieldPath=".upstreamDefinitions",message="this kind cannot have tls in upstreamDefinitions; remove tls"
 type McpParameters struct {

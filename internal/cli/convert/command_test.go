@@ -150,6 +150,7 @@ func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 		"NoPlanID":       {source("SubscriptionPlan", "p", "{planName: P}"), "status.id is missing"},
 		"InternalID":     {source("Subscription", "s", "{apiId: 5a0e0c1e-0000-4000-8000-000000000001}") + "status: {id: x}\n", "is an internal ID"},
 		"Schema":         {source("LlmProviderTemplate", "t", "\n  displayName: T\n  totalTokens: {location: body, identifier: x}"), `:7: LlmProviderTemplate "t": spec.totalTokens.location is not valid: supported values`},
+		"DisplayName":    {source("Mcp", "m", strings.Replace(fmt.Sprintf(mcp, ", value: hunter2", "1"), "displayName: M", "displayName: Menü", 1)), "ASCII letters"},
 		"Expression":     {source("Mcp", "m", fmt.Sprintf(mcp, `, value: 'hunter2{{ env "K" }}'`, "1")), "has an expression that a Secret cannot replace"},
 		"NoCredential":   {source("Mcp", "m", fmt.Sprintf(mcp, "", "1")), "auth.value is missing"},
 		"ConfigMap":      {source("Mcp", "m", fmt.Sprintf(mcp, ", value: hunter2", "{valueFrom: {configMapKeyRef: {name: c, key: k}}}")), `add the ConfigMap "c"`},

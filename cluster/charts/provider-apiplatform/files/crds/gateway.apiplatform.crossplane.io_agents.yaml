@@ -948,8 +948,8 @@ spec:
                   rule: '!has(self.upstream.ref) || (has(self.upstreamDefinitions)
                     && self.upstreamDefinitions.exists(d, d.name == self.upstream.ref))'
                 - fieldPath: .displayName
-                  message: displayName must be 1 to 100 letters, digits, spaces, hyphens,
-                    underscores and dots
+                  message: displayName must be 1 to 100 ASCII letters, digits, spaces,
+                    hyphens, underscores and dots
                   rule: self.displayName.matches(r'^([a-zA-Z0-9\-_. ]{1,100}|.*\{\{.+\}\}.*)$')
                 - fieldPath: .version
                   message: the version of an agent must look like v1.0
