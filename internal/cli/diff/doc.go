@@ -19,28 +19,39 @@ limitations under the License.
 // It decides nothing itself: it runs each controller's Observe, with a read-only gateway client, on
 // the cluster as it would be after the apply.
 //
-//   - manifests.go reads the files, and apply.go merges each manifest with its stored resource. kept.go
-//     puts back what other field managers own, and argocd.go warns of annotations that hold revocations back.
-//   - tree.go compares the files with their base, and prune.go finds what leaves the cluster.
-//   - composites.go chooses the products and accesses. compose.go and parts.go play Crossplane with
-//     function.go, and verdict.go sums up the outcomes of what they compose.
-//   - deletions.go predicts the pruned resources' deletes, and hide.go shows them to the others.
-//   - overlay.go is the cluster in memory, and snapshot.go the gateway with each response read once.
-//   - groups.go tells our objects from others.
-//   - placeholders.go finds the values that a deployment tool replaces, madeup.go stands in for them, and
-//     pending.go keeps them unknown. doubts.go withdraws the refusals that may rest on them: reach.go says
-//     which fields can cause one, and references.go in which other resources.
-//   - configs.go connects the controllers to their gateways, and sites.go has what is known of each.
-//   - preview.go calls the controllers of kinds.go until no further write succeeds, and outcome.go reads their plans.
-//   - vetoes.go gives the controllers the products.
-//   - facts.go and credentials.go add the refusals that the provider learns of only by a write.
-//   - settle.go decides between writes that want the same name, and effects.go shows the others to
+// The files sort by subject. Reading the commit:
+//
+//   - manifests.go reads the files, manifestgroups.go tells our objects from others, and manifesttree.go compares
+//     the files with their base.
+//   - manifestapply.go merges each manifest with its stored resource, and manifestmanagers.go puts back what other
+//     field managers own. manifestargocd.go warns of annotations that hold revocations back.
+//   - variableplaceholders.go finds the values that a deployment tool replaces, variablemadeup.go stands in for them,
+//     and variablepending.go keeps them unknown. variabledoubts.go withdraws the refusals that may rest on them:
+//     variablereach.go says which fields can cause one, and references.go in which other resources.
+//   - prune.go finds what leaves the cluster, and prunedeletions.go predicts those deletes. prunedependents.go finds
+//     what depends on them, and prunehide.go hides the deleted objects from the other resources.
+//   - composites.go chooses the products and accesses. compositesimulation.go and compositeparts.go play Crossplane
+//     with compositefunction.go, and compositeverdict.go sums up the outcomes of what they compose.
+//     compositevetoes.go gives the controllers the products.
+//
+// Running the controllers:
+//
+//   - clusteroverlay.go is the cluster in memory, and clusterobjects.go reads the objects of other kinds.
+//   - gatewayconfigs.go connects the controllers to their gateways, and gatewaysites.go has what is known of each.
+//     gatewaysnapshot.go reads each response once.
+//   - preview.go calls the controllers of previewkinds.go until no further write succeeds, and previewoutcome.go
+//     reads their plans.
+//   - previewfacts.go and previewcredentials.go add the refusals that the provider learns of only by a write.
+//   - previewsettle.go decides between writes that want the same name, and previeweffects.go shows the others to
 //     the resources that depend on them.
-//   - closedplans.go names the subscribers whose plan stops taking new subscriptions.
-//   - withdrawals.go finds the withdrawals without effect, and resume.go the access that returns.
-//   - open.go and checks.go name the operations that lose or gain a check, and proxies.go the LLM proxies that
-//     their providers would refuse.
-//   - routes.go finds the routes that would be shared after all writes.
-//   - findings.go has what all these passes record, and alone turns that into an outcome.
-//   - changes.go and literals.go mask values, and report.go and markdown.go print.
+//   - previewfindings.go has what all passes record, and alone turns that into an outcome.
+//
+// Judging and printing the result:
+//
+//   - callsopen.go and callschecks.go name the operations that lose or gain a check, and callsproxies.go the LLM
+//     proxies that their providers would refuse. callsroutes.go finds the routes that would be shared.
+//   - callswithdrawals.go finds the withdrawals without effect, and callsresume.go the access that returns.
+//   - noteclosedplans.go names the subscribers whose plan stops taking new subscriptions, and noteobservers.go the
+//     observers whose object gets an owner. notespecs.go adds the notes on each artifact's spec.
+//   - reportchanges.go and reportliterals.go mask values, and report.go and reportmarkdown.go print.
 package diff

@@ -119,7 +119,7 @@ func (p *preview) showResult(ctx context.Context, it *item) {
 			p.snapshot.show(at, path+"/api-keys", fields{"apiKeys": nil})
 		}
 	}
-	// The checks in facts.go need these three kinds, and an LLM proxy the value of its key.
+	// The checks in previewfacts.go need these three kinds, and an LLM proxy the value of its key.
 	switch mg := it.result.Resource.(type) {
 	case *v1alpha1.RestApi:
 		s.readOffers(ctx, it.connection.Client)
