@@ -16,8 +16,9 @@ limitations under the License.
 
 // Package diff is the command that shows what applying manifests would do at a gateway.
 //
-// It decides nothing itself: it runs each controller's Observe, with a read-only gateway client, on
-// the cluster as it would be after the apply.
+// It runs each controller's Observe, with a read-only gateway client, on the cluster as it would be after the
+// apply. It adds only what no single Observe can know: the writes that the API server or the gateway would
+// refuse, and the effects of the writes on other resources and on callers.
 //
 // The files sort by subject. Reading the commit:
 //
