@@ -48,9 +48,13 @@ func corrections() map[string][]correction {
 	sharedBackend := correction{"an open route that may reach a catch-all's backend opens it", "Company-open-route-to-the-vendor|Example-restapi-template", "diff --fail-on open: 0 -> 1|diff of RestApi/(hello|weather): (create|unknown) -> create, open"}
 	lostCheck := correction{"an operation that loses one of its checks is open", "Remove-one-of-two-checks", "diff --fail-on open: 0 -> 1|diff of RestApi/the-api: update -> update, open"}
 	brokenProxy := correction{"diff refuses a proxy that its provider's update locks out", "Wrong-key-header", "diff --fail-on refused: 0 -> 1|diff of LlmProxy/the-proxy: unchanged -> refused"}
+	observers := correction{
+		"an observer reports within a poll that its object has an owner", "Adopt-observed-plan",
+		"(Applied|Ready|Synced) of Subscription(Plan)?/platinum: True .* -> False .*|doctor: 0 -> 1|kstatus: Current -> InProgress",
+	}
 	return map[string][]correction{
 		"v0.5.0": {
-			keptToken, variables, notes, resumes, lostCheck, brokenProxy,
+			keptToken, variables, notes, resumes, lostCheck, brokenProxy, observers,
 			{"a commit that needs an edit fails", "Wrong-.*", "kstatus: (Current|InProgress) -> Failed"},
 			{"doctor reports the resources that fail", "(Wrong|Variable-takes-route)-.*", "doctor: 0 -> 1"},
 			{"diff refuses a withdrawal without effect", "Wrong-(observed|paused)-revocation", "diff: 0 -> 1|diff of Subscription/the-partner: unchanged -> refused"},
@@ -58,7 +62,7 @@ func corrections() map[string][]correction {
 			{"a removed CA is locked out", "Wrong-ca-name", "call to payments at default: 200 -> 401"},
 		},
 		"v0.6.0": {
-			keptToken, variables, notes, resumes, lostCheck, brokenProxy,
+			keptToken, variables, notes, resumes, lostCheck, brokenProxy, observers,
 			{"a problem that passes by itself fails no deployment", "(Rename|ServerError)-.*", deploys},
 			{
 				"a resource that may not write fails only for a withdrawal or rotation",
@@ -68,21 +72,26 @@ func corrections() map[string][]correction {
 			{"a mistyped CA fails the deployment before it refuses callers", "Wrong-ca-name", "kstatus: InProgress -> Failed|call to payments at default: 401 -> 200"},
 		},
 		"v0.7.0": {
-			variables, notes, lostCheck, brokenProxy,
+			variables, notes, lostCheck, brokenProxy, observers,
 			{"an undeploy leaves apiUrl unchanged", "Undeploy-the-graph", `apiUrl in Secret .*\.invalid/countries -> https://api.example.org/countries`},
 			{"an observe-only resource that needs an edit fails", "Wrong-observed-subscription", "kstatus: InProgress -> Failed"},
 		},
 		"v0.8.0": {
-			pausedRevocation, modelRequest, heldSuspension, sharedBackend, lostCheck, brokenProxy,
+			pausedRevocation, modelRequest, heldSuspension, sharedBackend, lostCheck, brokenProxy, observers,
 			{"a variable in a Secret is no new credential", ".*", "diff of LlmProvider/company-vendor: update -> unknown"},
 		},
 		"v0.9.0": {
-			pausedRevocation, modelRequest, heldSuspension, lostCheck, brokenProxy,
+			pausedRevocation, modelRequest, heldSuspension, lostCheck, brokenProxy, observers,
 			{"a variable in a Secret is not refused", ".*", "diff of LlmProvider/company-vendor: refused -> (unknown|update)"},
 			{"a public route beside a catch-all opens nothing", "(Company|Example|Import|ServerError)-.*", "diff of .*: (create, open -> create|update, open -> update)"},
 		},
-		"v0.10.0": {heldSuspension, sharedBackend, lostCheck, brokenProxy},
-		"v0.11.0": {lostCheck, brokenProxy},
+		"v0.10.0": {heldSuspension, sharedBackend, lostCheck, brokenProxy, observers},
+		"v0.11.0": {lostCheck, brokenProxy, observers},
+		"v0.12.0": {
+			observers,
+			{"diff refuses a protected product that goes with its namespace", "Prune-namespace-of-protected-product", "diff --fail-on refused: 0 -> 1"},
+			{"diff passes the revert of an ignored token", "Revert-imported-token-on-legacy", "diff of Subscription/the-partner: refused -> unknown|example gate: 1 -> 0"},
+		},
 	}
 }
 

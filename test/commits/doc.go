@@ -18,8 +18,8 @@ limitations under the License.
 // kstatus, the plugin's exit codes and calls to the router. The provider and the plugin run as programs, so
 // that those of an earlier release can take their place.
 //
-// The commits are in table_test.go, kinds_test.go, examples_test.go and company_test.go. They run side by side on
-// one API server, each in its own namespace and with its own gateway. To run one:
+// The commits are in table_test.go, kinds_test.go, gate_test.go, examples_test.go and company_test.go. They run side
+// by side on one API server, each in its own namespace and with its own gateway. To run one:
 //
 //	make test PKG=./test/commits TESTFLAGS='-run TestCommits/Today/Rename-the-plan'
 //

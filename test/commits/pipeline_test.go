@@ -76,7 +76,7 @@ const sideBySide = 24
 
 func deployAll(t *testing.T, b build, commits map[string]commit) map[string]outcome {
 	t.Helper()
-	c := newCluster(t, b.crds())
+	c := newCluster(t, b.crds(), productCRD)
 	c.start(b)
 	c.watch()
 	var (
@@ -134,6 +134,10 @@ func (p *pipeline) play(c commit) outcome {
 	if c.atGateway != nil {
 		c.atGateway(p.site)
 	}
+	for _, last := range c.lastCommits {
+		last.company = c.company
+		p.deploy(last)
+	}
 	got, formerSecrets := p.diff(c), p.secrets()
 	if c.variables != nil {
 		c.content = c.content.replace(p.t, c.variables...)
@@ -188,6 +192,7 @@ func (p *pipeline) deploy(c commit) status.Status {
 	verdict := status.CurrentStatus
 	for _, o := range p.applied.only(isOurs) {
 		message, failed := p.takeFailure(o)
+		failed = failed && o.GetName() != c.mends
 		if failed && o.GetName() != c.fails {
 			p.expect(fmt.Errorf("%s was Failed: %s", idOf(o), message))
 		}

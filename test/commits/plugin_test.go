@@ -20,6 +20,8 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"os"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -35,14 +37,24 @@ func (p *pipeline) plugin(stdin string, args ...string) (code int, output string
 // diff previews a commit. Each value of --fail-on follows from the JSON, which saves a run for each.
 func (p *pipeline) diff(c commit) outcome {
 	got, content := outcome{}, p.localize(c.content.with(c.company.inGit)).yaml(p.t)
+	args := []string{"diff", "-f", "-"}
+	if c.prunesNamespace {
+		args = append(args, "--base", p.baseWithNamespace(c))
+	}
+	diff := func(more ...string) (int, string) { return p.plugin(content, slices.Concat(args, more)...) }
+	if c.diffSays != "" {
+		if _, report := diff(); !strings.Contains(report, c.diffSays) {
+			p.expect(fmt.Errorf("diff does not say %q:\n%s", c.diffSays, report))
+		}
+	}
 	if c.passesGate {
-		code, report := p.plugin(content, "diff", "-f", "-", "--fail-on", exampleGate)
+		code, report := diff("--fail-on", exampleGate)
 		if got["example gate"] = strconv.Itoa(code); code != 0 {
 			p.expect(fmt.Errorf("diff --fail-on %s exits with %d:\n%s", exampleGate, code, report))
 		}
 	}
 	if c.gate != "" {
-		code, report := p.plugin(content, "diff", "-f", "-", "--fail-on", c.gate)
+		code, report := diff("--fail-on", c.gate)
 		if got["diff --fail-on "+c.gate] = strconv.Itoa(code); code != 1 {
 			p.expect(fmt.Errorf("diff --fail-on %s exits with %d:\n%s", c.gate, code, report))
 		}
@@ -50,7 +62,7 @@ func (p *pipeline) diff(c commit) outcome {
 	if _, compares := earlier(); !compares {
 		return got
 	}
-	code, output := p.plugin(content, "diff", "-f", "-", "-o", "json")
+	code, output := diff("-o", "json")
 	got["diff"] = strconv.Itoa(code)
 	var report struct {
 		Resources []struct {
@@ -75,6 +87,15 @@ func (p *pipeline) diff(c commit) outcome {
 		got["diff of "+r.Kind+"/"+r.Name] = r.Action
 	}
 	return got
+}
+
+// baseWithNamespace writes the last commit of the history and the site's Namespace to a file, and returns its path.
+func (p *pipeline) baseWithNamespace(c commit) string {
+	namespace := parse(p.t, "{apiVersion: v1, kind: Namespace, metadata: {name: "+p.namespace+"}}")
+	base := p.localize(c.history[len(c.history)-1].with(c.company.inGit)).with(namespace)
+	path := filepath.Join(p.t.TempDir(), "base.yaml")
+	framework.Must(p.t, os.WriteFile(path, []byte(base.yaml(p.t)), 0o600))
+	return path
 }
 
 // otherCommands returns the exit codes of the remaining commands that only read, for a comparison with a release.

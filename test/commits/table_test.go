@@ -37,15 +37,22 @@ type commit struct {
 	legacy bool
 	// atGateway makes what the gateway has from other clients.
 	atGateway func(s *site)
+	// lastCommits are deployed after atGateway, and before the commit. Unlike the history, they may fail.
+	lastCommits []commit
 	// serverError matches the one request that gets a 500.
 	serverError *emulator.Match
 	// oneByOne lets the provider reconcile each resource before the next is applied.
 	oneByOne bool
 	// variables are pairs of a text that diff sees, and the value that the deployment tool gives it.
 	variables []string
+	// prunesNamespace gives diff a base with the namespace's own manifest, which the commit lacks.
+	prunesNamespace bool
 
 	// fails names the resource that needs an edit.
 	fails string
+	// mends names the resource that the last commit has made fail. An edit of its Secret leaves its generation as it
+	// is, so it stays Failed until the provider has checked that edit.
+	mends string
 	// waits names the resource that refers to a missing object, which another commit may yet bring.
 	waits string
 	// calls has the results of credential.call by resource. Any other credential must pass.
@@ -60,6 +67,8 @@ type commit struct {
 	gate string
 	// passesGate is true if diff must pass the check of the example workflow.
 	passesGate bool
+	// diffSays is a part of diff's output.
+	diffSays string
 	// offline is true if the commit undeploys an artifact. No connection Secret may change then.
 	offline bool
 }
@@ -144,6 +153,7 @@ func table(t *testing.T) map[string]commit {
 		"Wrong-plan-name": {history: after(books), content: books.patch(t, "the-partner", `spec: {forProvider: {subscriptionPlanIdRef: {name: the-paln}}}`), waits: "the-partner"},
 		"Wrong-ca-name":   {history: after(mutualTLS), content: mutualTLS.replace(t, "ca: partners", "ca: partnres"), fails: "payments"},
 	}
+	maps.Copy(commits, gateCommits(t))
 	maps.Copy(commits, forEachResource(t, all))
 	maps.Copy(commits, forEachArtifact(t, all))
 	maps.Copy(commits, forEachObserver(t, all))
