@@ -29,7 +29,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -113,10 +112,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		}
 	case o.check != nil && o.check.ofEdit:
 		if o.change != nil {
-			// After an ignored token, each token counts as new until the check has shown it to be the earlier one.
-			c := *o.change
-			c.Token.State = token.Unknown
-			e.updater.Describe(&p, c)
+			e.updater.Describe(&p, *o.change)
 		}
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{
 			"the provider asks the gateway whether the token in the Secret is new; this legacy gateway takes a new token only if spec.replacementPolicy allows a replacement",
