@@ -86,7 +86,15 @@ func corrections() map[string][]correction {
 			{"a public route beside a catch-all opens nothing", "(Company|Example|Import|ServerError)-.*", "diff of .*: (create, open -> create|update, open -> update)"},
 		},
 		"v0.10.0": {heldSuspension, sharedBackend, lostCheck, brokenProxy, observers},
-		"v0.11.0": {lostCheck, brokenProxy, observers},
+		"v0.11.0": {
+			lostCheck, brokenProxy, observers,
+			{
+				// Without Crossplane the product has no resources yet, so a product that stays would create them.
+				"a protected product goes with its namespace", "Prune-namespace-of-protected-product",
+				`diff of APIProduct/maps: refused -> delete|diff of \w+/maps\.\w+: create -> `,
+			},
+			{"an edited token of an import is checked", "Revert-imported-token-on-legacy", "diff of Subscription/the-partner: unchanged -> unknown"},
+		},
 		"v0.12.0": {
 			observers,
 			{"diff refuses a protected product that goes with its namespace", "Prune-namespace-of-protected-product", "diff --fail-on refused: 0 -> 1"},
