@@ -50,7 +50,7 @@ type config struct {
 	// apiLists is the number of idle polls that restapis measures.
 	apiLists int
 
-	// poll is the provider's --poll in steady, hang and problems, and apiPoll in restapis.
+	// poll is the provider's --poll in steady, hang, memory and problems, and apiPoll in restapis.
 	poll, apiPoll time.Duration
 	idle          time.Duration
 	// quiet is the time without a write after which the provider counts as finished.
@@ -96,18 +96,18 @@ func (c *config) shrink() {
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, growth, problems and creates (both need -baseline); * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, problems and creates (both need -baseline); * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
 	f.IntVar(&c.n, "n", c.n, "number of subscriptions or keys")
 	f.IntVar(&c.nBcrypt, "n-bcrypt", c.nBcrypt, "number of subscriptions in the bursts with bcrypt")
-	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis in restapis")
+	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis in restapis and memory")
 	f.IntVar(&c.nGrowth, "n-growth", c.nGrowth, "number of RestApis in growth")
 	f.BoolVar(&c.noFloor, "no-floor", false, "do not measure the floor")
 	f.Uint64Var(&c.seed, "seed", c.seed, "seed for the choice of subscriptions to edit")
 	f.DurationVar(&c.idle, "idle", c.idle, "time over which the idle cost is measured")
-	f.DurationVar(&c.poll, "drift", c.poll, "the provider's poll interval in steady, hang and problems")
+	f.DurationVar(&c.poll, "drift", c.poll, "the provider's poll interval in steady, hang, memory and problems")
 	f.StringVar(&c.gatewayURL, "gateway-url", "", "run burst, lone and growth against this real gateway")
 	f.StringVar(&c.gatewayUser, "gateway-user", "", "admin user of the real gateway (default $GATEWAY_USER)")
 	f.StringVar(&c.gatewayPassword, "gateway-password", "", "password of that user (default $GATEWAY_PASSWORD)")
@@ -118,7 +118,7 @@ func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	f.StringVar(&c.baseline, "baseline", "", "the provider binary that problems and creates compare with")
 	f.DurationVar(&c.problemsWindow, "problems-window", c.problemsWindow, "time over which problems counts requests")
 	f.StringVar(&c.configPatch, "config", "", "JSON object to merge into the spec of each ProviderConfig")
-	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, stream, rebuild, hang and growth into this folder")
+	f.StringVar(&c.profileDir, "profile", "", "write CPU profiles of the bursts, stream, rebuild, hang and growth, and a heap profile of memory, into this folder")
 	f.StringVar(&c.outDir, "out", filepath.Join("docs", "benchmarks"), "folder of "+csvName+"; empty saves no figures")
 	f.Usage = func() {
 		fmt.Fprintln(f.Output(), "usage: bench [flags] [-- flags of the provider]")

@@ -55,6 +55,8 @@ const (
 	guardAboveBaseline = 10
 	// guardCPUAboveBaseline is how many percent more CPU time than the baseline a burst of creates may take.
 	guardCPUAboveBaseline = 5
+	// guardMemoryWithAPIs is the sizing table's memory request for subscriptions and APIs, in MiB.
+	guardMemoryWithAPIs = 192
 	// guardDriftSlack is the time allowed for a correction beyond the poll interval.
 	guardDriftSlack = 5 * time.Second
 )

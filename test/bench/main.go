@@ -58,6 +58,8 @@ limitations under the License.
 //   - router: the time from a revocation until the router refuses the token, at an idle gateway.
 //   - hang: the latency of edits at nine gateways, with and without a tenth gateway hanging.
 //   - restapis: creation and idle cost per RestApi of 100 operations, at two sizes.
+//   - memory: the provider's memory with N subscriptions, then with RestApis of 100 operations too,
+//     and then after a restart.
 //   - growth: the bytes and CPU time of RestApis with 20 operations and a backend Secret, at two
 //     sizes and without polls: create, edit, the Secret's rotation, recovery and delete.
 //   - problems: the requests for N resources with ten kinds of lasting problem, beside those of the

@@ -68,6 +68,21 @@ func (e *environment) startProfiles(ctx context.Context, name string) (stop func
 	}, nil
 }
 
+// saveHeapProfile writes a profile of the provider's live heap into the profile folder, if there is one.
+func (e *environment) saveHeapProfile(ctx context.Context, name string) error {
+	if e.pprofURL == "" {
+		return nil
+	}
+	profile, err := profileTarget{client: http.DefaultClient, url: e.pprofURL}.fetch(ctx, "heap?gc=1")
+	if err != nil {
+		return errors.Wrap(err, "cannot profile the provider's heap")
+	}
+	if err := os.MkdirAll(e.profileDir, 0o750); err != nil {
+		return errors.Wrap(err, "cannot create the folder of the profiles")
+	}
+	return errors.Wrap(os.WriteFile(filepath.Join(e.profileDir, name+"-heap.pprof"), profile, 0o600), "cannot write the heap profile")
+}
+
 type profileTarget struct {
 	client          *http.Client
 	url, filePrefix string
@@ -81,7 +96,7 @@ func (t profileTarget) record(ctx context.Context, stopped *atomic.Bool) error {
 		i++
 	}
 	for i := 0; !stopped.Load(); i++ {
-		profile, err := t.fetch(ctx)
+		profile, err := t.fetch(ctx, fmt.Sprint("profile?seconds=", profileSeconds))
 		if err != nil {
 			return err
 		}
@@ -92,8 +107,8 @@ func (t profileTarget) record(ctx context.Context, stopped *atomic.Bool) error {
 	return nil
 }
 
-func (t profileTarget) fetch(ctx context.Context) ([]byte, error) {
-	req, err := http.NewRequestWithContext(ctx, http.MethodGet, fmt.Sprintf("%s/debug/pprof/profile?seconds=%d", t.url, profileSeconds), nil)
+func (t profileTarget) fetch(ctx context.Context, profile string) ([]byte, error) {
+	req, err := http.NewRequestWithContext(ctx, http.MethodGet, t.url+"/debug/pprof/"+profile, nil)
 	if err != nil {
 		return nil, err
 	}

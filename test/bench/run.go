@@ -72,6 +72,7 @@ func allScenarios(c config) []scenario {
 		{"router", c.nRouter, gatewayOptions{generation: emulator.Legacy, eventPoll: c.eventPoll}, runRouter},
 		{"hang", c.n, inPlace, runHang},
 		{"restapis", c.nAPIs, inPlace, runRestAPIs},
+		{"memory", c.n, inPlace, runMemory},
 		{"growth", c.nGrowth, inPlace, runGrowth},
 	}
 	if c.baseline != "" {
