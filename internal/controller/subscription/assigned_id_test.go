@@ -113,6 +113,10 @@ func TestExternalNameBesideExternalRef(t *testing.T) {
 			w.rebuild(gitAlone, externalName(id))
 			cr, err := w.reconcile("s")
 			wantRefused(t, cr, err, v1alpha1.ReasonConflict)
+			wantMessage(t, cr, "the gateway has no subscription", "remove the annotation")
+			w.edit("s", externalName(""), status(v1alpha1.SubscriptionActive))
+			wantApplied(t, w.finish())
+			w.wantCalls(true, w.published())
 		})
 	}
 }

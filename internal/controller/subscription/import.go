@@ -42,15 +42,15 @@ import (
 // observeImport is the phase for a resource that owns nothing. It returns nil if a create or a
 // recovery is next.
 func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observation, error) {
-	id, _, noCreate := requestedID(e.CR, nil)
+	id, _, idProblem := requestedID(e.CR, nil)
 	if name := meta.GetExternalName(e.CR); spec.MayBeAssigned(name) {
 		// A legacy gateway ignores externalRefId, so an import may name another ID beside that field.
 		id = name
 	}
 	pending, mayCreate := e.records.PendingHere(in), e.Policies.ShouldCreate()
 	switch {
-	case id == "" && noCreate != nil:
-		return nil, noCreate
+	case id == "":
+		return nil, idProblem
 	case in.Desired.APIProblem != nil && pending && mayCreate:
 		// Recover the pending create even without the API, because its subscription may have to be revoked.
 		return nil, nil
@@ -69,8 +69,9 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 	switch exists, err := e.mayExist(ctx, id); {
 	case err != nil:
 		return nil, err
-	case !exists && noCreate != nil:
-		return nil, noCreate
+	case !exists && idProblem != nil:
+		return nil, rules.Problemf(v1alpha1.ReasonConflict, "the gateway has no subscription %q, which the annotation crossplane.io/external-name names, and spec.forProvider.externalRefId asks for another ID; "+
+			"to import your subscription, correct the annotation. If the gateway was rebuilt, remove the annotation to get a new subscription", id).Final()
 	case !exists:
 		// Status may describe this subscription, from the time when the resource only observed it.
 		kubestore.ReportMissing(e.CR, e.CR.Status.AtProvider.ID == id)
