@@ -78,7 +78,7 @@ func (p *preview) compose(ctx context.Context) {
 			// No Usage blocks the deletion of a namespace, so the gate is the product's only protection.
 			s.prune(c)
 			c.reason, c.partlyRefused = string(v1alpha1.ReasonRefused), true
-			c.note("it is deleted with its Namespace, although Crossplane would block its own deletion; keep the Namespace until an earlier commit has dealt with this: " + firstOf(reasons))
+			c.note("it is deleted with its Namespace, so remove the product in an earlier commit; Crossplane would block the deletion of the product alone: " + firstOf(reasons))
 		default:
 			c.problem, c.Pruned = Refused, false
 			c.note("it is removed from the files, but Crossplane blocks its deletion: " + firstOf(reasons))

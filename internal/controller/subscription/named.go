@@ -62,7 +62,8 @@ func (e *external) importToRevoke(ctx context.Context, in spec.Inputs, id string
 // checkAccess notes in status whether a withdrawal has arrived, if Observe has not got as far as showing the
 // subscription. observed is the error of Observe. If the gateway does not answer, its last answer stays.
 func (e *external) checkAccess(ctx context.Context, observed error) {
-	// A restore of the gateway can take the recorded subscription, and bring back the former one that the manifest names.
+	// A restore of the gateway's database can remove the recorded subscription, and bring back an earlier
+	// subscription that the external-name names.
 	at := e.CR.Status.AtProvider
 	namesAnother := at.Missing && meta.GetExternalName(e.CR) != at.ID
 	inStatus := e.CR.Status.Deployed && !namesAnother || e.Found.Outcome == spec.Observed || e.Found.Outcome == spec.Disowned

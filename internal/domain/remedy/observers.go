@@ -35,6 +35,8 @@ func InsteadOfObserving(kind string) string {
 		instead = "a valueSecretRef to a Secret that has the value"
 	case v1alpha1.CertificateKind:
 		return "give the namespace a Certificate of its own, with the same source and all management policies"
+	case v1alpha1.McpKind:
+		return "delete this observe-only Mcp"
 	default:
 		instead = "its handle in an ApiKey's parent.id"
 	}

@@ -86,7 +86,7 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	at, p := cr.Status.AtProvider, cr.Spec.ForProvider
 	requested := at.ExternalRefID
 	if requested == "" || spec.MayBeAssigned(requested) && requested != string(cr.GetUID()) {
-		// A legacy gateway has chosen the ID, so status does not show which ID the spec has asked for.
+		// A legacy gateway may have chosen this UUID, so status may not show the ID that the spec has asked for.
 		requested = cmp.Or(spec.Value(p.ExternalRefID), requested)
 	}
 	b := &record.Baseline{

@@ -43,10 +43,16 @@ import (
 func Decide(d spec.Desired, listed []gateway.Subscription, taken func(id string) bool, evidence Evidence) Verdict {
 	anyID := d
 	anyID.ExternalRefID = ""
-	provable := slices.DeleteFunc(unownedCandidates(anyID, listed, taken), func(s gateway.Subscription) bool {
-		return !describes(d, s) && !spec.MayBeAssigned(s.ID)
-	})
-	return evidence.weigh(d, choices{listed: listed, candidates: unownedCandidates(d, listed, taken), provable: provable})
+	all := choices{listed: listed}
+	for _, s := range unownedCandidates(anyID, listed, taken) {
+		if describes(d, s) {
+			all.candidates = append(all.candidates, s)
+		}
+		if describes(d, s) || spec.MayBeAssigned(s.ID) {
+			all.provable = append(all.provable, s)
+		}
+	}
+	return evidence.weigh(d, all)
 }
 
 // choices are the subscriptions that evidence is weighed against.
@@ -267,7 +273,7 @@ func (p predecessor) match(d spec.Desired, all choices) Verdict {
 	case len(candidates) > 1:
 		return unsure(&Doubt{"there is more than one", assignOthers})
 	case p.HasRival:
-		return unsure(&Doubt{"another Subscription of this application fits as well", assignOthers})
+		return unsure(&Doubt{"another Subscription of this application fits as well", assignOthers + ". If the other Subscription is being deleted, wait until it is gone"})
 	}
 	return Verdict{Ours: &candidates[0]}
 }

@@ -88,8 +88,8 @@ func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscrip
 	}
 	for i := range others {
 		o, p := &others[i], others[i].Spec.ForProvider
-		// A deleted Subscription takes nothing over. But until its subscription is gone, that one may cause the 409
-		// that would prove the token.
+		// A deleted Subscription takes nothing over. But it counts as a rival while its subscription exists, because
+		// that subscription may cause the 409 of a token check.
 		if meta.WasDeleted(o) && !slices.ContainsFunc(listed, spec.HasID(o.Status.AtProvider.ID)) {
 			continue
 		}

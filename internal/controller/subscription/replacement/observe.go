@@ -51,8 +51,8 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		return in, nil, nil
 	}
 	if state := r.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) {
-		// The upgraded gateway has taken the token that it once ignored. With that record, the token would count as new
-		// again, and its 409 would keep the overlap from ending.
+		// The upgraded gateway has accepted the token that it once ignored. While status.atProvider.ignoredUpdate names
+		// that token, the token counts as new, and its 409 keeps the overlap from ending.
 		r.updater.ForgetIgnored()
 	}
 	step, f, err := r.gatherFacts(ctx, in, live)

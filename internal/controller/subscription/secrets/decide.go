@@ -39,7 +39,7 @@ type tokenFacts struct {
 	// Comparable is true if this process applied a token, and Equal if it was this token.
 	Comparable, Equal bool
 
-	// Ignored is true if the gateway has ignored a new token, which this token is taken for.
+	// Ignored is true if this token counts as the new token that a legacy gateway has ignored.
 	Ignored bool
 }
 

@@ -123,8 +123,9 @@ func (k *Keeper) Recall(ctx context.Context, kube client.Reader, cr *v1alpha1.Su
 	}
 	at := cr.Status.AtProvider
 	ignored := at.IgnoredUpdate != nil && at.IgnoredUpdate.Token != nil
+	// After the gateway has ignored a token, recall only the ignored version of the Secret. A later version may have
+	// the earlier token again, and needs a token check.
 	if !ignored || token.SameVersion(at.IgnoredUpdate.Token, t.Version) {
-		// A later version of the Secret may have the earlier token again, so it must not count as the ignored one.
 		k.memory.recalled = k.key.MAC(t.Value)
 	}
 	if token.SameVersion(t.Version, at.Token) && t.Uncleaned == t.Value {

@@ -54,21 +54,16 @@ type ownedFacts struct {
 }
 
 func decideOwned(f ownedFacts) Finding {
+	withProof := verdict.Of(verdict.Evidence{Answer: f.Answer, Published: f.Published, NeedsProof: true})
+	withoutProof := verdict.Of(verdict.Evidence{Answer: f.Answer})
 	switch {
 	case f.State == token.Applied:
 		return Proven
-	case f.State == token.Changed:
+	case f.State == token.Changed, withProof == verdict.Lacks:
 		return Absent
-	}
-	weigh := func(needsProof bool) verdict.Verdict {
-		return verdict.Of(verdict.Evidence{Answer: f.Answer, Published: f.Published, NeedsProof: needsProof})
-	}
-	switch {
-	case weigh(true) == verdict.Lacks:
-		return Absent
-	case weigh(true) == verdict.Has:
+	case withProof == verdict.Has:
 		return Proven
-	case weigh(false) == verdict.Has && f.Exclusive && !f.OtherPublished && !f.Overlaps:
+	case withoutProof == verdict.Has && f.Exclusive && !f.OtherPublished && !f.Overlaps:
 		// Another subscription to the API may have caused the 409. Exclusive accepts that risk, as after a takeover.
 		return Presumed
 	}
@@ -90,7 +85,8 @@ func (k *Keeper) OwnedHas(ctx context.Context, t token.Token, owned *gateway.Sub
 		}
 		if s != nil && kubestore.IsConnectionSecretOf(s, k.CR) {
 			published := gateway.Secret(s.Data[kubestore.KeyToken])
-			f.Published, f.OtherPublished = published == t.Value && k.isProof(s, owned), published != t.Value && published != ""
+			f.Published = published == t.Value && k.isProof(s, owned)
+			f.OtherPublished = published != t.Value && published != ""
 		}
 	}
 	return decideOwned(f)
