@@ -56,7 +56,7 @@ var mutants = []mutant{
 	// Proof identifies a subscription whose ID a gateway has chosen, and nothing else does.
 	{
 		name: "assigned-id-is-proof", promise: "S52",
-		pkg: subscription + "/owner", fn: "unownedCandidates", edit: forces("describes", true),
+		pkg: subscription + "/owner", fn: "Decide", edit: forces("describes", true),
 		test: "TestExternalRefSparesAHandMadeSubscription", testPkg: subscription,
 	},
 	{
