@@ -375,7 +375,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "import-of-mismatch", promise: "S18",
-		pkg: subscription + "/owner", fn: "unownedCandidates", edit: forces("describes", true),
+		pkg: subscription + "/owner", fn: "describes", edit: returns("true"),
 		test: "TestImportCheck", testPkg: subscription,
 	},
 	{
