@@ -89,6 +89,7 @@ func TestShortLives(t *testing.T) {
 		"ImportedOwnToken":                 {setup{Imported: true, Own: true}, []string{report, "rotate"}},
 		"RebuildWithReport":                {setup{Exclusive: true}, []string{"stop or start", report, "rebuild from Git", "stop or start"}},
 		"SharedRebuildWithReport":          {setup{}, []string{"stop or start", report, "rebuild from Git", "stop or start"}},
+		"RebuildWithOverwrittenToken":      {setup{Legacy: true}, []string{"add a rival", overwrite, "rebuild from Git"}},
 		"RebuildKeyWithReport":             {setup{Keys: true}, []string{"stop or start", report, "rebuild from Git", "stop or start"}},
 		"Restore":                          {setup{}, []string{report, "restore"}},
 		"RestoreLegacy":                    {setup{Legacy: true}, []string{report, "restore"}},
@@ -159,9 +160,12 @@ func TestShortLives(t *testing.T) {
 				w := newWorld(t, life.setup)
 				for _, step := range life.steps {
 					t.Logf("step: %s", step)
-					if step == "report the first value" {
+					switch step {
+					case "report the first value":
 						w.report(w.values[0])
-					} else {
+					case overwrite:
+						w.overwritePublished()
+					default:
 						steps[step](w)
 					}
 					w.judge()

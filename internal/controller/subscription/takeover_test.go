@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"fmt"
 	"net/http"
 	"strings"
 	"testing"
@@ -26,8 +27,10 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -56,21 +59,50 @@ func wantMessage(t tester, cr *v1alpha1.Subscription, parts ...string) {
 }
 
 // contract: S46
-func TestARestoredSecretReattachesWithoutAWrite(t *testing.T) {
+func TestARestoredSecretReattachesWithoutAChange(t *testing.T) {
 	inEachOverlap(t, func(t *testing.T, g emulator.Generation, k tokenKind) {
 		w, token := settled(t, g, k.spec, zeroDowntime, overlap(time.Hour))
 		w.rebuild(gitAndSecret)
-		writes := w.Writes()
-		cr := w.settle("s")
+		writes, checks := w.Writes(), 0
+		if g == emulator.Legacy && spec.GeneratesToken(w.stored("s")) {
+			checks = 1
+		}
+		var cr *v1alpha1.Subscription
+		w.wantUnchanged(func() { cr = w.settle("s") })
 
 		w.wantFinished()
 		wantTokenCondition(t, cr, corev1.ConditionTrue)
-		if w.Writes() != writes || w.published() != token || !metav1.IsControlledBy(w.secret("conn"), cr) {
+		if w.Writes() != writes+checks || w.published() != token || !metav1.IsControlledBy(w.secret("conn"), cr) {
 			t.Errorf("%d writes, or another token, or the Secret has no owner", w.Writes()-writes)
 		}
 		w.wantCalls(true, token)
 		w.wantRevocable(token)
 	})
+}
+
+// contract: S46
+func TestARestoredTokenThatWasOverwrittenIsNotReady(t *testing.T) {
+	for _, exclusive := range []bool{false, true} {
+		t.Run(fmt.Sprint("Exclusive=", exclusive), func(t *testing.T) {
+			w, token := settled(t, emulator.Legacy, generated)
+			if exclusive {
+				w.exclusive()
+			}
+			w.setToken("conn", secretToken)
+			w.rebuild(gitAndSecret)
+			cr := w.reconcileThrice("s")
+			wantTokenCondition(t, cr, corev1.ConditionFalse)
+			if ready := cr.GetCondition(xpv2.TypeReady); ready.Status != corev1.ConditionFalse {
+				t.Errorf("Ready is %s, although the router refuses the published token", ready.Status)
+			}
+			w.wantCalls(true, token)
+
+			w.setToken("conn", token)
+			wantTokenCondition(t, w.settle("s"), corev1.ConditionTrue)
+			w.wantFinished()
+			w.wantRevocable(token)
+		})
+	}
 }
 
 // contract: S46

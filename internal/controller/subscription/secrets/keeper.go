@@ -150,10 +150,15 @@ func (k *Keeper) Inherit(ctx context.Context, r kubestore.RestoredSecret, live *
 	if err != nil || r.Token() == "" {
 		return err
 	}
-	if t.Problem == nil && (t.Value == r.Token() || t.Uncleaned == r.Token()) {
-		k.Ledger.Inherited(t.Version)
-	} else {
+	switch {
+	case t.Problem != nil || t.Value != r.Token() && t.Uncleaned != r.Token():
 		k.Ledger.Learnt(r.Token())
+	case spec.GeneratesToken(k.CR) && k.Gateway.UpdatesOnlyStatus() && k.MayAsk():
+		// A user may have overwritten the generated token, which a legacy gateway ignores. Without a resource
+		// version the Secret counts as edited, and so gets a token check, as after the restore of a backup.
+		k.Ledger.Inherited(&v1alpha1.TokenVersion{UID: t.Version.UID, Key: t.Version.Key})
+	default:
+		k.Ledger.Inherited(t.Version)
 	}
 	return nil
 }

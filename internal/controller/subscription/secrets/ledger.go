@@ -63,7 +63,8 @@ import (
 // the annotation keeps the token of the first create. A new plan under the same token is only Replaced.
 //
 // A takeover starts with four empty stores, after NotSent and OtherSubscription. If a restored connection Secret names
-// the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. Nothing is
+// the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. A generated
+// token on a legacy gateway is Inherited without a resource version, so that it gets a token check. Nothing is
 // inherited by an import, or if the token is younger than an in-place subscription's last update. If nothing is
 // inherited, SentByProvider stays false, and only a token check or an update leads to Accepted.
 type Ledger struct {
