@@ -57,8 +57,11 @@ func planImported(c *scene) error {
 }
 
 func (c *scene) createdNothing() error {
-	if n := c.gw.Count(emulator.Match{Method: http.MethodPost}); n > 0 {
-		return errors.Errorf("an import sent %d creates", n)
+	posts := c.gw.Requests(emulator.Match{Method: http.MethodPost})
+	// On a legacy gateway, a new version of the token's Secret gets one token check (S28).
+	checked := c.pokesTokenSecret && !c.inPlace && len(posts) == 1 && posts[0].Status == http.StatusConflict && isTokenCheck(posts[0])
+	if len(posts) > 0 && !checked {
+		return errors.Errorf("an import sent %d creates", len(posts))
 	}
 	return nil
 }

@@ -211,7 +211,7 @@ func (c *scene) inject(h fault) *injection {
 	case h.behind == secretsWatch:
 		o = &v1alpha1.ProviderConfig{ObjectMeta: c.named("gateway")}
 	case c.isAbout(c.s) && ref != nil:
-		o = &corev1.Secret{ObjectMeta: c.named(ref.Name)}
+		o, c.pokesTokenSecret = &corev1.Secret{ObjectMeta: c.named(ref.Name)}, true
 	}
 	s.poke = func() {
 		// The annotation has no meaning to the provider.

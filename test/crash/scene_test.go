@@ -119,6 +119,8 @@ type scene struct {
 
 	// asked is the number of gateway writes before the change.
 	asked int
+	// pokesTokenSecret is true if a fault gives the token's Secret a new version.
+	pokesTokenSecret bool
 
 	// story lists the writes and kills so far, for the log of a failed test.
 	story []string
