@@ -96,6 +96,10 @@ limitations under the License.
 // users and relays share the machine with the provider. etcd does not sync to disk, so writes
 // are slower on a real cluster. A p99 depends on a few edits; repeat an odd result with -runs.
 //
+// In backlog/keys, the withdrawal waits for the API server twice: for the provider's watch event, and for the status
+// write that precedes the DELETE of a young key. The backlog goes on meanwhile, so a saturated API server can take the
+// count past its guard. A withdrawal that waited for the backlog would count thousands.
+//
 // The ratios of stream and rebuild compare two phases that follow each other, so they also show any
 // change in the machine's speed. Such a change moves the CPU per object of all processes alike. To
 // compare with a release, build all programs first, so that both runs start together. Then compare
