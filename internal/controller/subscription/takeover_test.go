@@ -81,6 +81,28 @@ func TestARestoredSecretReattachesWithoutAChange(t *testing.T) {
 }
 
 // contract: S46
+func TestARestoredSecretReattachesOnAClosedPlan(t *testing.T) {
+	for _, policy := range []v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime} {
+		t.Run(string(policy), func(t *testing.T) {
+			w := newWorld(t, emulator.Legacy)
+			gold := w.addPlan("Gold")
+			w.add(subscription("s", writesTo("conn"), application("app"), generated, planID(gold.ID), func(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = policy }))
+			w.settle("s")
+			token := w.published()
+			w.Do(http.MethodPut, "/subscription-plans/"+gold.ID, map[string]string{"status": "INACTIVE"})
+			w.rebuild(gitAndSecret)
+
+			var cr *v1alpha1.Subscription
+			w.wantUnchanged(func() { cr = w.settle("s") })
+			wantApplied(t, cr)
+			wantTokenCondition(t, cr, corev1.ConditionTrue)
+			w.wantCalls(true, token)
+			w.wantRevocable(token)
+		})
+	}
+}
+
+// contract: S46
 func TestARestoredTokenThatWasOverwrittenIsNotReady(t *testing.T) {
 	for _, exclusive := range []bool{false, true} {
 		t.Run(fmt.Sprint("Exclusive=", exclusive), func(t *testing.T) {
