@@ -80,6 +80,28 @@ func TestARestoredSecretReattachesWithoutAChange(t *testing.T) {
 	})
 }
 
+// A rebuild checks every generated token, so a list for each check would grow with the square of their number.
+//
+// contract: S46
+func TestTheCheckOfARestoredTokenListsNoSubscriptions(t *testing.T) {
+	for _, policy := range []v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime} {
+		t.Run(string(policy), func(t *testing.T) {
+			w, token := settled(t, emulator.Legacy, generated, func(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = policy })
+			w.byHand(map[string]any{"apiId": "books", "applicationId": "other", "subscriptionToken": secretToken})
+			w.rebuild(gitAndSecret)
+			w.ResetJournal()
+			_, _ = w.reconcile("s")
+
+			requests := w.Requests(emulator.Match{})
+			if last := requests[len(requests)-1]; last.Status != http.StatusConflict {
+				t.Errorf("the last request is %s %s, want the create that gets a 409", last.Method, last.Kind)
+			}
+			wantTokenCondition(t, w.settle("s"), corev1.ConditionTrue)
+			w.wantCalls(true, token)
+		})
+	}
+}
+
 // contract: S46
 func TestARestoredSecretReattachesOnAClosedPlan(t *testing.T) {
 	for _, policy := range []v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime} {

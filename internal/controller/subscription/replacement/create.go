@@ -193,7 +193,9 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 // traceConflict says which subscription has caused the 409 for an unknown token. A legacy gateway shows that only
 // if the API has no other subscription.
 func (r *Replacer) traceConflict(ctx context.Context, step Step) (verdict.Answer, error) {
-	if step.Token.State != token.Unknown {
+	// Outside an overlap, only the owned subscription can have a generated token. A rebuild checks all such tokens,
+	// and must not list the API for each.
+	if step.Token.State != token.Unknown || spec.GeneratesToken(r.CR) && r.CR.Status.Replacement == nil {
 		return verdict.Taken, nil
 	}
 	listed, err := r.ListAPI(ctx, step.Attempt.APIID)

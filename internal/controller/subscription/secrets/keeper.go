@@ -150,8 +150,9 @@ func (k *Keeper) Inherit(ctx context.Context, r kubestore.RestoredSecret, live *
 	if err != nil || r.Token() == "" {
 		return err
 	}
+	sameToken := t.Problem == nil && (t.Value == r.Token() || t.Uncleaned == r.Token())
 	switch {
-	case t.Problem != nil || t.Value != r.Token() && t.Uncleaned != r.Token():
+	case !sameToken:
 		k.Ledger.Learnt(r.Token())
 	case spec.GeneratesToken(k.CR) && k.Gateway.UpdatesOnlyStatus() && k.MayAsk():
 		// A user may have overwritten the generated token, which a legacy gateway ignores. Without a resource
