@@ -25,6 +25,7 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -177,6 +178,42 @@ func (w *world) play(h holder, files string) Result {
 func comesBack(r Result) bool {
 	activates := slices.ContainsFunc(r.Changes, func(c Change) bool { return c.To == "ACTIVE" })
 	return r.Action == Create || activates && r.Action != Unknown
+}
+
+// contract: G1, S46
+func TestARebuildWithItsSecretsIsUnchanged(t *testing.T) {
+	for _, holderName := range []string{"GeneratedToken", "OwnToken"} {
+		for _, policy := range []v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime} {
+			t.Run(holderName+"/"+string(policy), func(t *testing.T) {
+				t.Parallel()
+				w, h := newWorld(t, emulator.Legacy), holders()[holderName]
+				files := h.files([]string{"writeConn", "replacementPolicy: " + string(policy) + ", writeConn"})
+				w.sync("", files)
+				value := w.credentialOf(h.kind, "shop")
+				w.loseSubscription("shop")
+
+				if r := w.predict(files)["Subscription/shop"]; r.Action != Unchanged {
+					t.Errorf("diff predicts %+v, want %s", r, Unchanged)
+				}
+				if w.sync("", files); w.credentialOf(h.kind, "shop") != value || !w.passes(value) {
+					t.Error("the rebuild has changed the token")
+				}
+			})
+		}
+	}
+}
+
+// loseSubscription removes a Subscription unseen by the provider, and leaves its connection Secret without an owner.
+func (w *world) loseSubscription(name string) {
+	w.t.Helper()
+	cr, secret := w.get(v1alpha1.SubscriptionKind, name), &corev1.Secret{}
+	cr.SetFinalizers(nil)
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), cr))
+	framework.Must(w.t, w.Kube.Delete(w.t.Context(), cr))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(cr), secret))
+	secret.OwnerReferences = nil
+	framework.Must(w.t, w.Kube.Update(w.t.Context(), secret))
+	w.Restart()
 }
 
 // contract: G1
