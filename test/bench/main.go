@@ -75,7 +75,7 @@ limitations under the License.
 //
 // # Beside WSO2's operator
 //
-//	make bench ARGS='-runs 5 -operator ./operator -operator-crds ./crds
+//	make bench ARGS='-runs 3 -operator ./operator -operator-crds ./crds
 //	  -gateway-command ./empty-gateway.sh -gateway-url http://127.0.0.1:9090
 //	  -gateway-user admin -gateway-password admin'
 //
@@ -92,13 +92,14 @@ limitations under the License.
 //
 // # Reading the results
 //
-// Counts carry over to other machines. Times do not, because the API server, etcd, gateways,
+// Most counts carry over to other machines. Times do not, because the API server, etcd, gateways,
 // users and relays share the machine with the provider. etcd does not sync to disk, so writes
 // are slower on a real cluster. A p99 depends on a few edits; repeat an odd result with -runs.
 //
 // In backlog/keys, the withdrawal waits for the API server twice: for the provider's watch event, and for the status
-// write that precedes the DELETE of a young key. The backlog goes on meanwhile, so a saturated API server can take the
-// count past its guard. A withdrawal that waited for the backlog would count thousands.
+// write that precedes the DELETE of a key whose creation the gateway's controller may not have handled yet. The backlog
+// goes on meanwhile, so a saturated API server can take the count past its guard. A withdrawal that waited for the
+// backlog would count thousands.
 //
 // The ratios of stream and rebuild compare two phases that follow each other, so they also show any
 // change in the machine's speed. Such a change moves the CPU per object of all processes alike. To
