@@ -67,6 +67,7 @@ var (
 		"tutorial/":             {"tutorial/*", "quickstart/2*"},
 	}
 	tokenCheck = regexp.MustCompile(`"name":"(subscription-validation|[a-z-]+-auth)"`)
+	endsInPort = regexp.MustCompile(`://[^/]+:\d+$`)
 )
 
 // TestVariablesInExamples replaces each scalar of each example by a variable. The oracle is diff with the true
@@ -140,6 +141,9 @@ func tryVariables(t *testing.T, objects []fields, scalars []scalar) {
 
 	// The cluster's value does not fit a text with another ending, so diff has nothing to go by.
 	for _, s := range scalars {
+		if endsInPort.MatchString(s.text) {
+			s.text += "/" // One more digit could make a port that the provider refuses, which no variable shows.
+		}
 		s.text += "7"
 		if truth := w.outputOf(w.fileWith(unchecked, s, s.text)); truth.Code != 2 {
 			w.tryVariable("edited", unchecked, s, len(s.text)-1, truth)
