@@ -193,8 +193,8 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 // traceConflict says which subscription has caused the 409 for an unknown token. A legacy gateway shows that only
 // if the API has no other subscription.
 func (r *Replacer) traceConflict(ctx context.Context, step Step) (verdict.Answer, error) {
-	// Outside an overlap, only the owned subscription can have a generated token. A rebuild checks all such tokens,
-	// and must not list the API for each.
+	// Outside an overlap, OwnedHas attributes every 409 for a generated token to the owned subscription. A list would
+	// not change that result, and a rebuild would send one for each Subscription.
 	if step.Token.State != token.Unknown || spec.GeneratesToken(r.CR) && r.CR.Status.Replacement == nil {
 		return verdict.Taken, nil
 	}
