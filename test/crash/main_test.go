@@ -20,7 +20,6 @@ import (
 	"context"
 	"flag"
 	"fmt"
-	"net/http"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -59,9 +58,8 @@ var shared struct {
 	plane *controlplane.ControlPlane
 	kube  client.Client
 
-	// server is where the API server is, and transport how to get there.
-	server    *url.URL
-	transport http.RoundTripper
+	// server is the URL of the API server.
+	server *url.URL
 
 	// provider is the binary under test.
 	provider string
@@ -142,9 +140,6 @@ func prepare(ctx context.Context) error {
 func connect(cfg *rest.Config) (err error) {
 	if shared.server, err = url.Parse(cfg.Host); err != nil {
 		return errors.Wrap(err, "cannot parse the URL of the API server")
-	}
-	if shared.transport, err = rest.TransportFor(cfg); err != nil {
-		return errors.Wrap(err, "cannot build a transport to the API server")
 	}
 	scheme := runtime.NewScheme()
 	for _, add := range []func(*runtime.Scheme) error{clientgoscheme.AddToScheme, apis.AddToScheme} {

@@ -35,6 +35,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -178,7 +179,9 @@ func newScene(t *testing.T, g emulator.Generation) *scene {
 	framework.Create(c.t, c.kube, ns)
 	c.ns = ns.GetName()
 	c.watchRelay = newWatchRelay(c.ns)
-	c.toPlane = newRelay(t, relay{to: "API server", trap: c.trap, target: shared.server, transport: c.audit.around(shared.transport), counts: changesCluster, watchRelay: c.watchRelay, shown: c.ns})
+	transport, err := rest.TransportFor(shared.plane.RESTConfig())
+	framework.Must(t, err)
+	c.toPlane = newRelay(t, relay{to: "API server", trap: c.trap, target: shared.server, transport: c.audit.around(transport), counts: changesCluster, watchRelay: c.watchRelay, shown: c.ns})
 	framework.Create(c.t, c.kube, c.secret("gateway", "password", password), c.secret(tokenSecret, "token", firstToken), c.providerConfig())
 	c.addForeignObjects()
 	c.s, c.a, c.p = c.subscription(), c.restAPI(), c.plan()

@@ -23,6 +23,7 @@ import (
 	"context"
 	"fmt"
 	"io"
+	"net/http"
 	"os"
 	"path/filepath"
 	"sync"
@@ -142,7 +143,8 @@ func (c *ControlPlane) start(ctx context.Context, o Options) error {
 	return nil
 }
 
-// RESTConfig returns a new admin client configuration, without a client-side rate limit.
+// RESTConfig returns a new admin client configuration, without a client-side rate limit. Each
+// client that is built from the configuration has its own connections.
 func (c *ControlPlane) RESTConfig() *rest.Config {
 	return rest.CopyConfig(c.admin)
 }
@@ -251,6 +253,11 @@ func (c *ControlPlane) configFor(p *pair) *rest.Config {
 		},
 		QPS:   -1,
 		Burst: -1,
+		// client-go shares connections between equal configurations, unless they have a proxy
+		// function. The watches of many clients would fill the 100 streams of a connection. The API
+		// server may then still count a stream whose response the client has read, and refuse the
+		// next request with PROTOCOL_ERROR, which client-go does not retry.
+		Proxy: http.ProxyFromEnvironment,
 	}
 }
 
