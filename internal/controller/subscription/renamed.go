@@ -19,14 +19,12 @@ package subscription
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"k8s.io/utils/ptr"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -35,38 +33,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
-
-// followRenamedAPI returns the inputs to recreate a subscription with.
-// A renamed RestApi has another handle, and the gateway has deleted the subscription with the old API. The
-// Subscription then follows its reference, or its consumers could never use their token again.
-func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.Inputs, error) {
-	p, was, is := e.CR.Spec.ForProvider, in.Baseline.Fields[spec.FieldAPIID], in.Desired.APIID
-	// The result of a pending create can only be found on the recorded API.
-	if p.APIID != nil || in.Desired.APIProblem != nil || is == was || e.records.PendingHere(in) {
-		return in, nil //nolint:nilerr // The create reports an API that does not resolve.
-	}
-	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: was}); !gateway.IsAPIMissing(err) {
-		return in, err
-	}
-	if p.APIIDRef == nil && !ptr.Deref(p.APIIDSelector.MatchControllerRef, false) {
-		in.Desired.APIProblem = rules.Problemf(v1alpha1.ReasonImmutableField, "the gateway no longer has API %q or its subscription, so calls with the token fail; "+
-			"spec.forProvider.apiIdSelector now leads to API %q, which may be somebody else's; "+
-			"if the API was renamed, replace the selector by apiIdRef with the new RestApi's name, which keeps the token; otherwise bring the former API back, or delete this Subscription", was, is).Final()
-		return in, nil
-	}
-	moved := *in.Baseline
-	moved.Fields = map[string]string{}
-	maps.Copy(moved.Fields, in.Baseline.Fields)
-	moved.Fields[spec.FieldAPIID] = is
-	in.Baseline = &moved
-	return in, nil
-}
 
 // handOver prepares the successors of a deleted Subscription. They learn of its leaks before one of them gets its
 // connection Secret, so that none can send a leaked token.
