@@ -45,6 +45,9 @@ const (
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
+	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a RestApi, or of another
+	// kind that has keys, destroy subscriptions and keys that nobody can create again.
+	AnnotationDeleteCredentials = Group + "/delete-credentials"
 	// AnnotationTokenIssuedAt, on a connection Secret, is the time of its generated token.
 	AnnotationTokenIssuedAt = Group + "/token-issued-at"
 	// AnnotationOverlapSince, on the connection Secret of an ApiKey, is when its value replaced
