@@ -70,6 +70,20 @@ func tokenChecks() []check {
 			r.recreate(t, handle, r.withPolicies(checksTokens()))
 			g.wantCall(t, "created again", http.StatusForbidden, r.getWith(handle, tokenHeader, value))
 		}, "RestApi")},
+		{fact: "tokens outlast an undeploy, and the writes made meanwhile count", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			handle, kept, _ := subscribed(t, r)
+			guarded, revoked, added := r.withPolicies(checksTokens()), token(), token()
+			path := "/subscriptions/" + g.subscribe(t, obj{"apiId": handle, "subscriptionToken": revoked})["id"].(string)
+			r.put(t, handle, guarded, with("deploymentState", "undeployed"))
+			g.wantCall(t, "undeployed", http.StatusNotFound, r.getWith(handle, tokenHeader, kept))
+			g.want(t, http.StatusOK, http.MethodPut, path, obj{"status": "REVOKED"})
+			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": added})
+			g.wantCall(t, "added while undeployed", http.StatusNotFound, r.getWith(handle, tokenHeader, added))
+			r.put(t, handle, guarded)
+			g.wantCall(t, "the kept token", http.StatusOK, r.getWith(handle, tokenHeader, kept))
+			g.wantCall(t, "the added token", http.StatusOK, r.getWith(handle, tokenHeader, added))
+			g.wantCall(t, "the revoked token", http.StatusForbidden, r.getWith(handle, tokenHeader, revoked))
+		}, "RestApi")},
 		{fact: "any later subscription event makes up for a lost one", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
 			handle, value, path := subscribed(t, r)
 			c, id := r.getWith(handle, tokenHeader, value), g.name()
@@ -132,6 +146,19 @@ func routedKeyChecks() []check {
 			g.want(t, http.StatusOK, http.MethodDelete, k.url, nil)
 			k.wantCall(t, "deleted", http.StatusUnauthorized, second)
 			k.wantCall(t, "created again", http.StatusOK, k.write(t, http.StatusCreated, http.MethodPost, k.keys))
+		})},
+		{fact: "keys outlast an undeploy, and the writes made meanwhile count", run: forEachKeyParent(func(t *testing.T, g *gatewayUnderTest, k routedKey) {
+			guarded, kept, added := k.withPolicies(checksKeys()), token(), token()
+			g.want(t, http.StatusCreated, http.MethodPost, k.keys, obj{"name": "kept", "apiKey": kept})
+			k.put(t, k.parent, guarded, with("deploymentState", "undeployed"))
+			k.wantCall(t, "undeployed", http.StatusNotFound, kept)
+			g.want(t, http.StatusOK, http.MethodDelete, k.url, nil)
+			g.want(t, http.StatusCreated, http.MethodPost, k.keys, obj{"name": "added", "apiKey": added})
+			k.wantCall(t, "added while undeployed", http.StatusNotFound, added)
+			k.put(t, k.parent, guarded)
+			k.wantCall(t, "the kept key", http.StatusOK, kept)
+			k.wantCall(t, "the added key", http.StatusOK, added)
+			k.wantCall(t, "the deleted key", http.StatusUnauthorized, k.value)
 		})},
 		{fact: "a PUT of a taken value is a conflict, and the key keeps its value", run: forEachKeyParent(func(t *testing.T, g *gatewayUnderTest, k routedKey) {
 			taken := k.write(t, http.StatusCreated, http.MethodPost, k.path+"/"+k.create(t)+"/api-keys")
