@@ -357,7 +357,7 @@ func (c *chaos) declare(t *rapid.T) {
 		}
 	}
 	policy := spectest.OneOf(t, "adoption", v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptNever)
-	c.add(subscription(name, d.spec(), c.newUID, tokenSource, named, adopt(policy)))
+	c.add(subscription(name, d.spec(), c.newUID, never, tokenSource, named, adopt(policy)))
 	c.wanted[name] = d
 }
 
@@ -515,7 +515,7 @@ func (c *chaos) forge(t *rapid.T) {
 	}
 	d.at, d.status = c.reachable(t), rapid.SampledFrom(chaosStatus).Draw(t, "status")
 	c.ofThieves = append(c.ofThieves, c.giveToken(name, d.at))
-	c.add(subscription(name, d.spec(), c.newUID, tokenIn(clientKey(tokenSecretOf(name)).Name), func(cr *v1alpha1.Subscription) {
+	c.add(subscription(name, d.spec(), c.newUID, never, tokenIn(clientKey(tokenSecretOf(name)).Name), func(cr *v1alpha1.Subscription) {
 		cr.Annotations = told
 	}))
 }

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
@@ -195,12 +196,12 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 	case !active && e.Veto.Cause != "":
 		suspend(v1alpha1.ReasonWithdrawn, "the access is suspended, because "+e.Veto.Cause,
 			event.Normal("Withdrawn", "Suspended the subscription, because "+e.Veto.Cause))
-	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !spec.Replaceable(cr):
-		c.Message = "spec.rotation cannot work on this legacy gateway unless spec.replacementPolicy is ZeroDowntime or AllowDowntime"
+	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !secrets.MayRotate(cr):
+		c.Message = "spec.rotation cannot work on this legacy gateway; " + secrets.AllowRotation(cr)
 		fallthrough
 	default:
 		// Closing a plan is an ordinary commit, and the token keeps working, so this is only a warning.
-		c.Message = conditions.JoinNotes(c.Message, references.ExplainClosedPlan(ctx, e.Kube, e.CR), e.tokens.Note())
+		c.Message = conditions.JoinNotes(c.Message, references.ExplainClosedPlan(ctx, e.Kube, e.CR), e.replacer.Note(), e.tokens.Note())
 	}
 	// The warning comes first, because the rest of the message may say that access has ended.
 	c.Message = e.owners.WithUnowned(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), c.Message))

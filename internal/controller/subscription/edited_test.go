@@ -35,6 +35,8 @@ func forgetfulWorlds(t *testing.T, test func(t *testing.T, w *world, source stri
 		t.Run(origin, func(t *testing.T) {
 			w, cr, source := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken)), subscription("s"), "tok"
 			switch origin {
+			case "Created":
+				never(cr)
 			case "Generated":
 				generated(cr)
 				source = "conn"
@@ -108,7 +110,7 @@ func TestRevocationPrecedesTheCheckOfAnEdit(t *testing.T) {
 
 // contract: S28
 func TestEditWaitsForThePolicyCreate(t *testing.T) {
-	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", never))
 	w.settle("s")
 	w.restart()
 	w.edit("s", policies(xpv2.ManagementActionObserve, xpv2.ManagementActionUpdate))
@@ -150,13 +152,15 @@ func TestEditedTokenOnAClosedPlan(t *testing.T) {
 }
 
 // wantLostCreateFound expects s to own the result of its lost create. If a legacy gateway lacks a token that was edited
-// meanwhile, s must say so. It returns the number of token checks, each of which is a create and a delete.
+// meanwhile, s must say so under the policy Never, which keeps that result. It returns the number of token checks,
+// each of which is a create and a delete.
 func (w *world) wantLostCreateFound(lacksToken bool) (checks int) {
 	w.t.Helper()
 	if !lacksToken {
 		wantApplied(w.t, w.settle("s"))
 		return 0
 	}
+	w.edit("s", never)
 	_, _ = w.reconcile("s")
 	cr, err := w.reconcile("s")
 	wantRefused(w.t, cr, err, v1alpha1.ReasonLegacyGateway)
@@ -165,7 +169,7 @@ func (w *world) wantLostCreateFound(lacksToken bool) (checks int) {
 
 // contract: S28
 func TestFailingCheckHoldsUpNoResumption(t *testing.T) {
-	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", status(v1alpha1.SubscriptionInactive)))
+	w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", never, status(v1alpha1.SubscriptionInactive)))
 	w.settle("s")
 	w.restart()
 	w.Inject(emulator.Always(emulator.Match{Method: http.MethodPost}, emulator.HTML(http.StatusForbidden)))

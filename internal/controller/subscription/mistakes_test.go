@@ -101,15 +101,16 @@ func TestRefusedPlanChangeOnALegacyGateway(t *testing.T) {
 }
 
 // contract: G9
-func TestRotationWithoutReplacementPolicy(t *testing.T) {
+func TestRotationUnderNever(t *testing.T) {
 	for name, overlaps := range map[string]bool{"Overlap": true, "NoOverlap": false} {
 		t.Run(name, func(t *testing.T) {
 			w := newLegacyWorldWithPlans(t)
+			w.edit("s", never)
 			w.settle("s")
 			w.setToken("tok", "the-next-token")
-			w.wantAdvice(t, "ZeroDowntime", "spec.rotation.overlap")
+			w.wantAdvice(t, "remove replacementPolicy: Never", "spec.rotation.overlap")
 
-			if w.edit("s", zeroDowntime); overlaps {
+			if w.edit("s", replacing("")); overlaps {
 				w.edit("s", overlap(time.Hour))
 			}
 			for range 10 {

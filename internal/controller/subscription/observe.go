@@ -186,7 +186,7 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 	if e.keepsInheritedToken(in, live) {
 		in.Refusal = inheritedTokenKept(live.ID)
 	}
-	o.change, err = e.updater.Compare(ctx, in, live, e.replacer.Wanted())
+	o.change, err = e.updater.Compare(ctx, in, live, e.replacer.Wanted(ctx, in, live))
 	if err == nil && edited != nil {
 		given.Baseline = in.Baseline // observeToken may have stored a new baseline for a leak.
 		o.check = e.checkEdit(ctx, given, live, edited)

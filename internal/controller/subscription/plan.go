@@ -115,7 +115,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 			e.updater.Describe(&p, *o.change)
 		}
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{
-			"the provider asks the gateway whether the token in the Secret is new; this legacy gateway takes a new token only if spec.replacementPolicy allows a replacement",
+			"the provider asks the gateway whether the token in the Secret is new; this legacy gateway takes a new token only with a new subscription, which spec.replacementPolicy would have to allow",
 		}})
 	case o.change != nil:
 		e.updater.Describe(&p, *o.change)

@@ -84,7 +84,7 @@ func TestReplaceLostToken(t *testing.T) {
 	w.deleteSecret("conn")
 	cr, err := w.reconcile("s")
 	wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
-	if !strings.Contains(err.Error(), `Secret "conn"`) || !strings.Contains(err.Error(), "spec.replacementPolicy") {
+	if !strings.Contains(err.Error(), `Secret "conn"`) || !strings.Contains(err.Error(), "rotate-token") {
 		t.Errorf("the message names neither the Secret nor the way out: %v", err)
 	}
 	w.edit("s", zeroDowntime)

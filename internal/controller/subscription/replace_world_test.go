@@ -39,6 +39,8 @@ func replacing(p v1alpha1.ReplacementPolicy) change {
 	return func(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = p }
 }
 
+func never(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = v1alpha1.ReplaceNever }
+
 func zeroDowntime(cr *v1alpha1.Subscription) {
 	cr.Spec.ReplacementPolicy = v1alpha1.ReplaceZeroDowntime
 }

@@ -771,6 +771,7 @@ func TestClockBehind(t *testing.T) {
 				}
 				return
 			}
+			w.edit("s", never)
 			for range 4 {
 				_, _ = w.reconcile("s")
 				w.wait(time.Minute)

@@ -61,15 +61,15 @@ func TestRotationRequestWithoutStatus(t *testing.T) {
 			before: func(w *world) { request(w, "1"); failCreate(emulator.Cut().After())(w) }},
 		"RestoredHandled": {reason: "The rotation was done before the backup.", before: func(w *world) { rotated(w); w.restore() }, value: "1"},
 		"RestoredOpen":    {reason: "The backup has a newer request.", before: func(w *world) { rotated(w); w.restore() }, value: "2", rotates: true},
-		"RestoredDuringRotation": {reason: "The token was generated for the earlier request.", value: "2", rotates: true, before: func(w *world) {
+		"RestoredDuringRotation": {reason: "The token was published before the later request.", value: "2", rotates: true, before: func(w *world) {
 			w.settle("s")
 			request(w, "1")
 			w.reconcileThrice("s")
-			request(w, "2")
 			w.wait(routerWait)
 			if w.stored("s").Status.Replacement != nil {
 				_, _ = w.reconcile("s")
 			}
+			request(w, "2")
 			w.restore()
 		}},
 		"EarlierRelease": {reason: "A Secret without the record proves no request.", value: "1", before: func(w *world) {

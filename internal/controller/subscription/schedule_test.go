@@ -84,8 +84,8 @@ func TestScheduleWaitsWhileSuspended(t *testing.T) {
 
 // contract: S41
 func TestScheduleNeedsReplacementPolicy(t *testing.T) {
-	w := newWorld(t, emulator.Legacy, subscription("s", generated, every(day)))
-	if c := w.settle("s").GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "spec.replacementPolicy") {
+	w := newWorld(t, emulator.Legacy, subscription("s", generated, every(day), never))
+	if c := w.settle("s").GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "remove replacementPolicy: Never") {
 		t.Errorf("nothing warns that the schedule cannot work: %+v", c)
 	}
 	w.wait(day)

@@ -381,7 +381,7 @@ func (w *world) whilePaused(do func()) {
 // contract: S28, A1, S27
 func TestLegacyToken(t *testing.T) {
 	t.Run("Rotated", func(t *testing.T) {
-		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn")))
+		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", writesTo("conn"), never))
 		w.settle("s")
 		w.setToken("tok", otherToken)
 		for range 4 {
@@ -406,7 +406,7 @@ func TestLegacyToken(t *testing.T) {
 		wantTokenCondition(t, cr, corev1.ConditionTrue)
 	})
 	t.Run("Restarted", func(t *testing.T) {
-		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
+		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", never))
 		w.declare(configv1alpha1.GatewayGenerationLegacy)
 		w.settle("s")
 		w.setToken("tok", otherToken)
@@ -428,7 +428,7 @@ func TestLegacyToken(t *testing.T) {
 		}
 	})
 	t.Run("Upgraded", func(t *testing.T) {
-		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s"))
+		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", never))
 		w.declare(configv1alpha1.GatewayGenerationLegacy)
 		w.settle("s")
 		// The generation is not declared, and the gateway applies the token.
@@ -468,7 +468,7 @@ func TestLegacyToken(t *testing.T) {
 		}
 	})
 	t.Run("Generated", func(t *testing.T) {
-		w := newWorld(t, emulator.Legacy, subscription("s", generated))
+		w := newWorld(t, emulator.Legacy, subscription("s", generated, never))
 		w.settle("s")
 		first := string(w.secret("conn").Data["token"])
 		w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1"))
@@ -516,7 +516,7 @@ func TestGatewayEchoes(t *testing.T) {
 	for gname, g := range generations() {
 		for _, code := range []int{http.StatusBadRequest, http.StatusConflict, http.StatusInternalServerError} {
 			t.Run(gname+"/"+http.StatusText(code), func(t *testing.T) {
-				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s"))
+				w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", never))
 				w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.EchoRequest(code)))
 				_, _ = w.reconcile("s")
 				w.wantNoLeak(secretToken)
@@ -779,7 +779,7 @@ func TestRotationDuringRecreate(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			w := newWorld(t, emulator.Legacy, subscription("s", generated))
+			w := newWorld(t, emulator.Legacy, subscription("s", generated, never))
 			w.settle("s")
 			token := func() string { return string(w.secret("conn").Data["token"]) }
 			first := token()

@@ -184,7 +184,7 @@ func TestNewOwnTokenAfterRestoreOnLegacyGateway(t *testing.T) {
 		"Restart":       (*world).restart,
 	} {
 		t.Run(name, func(t *testing.T) {
-			w := leakWorld(t, emulator.Legacy, tokenKinds()["Own"])
+			w := leakWorld(t, emulator.Legacy, tokenKinds()["Own"], never)
 			forget(w)
 			w.setToken("tok", otherToken)
 			cr, err := w.reconcile("s")
@@ -196,7 +196,7 @@ func TestNewOwnTokenAfterRestoreOnLegacyGateway(t *testing.T) {
 			wantApplied(t, w.settle("s"))
 			w.setToken("tok", otherToken)
 			w.reconcileThrice("s")
-			w.edit("s", zeroDowntime)
+			w.edit("s", replacing(""))
 			w.propagate()
 			wantApplied(t, w.finish())
 			w.wantWorking(true, otherToken, w.published())

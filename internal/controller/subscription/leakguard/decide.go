@@ -132,7 +132,7 @@ func (f facts) mayServe(c secrets.Candidate) bool {
 func (f facts) canSendSpec() bool {
 	// A restored Secret may have the old token of an overlap. The gateway refuses one token in two subscriptions.
 	taken := f.Generated && token.PublishedInSecond(f.Phase) && f.Spec.Owned == verdict.Has
-	return f.Spec.Value != "" && !f.leaked(f.Spec) && !taken
+	return f.Spec.Value != "" && !f.leaked(f.Spec) && !taken && !f.Overwritten
 }
 
 // decide closes the subscriptions that have a leaked token.

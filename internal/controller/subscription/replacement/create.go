@@ -63,7 +63,7 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 		// Probably only the Secret was restored, and the plan takes no new subscriptions.
 		return r.giveUpOnSecond(ctx, step)
 	case !gateway.MayHaveBeenApplied(err):
-		err = cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+		err = cmp.Or(r.forgetCreate(ctx, step), err)
 	}
 	return r.sendStatusAlone(ctx, step, err)
 }
@@ -108,11 +108,17 @@ func (r *Replacer) prepareSecond(ctx context.Context, step Step) (Step, error) {
 	if err = r.owners.ReserveAndLock(&a, freeAt); err != nil {
 		return step, err
 	}
-	if err = r.records.StoreCreate(ctx, step.Inputs); err != nil {
-		// Nothing was sent. If the record cannot be removed, the next create waits until this create has expired.
-		_ = r.forgetCreate(ctx, step.Baseline)
+	if err = r.storeCreate(ctx, step); err != nil {
+		// Nothing was sent. If the record cannot be removed now, the next reconcile removes it.
+		_ = r.forgetCreate(ctx, step)
 	}
 	return step, err
+}
+
+// storeCreate records a create that is about to be sent. It may ask for the same ID as an earlier create.
+func (r *Replacer) storeCreate(ctx context.Context, step Step) error {
+	r.memory.fruitless = ""
+	return r.records.StoreCreate(ctx, step.Inputs)
 }
 
 // newSecondID returns an ID that no other client can guess or have taken. The ID stays the same while a create
@@ -129,18 +135,19 @@ func (r *Replacer) endCreate() {
 	kubestore.RemoveAttempt(r.CR)
 }
 
-// forgetCreate removes a create that made nothing, or whose result is recorded.
-func (r *Replacer) forgetCreate(ctx context.Context, b *record.Baseline) error {
+// forgetCreate removes a create that made nothing.
+func (r *Replacer) forgetCreate(ctx context.Context, step Step) error {
 	r.endCreate()
-	return r.storeEndOfCreate(ctx, b)
+	return r.storeEndOfCreate(ctx, step)
 }
 
 // storeEndOfCreate outlasts an edit. A create that stayed pending would hold up the next one until it has expired.
-func (r *Replacer) storeEndOfCreate(ctx context.Context, b *record.Baseline) error {
-	err := r.records.StoreAnnotations(ctx, b)
+func (r *Replacer) storeEndOfCreate(ctx context.Context, step Step) error {
+	r.memory.fruitless = step.Attempt.RequestedID
+	err := r.records.StoreAnnotations(ctx, step.Baseline)
 	if kerrors.IsConflict(err) {
 		// The write of status shows that no other replica has a create under way.
-		return r.records.StoreReplacement(ctx, b)
+		return r.records.StoreReplacement(ctx, step.Baseline)
 	}
 	return err
 }
@@ -170,7 +177,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	}
 	answer, err := r.traceConflict(ctx, step)
 	if err != nil {
-		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+		return cmp.Or(r.forgetCreate(ctx, step), err)
 	}
 	switch found := r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer); {
 	case found == secrets.Absent:
@@ -178,13 +185,13 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
 		}
-		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step.Baseline), conflict))
+		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
 	case step.Token.State == token.Applied, found == secrets.Presumed && step.recreates:
 		return r.deleteAndCreate(ctx, step)
 	case found == secrets.Proven:
 		r.tokens.EndEditCheck()
 		r.tokens.Ledger.Accepted(step.Token.Value, step.Token.Version)
-		return r.forgetCreate(ctx, step.Baseline)
+		return r.forgetCreate(ctx, step)
 	}
 	r.tokens.EndEditCheck()
 	return r.giveUpOnSecond(ctx, step)
@@ -212,7 +219,7 @@ func (r *Replacer) giveUpOnSecond(ctx context.Context, step Step) error {
 	if r.endCreate(); r.Gateway.UpdatesOnlyStatus() {
 		kubestore.SetReplacementRefused(r.CR, step.Attempt.Replaces)
 	}
-	if err := r.storeEndOfCreate(ctx, step.Baseline); err != nil || r.Gateway.UpdatesOnlyStatus() {
+	if err := r.storeEndOfCreate(ctx, step); err != nil || r.Gateway.UpdatesOnlyStatus() {
 		return err
 	}
 	_, err := r.updater.PutAll(ctx, step.Change)
@@ -225,7 +232,8 @@ func (r *Replacer) deleteAndCreate(ctx context.Context, step Step) error {
 	a, replaces := *step.Attempt, *step.Attempt.Replaces
 	replaces.DeletesFirst, replaces.PlanID = true, step.Live.SubscriptionPlanID
 	a.Replaces, step.Attempt = &replaces, &a
-	if err := r.records.StoreCreate(ctx, step.Inputs); err != nil {
+	if err := r.storeCreate(ctx, step); err != nil {
+		_ = r.forgetCreate(ctx, step) // Nothing was deleted. If this write fails, the next reconcile removes the record.
 		return err
 	}
 	if err := r.records.DeleteSubscription(ctx, step.Baseline.ID); err != nil && !gateway.IsNotFound(err) {
@@ -233,7 +241,7 @@ func (r *Replacer) deleteAndCreate(ctx context.Context, step Step) error {
 			r.tokens.NoteInDoubt(err)
 			return err
 		}
-		return cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+		return cmp.Or(r.forgetCreate(ctx, step), err)
 	}
 	return r.createOrRestore(ctx, step, false)
 }
@@ -244,7 +252,7 @@ func (r *Replacer) createAgain(ctx context.Context, step Step) error {
 	if err := r.owners.ReserveAndLock(step.Attempt, r.Now()); err != nil {
 		return err
 	}
-	if err := r.records.StoreCreate(ctx, step.Inputs); err != nil {
+	if err := r.storeCreate(ctx, step); err != nil {
 		return err
 	}
 	return r.createOrRestore(ctx, step, true)
@@ -265,9 +273,9 @@ func (r *Replacer) createOrRestore(ctx context.Context, step Step, repeated bool
 	case refused(err):
 		// The subscription now counts as deleted externally, and is recreated from the spec. During an overlap,
 		// replaceLeaked is repeated instead.
-		return cmp.Or(r.forgetCreate(ctx, step.Baseline), refusal)
+		return cmp.Or(r.forgetCreate(ctx, step), refusal)
 	case gateway.IsConflict(err) && r.isStrangersToken(ctx, step):
-		err = cmp.Or(r.forgetCreate(ctx, step.Baseline), err)
+		err = cmp.Or(r.forgetCreate(ctx, step), err)
 	}
 	r.Found.Unready = beingCreatedAgain(step.Baseline)
 	return err

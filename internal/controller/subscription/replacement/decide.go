@@ -121,6 +121,9 @@ func decideReplacement(f replacementFacts) stepKind {
 		return stepDeleteSecond
 	case f.SecondStatusDiffers:
 		return stepStatus
+	case f.Create == createUnanswered && f.StatusDiffers:
+		// A resumption need not wait until the create has expired. The create's result gets the status once it is found.
+		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)
 	case f.replacesLeaked():
@@ -170,6 +173,12 @@ func (f replacementFacts) secondIsObsolete() bool {
 // new token or status goes first, by a normal update.
 func (f replacementFacts) retiresOnOldPlan() bool {
 	return !f.UpdatesOnlyStatus && f.SecondPlanDiffers && !f.Blocked && !f.StatusDiffers && !f.newToken()
+}
+
+// keepsOldPlan reports whether the old token of an overlap lacks the spec's plan, and cannot get it. Moving that token
+// to a new subscription could lose it, and the provider has no copy of a user's old token.
+func (f replacementFacts) keepsOldPlan() bool {
+	return f.UpdatesOnlyStatus && f.Phase == v1alpha1.ReplacementRetiring && f.SecondPlanDiffers
 }
 
 // newToken reports whether the spec's token is, or may be, new to the gateway.

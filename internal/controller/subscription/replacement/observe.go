@@ -47,7 +47,7 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		return in, nil, nil
 	}
 	active := r.CR.Status.Replacement != nil || kubestore.PendingReplacement(in) != nil
-	if !active && (!r.Wanted() || live == nil) {
+	if !active && (live == nil || !r.Wanted(ctx, in, live)) {
 		return in, nil, nil
 	}
 	if state := r.CR.Status.Replacement; state != nil && token.PublishedInSecond(state.Phase) {
@@ -74,11 +74,12 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		// Do not resend the token after another client's update: the end of the overlap sends it anyway.
 		r.updater.AcceptUpdatedAt(live)
 	}
+	r.oldPlanLasts = f.keepsOldPlan() && step.second.Status == gateway.SubscriptionActive
 	if in.Refusal = refusalOf(next); in.Refusal != nil || next == stepNone {
 		return in, nil, nil //nolint:nilerr // Updater.Compare reports the refusal, and still sends the status.
 	}
 
-	step.Inputs, step.kind = in, next
+	step.Inputs, step.kind, step.wanted = in, next, f.Wanted
 	if next == stepAwaitRouter {
 		scheduling.ReconcileAt(ctx, r.phaseEnd())
 	}
@@ -87,13 +88,23 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 }
 
 // Wanted reports whether a new token gets a new subscription.
-func (r *Replacer) Wanted() bool {
+func (r *Replacer) Wanted(ctx context.Context, in spec.Inputs, live *gateway.Subscription) bool {
 	if r.Gateway.UpdatesOnlyStatus() {
-		return spec.Replaceable(r.CR) || r.leaks.State().Replaces
+		return r.leaks.State().Replaces || r.tokens.MayReplace(ctx, in, live)
 	}
 	// A leaked token gets no overlap.
 	return r.Gateway.UpdatesToken() && spec.Overlaps(r.CR) && !r.leaks.State().PublishedLeaked
 }
+
+// Note warns of an old token that a new plan has not reached, or returns "".
+func (r *Replacer) Note() string {
+	if !r.oldPlanLasts {
+		return ""
+	}
+	return oldPlanNote
+}
+
+const oldPlanNote = "the old token keeps its former plan until the overlap ends, because this legacy gateway cannot change a plan; to end the old token now, set spec.rotation.overlap to 0s"
 
 // gatherFacts reads the token, the second subscription and the result of a pending create.
 func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (step Step, f replacementFacts, err error) {
@@ -101,7 +112,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 	step = Step{Change: update.Change{Inputs: in}, status: spec.StatusForCreate(r.CR, in)}
 	f = replacementFacts{
 		UpdatesOnlyStatus: r.Gateway.UpdatesOnlyStatus(), Gone: live == nil,
-		Wanted: r.Wanted(), AllowDowntime: r.CR.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
+		Wanted: r.Wanted(ctx, in, live), AllowDowntime: r.CR.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
 		Allowed: r.Policies.ShouldCreate() && r.Policies.ShouldDelete(),
 
 		LeakSparesOldToken: spec.GeneratesToken(r.CR) && r.leaks.State().PublishedLeaked && !r.leaks.State().EndsPhase,
@@ -180,7 +191,7 @@ func (r *Replacer) findCreate(ctx context.Context, in spec.Inputs) (createState,
 		return createOver, nil, nil
 	}
 	// The create may take effect and settle during the list.
-	settled := r.records.UntilSettled() <= 0
+	settled := r.records.UntilSettled() <= 0 || r.memory.madeNothing(in.Attempt)
 	found, ambiguous, err := r.owners.FindResult(ctx, in)
 	switch {
 	case err != nil:
@@ -237,6 +248,8 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 		// The published token has leaked, so the replacement is not finished with it.
 		return token.Token{}, false, nil
 	}
+	// The token has handled the requests up to its publication. A later request needs another token.
+	secrets.JoinRotation(r.CR, s.GetAnnotations()[v1alpha1.AnnotationRotateToken])
 	value := string(s.Data[kubestore.KeyToken])
 	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
@@ -276,7 +289,7 @@ func (r *Replacer) reportStep(ctx context.Context, step Step, live *gateway.Subs
 	if slices.Contains([]stepKind{stepCreate, stepRecordCreate, stepAwaitCreate, stepAwaitRouter, stepRotateOwned}, step.kind) {
 		r.Found.Outcome = spec.Replacing
 		// An unreadable Secret is reported when the new token is published.
-		if doubt, _ := r.tokens.CheckPublished(ctx, step.Inputs, live, step.Token); doubt != nil {
+		if doubt, _ := r.tokens.CheckPublished(ctx, step.Inputs, live, step.Token); doubt != nil || r.tokens.IsOverwritten(ctx, step.Inputs, live) {
 			r.Found.Unready = "the gateway may refuse the token in the connection Secret, until the new token is published"
 		}
 		if step.Token.State == token.Changed {

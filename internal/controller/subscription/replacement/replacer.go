@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/flapping"
@@ -42,6 +43,9 @@ type Replacer struct {
 	leaks   *leakguard.Guard
 	key     token.Key
 	memory  *Memory
+
+	// oldPlanLasts is true if Observe has found an overlap whose old token works on another plan than the spec's.
+	oldPlanLasts bool
 }
 
 // NewReplacer returns the replacer for one reconcile.
@@ -54,9 +58,17 @@ type Memory struct {
 	// sentToken is the new token, until it is published. A generated token is nowhere else.
 	sentToken gateway.Secret
 
+	// fruitless is the requested ID of the last create, if that was not sent or has made nothing. An edit of the
+	// resource can keep its record from being removed.
+	fruitless string
+
 	// restored is when a replacement last had to restore the old plan, at restoredGeneration.
 	restored           time.Time
 	restoredGeneration int64
+}
+
+func (m *Memory) madeNothing(a *record.Attempt) bool {
+	return m.fruitless != "" && m.fruitless == a.RequestedID
 }
 
 func (m *Memory) noteRestored(generation int64, now time.Time) {
@@ -72,6 +84,8 @@ type Step struct {
 	update.Change
 
 	kind stepKind
+	// wanted is the result of Replacer.Wanted.
+	wanted bool
 	// recreates is true if the spec has a new plan, and allows the downtime of a delete and a create.
 	recreates bool
 
@@ -103,9 +117,12 @@ func (r *Replacer) Describe(p *writeplan.Plan, step Step) {
 	p.Resumes = step.kind == stepStatus && step.second != nil && step.second.Status != gateway.SubscriptionActive && step.secondStatus == gateway.SubscriptionActive
 	write := writeplan.Step{Action: writeplan.Update}
 	if _, planOrToken := step.Changes(); r.Gateway.UpdatesOnlyStatus() && len(planOrToken) > 0 {
-		write = writeplan.Step{Action: writeplan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID, as spec.replacementPolicy allows"}}
+		write = writeplan.Step{Action: writeplan.Replace, Notes: []string{"this legacy gateway cannot change the plan or the token, so the subscription gets a new ID"}}
+		if step.Token.State != token.Changed && step.second != nil && step.kind == stepCreate {
+			write.Notes = append(write.Notes, oldPlanNote)
+		}
 	}
-	if overlaps := step.Token.State == token.Changed && r.Wanted() && r.CR.Status.Replacement == nil; overlaps || write.Action == writeplan.Replace {
+	if overlaps := step.Token.State == token.Changed && step.wanted && r.CR.Status.Replacement == nil; overlaps || write.Action == writeplan.Replace {
 		// The gateway checks the plan of a new subscription, even if that is the present plan.
 		p.Subscription.NewPlan = step.Live.SubscriptionPlanID
 	}

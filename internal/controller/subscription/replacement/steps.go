@@ -110,7 +110,7 @@ func (r *Replacer) putPlans(ctx context.Context, step Step) error {
 		if err != nil {
 			return err
 		}
-		if p := update.CheckIgnored(false, spec.DiffersBeyondStatus(step.Desired, after), token.Applied); p != nil {
+		if p := update.CheckIgnored(false, spec.DiffersBeyondStatus(step.Desired, after), token.Applied, ""); p != nil {
 			return p
 		}
 		r.records.ReportMutable(ctx, step.Desired, after)
@@ -134,6 +134,11 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 		next.SecondStatus = r.CR.Status.AtProvider.Status
 	}
 
+	if t.Rotate {
+		// No caller has the new token yet, so it also serves a request that came after it was generated. Another
+		// rotation would end the callers' token, and give the overlap to a token that nobody uses.
+		secrets.JoinRotation(r.CR, r.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken])
+	}
 	version, err := r.tokens.PublishReplacement(ctx, b.Fields[spec.FieldAPIID], ownedID, t, state.Since.Time)
 	if err != nil {
 		return err

@@ -18,6 +18,7 @@ package secrets
 
 import (
 	"context"
+	"fmt"
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -151,12 +152,16 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 		return nil, err
 	}
 	source, _ := spec.TokenSource(k.CR)
-	if k.LastApplied(in, live) != nil && !spec.Replaceable(k.CR) {
+	if k.LastApplied(in, live) != nil && !MayRotate(k.CR) {
 		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "Secret %q has a new token, and this legacy gateway cannot change the token of a subscription; "+
-			"%s, or restore the earlier token, which stays valid, from connection Secret %q", source, spec.AllowReplacement, connectionsecret.Name(k.CR)), nil
+			"%s, or restore the earlier token, which stays valid, from connection Secret %q", source, AdviseReplacement(k.CR, in), connectionsecret.Name(k.CR)), nil
 	}
-	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; "+
-		"set spec.replacementPolicy to ZeroDowntime, and put a new token into Secret %q", connectionsecret.Name(k.CR), source, live.ID, source), nil
+	advice := fmt.Sprintf("put a new token into Secret %q", source)
+	if !MayRotate(k.CR) {
+		advice = AllowRotation(k.CR) + ", and " + advice
+	}
+	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; %s",
+		connectionsecret.Name(k.CR), source, live.ID, advice), nil
 }
 
 // readCopy returns the copy of a user's token that the connection Secret has, or "".

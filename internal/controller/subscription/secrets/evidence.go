@@ -56,6 +56,9 @@ type Verdicts struct {
 	Spec, Published, Previous Candidate
 	// Phase is empty if there is no replacement.
 	Phase v1alpha1.ReplacementPhase
+	// Overwritten is true if somebody has put another value in place of the generated token, and no policy lets a
+	// legacy gateway get that value.
+	Overwritten bool
 }
 
 // Weigh gathers the evidence on each token in the resource's Secrets, and returns the verdicts. An unreadable Secret
@@ -112,6 +115,7 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		}
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
+	v.Overwritten = spec.GeneratesToken(k.CR) && !spec.Replaceable(k.CR) && secretIsProof && v.Spec.Owned == verdict.Lacks
 	return v, nil
 }
 

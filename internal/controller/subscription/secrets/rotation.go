@@ -75,6 +75,14 @@ func (k *Keeper) RestoreHandledRotation(ctx context.Context) (open bool, err err
 	return RotationRequested(k.CR), nil
 }
 
+// JoinRotation has a replacement's generated token handle another value of rotate-token too.
+func JoinRotation(cr *v1alpha1.Subscription, request string) {
+	if state := cr.Status.Replacement; state.Token == nil && request != "" && request != state.Rotation {
+		cr.Status.PastRotations = rules.WithPastRotation(cr.Status.PastRotations, state.Rotation)
+		state.Rotation = request
+	}
+}
+
 // MarkRotated records the request and the time under which a replacement generated its token.
 func MarkRotated(cr *v1alpha1.Subscription, state *v1alpha1.Replacement) {
 	cr.Status.AtProvider.HandledRotation, cr.Status.AtProvider.TokenIssuedAt = state.Rotation, conditions.Seconds(state.Since.Time)

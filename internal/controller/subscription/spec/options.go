@@ -56,14 +56,12 @@ func GeneratesToken(cr *v1alpha1.Subscription) bool {
 	return cr.Spec.ForProvider.SubscriptionTokenSecretRef == nil && cr.GetWriteConnectionSecretToReference() != nil
 }
 
-// Replaceable reports whether the spec allows a replacement on a legacy gateway.
+// Replaceable reports whether spec.replacementPolicy allows a replacement for any new token, also for one that
+// nobody has asked for.
 func Replaceable(cr *v1alpha1.Subscription) bool {
 	p := cr.Spec.ReplacementPolicy
 	return p == v1alpha1.ReplaceZeroDowntime || p == v1alpha1.ReplaceAllowDowntime
 }
-
-// AllowReplacement is the advice for a new token on a legacy gateway.
-const AllowReplacement = "set spec.replacementPolicy to ZeroDowntime to have the subscription replaced, and spec.rotation.overlap to the time that callers need to switch (without an overlap, the old token ends within seconds)"
 
 // Overlaps reports whether the spec asks for the old token to go on working after a rotation.
 func Overlaps(cr *v1alpha1.Subscription) bool {

@@ -41,7 +41,7 @@ func (u *Updater) Apply(ctx context.Context, c Change) error {
 		u.Found.Unready = spec.DescribeDifferences(c.Desired, after, fields)
 	}
 	if p := (*rules.Problem)(nil); c.Token.Lost && errors.As(err, &p) && p.Reason == v1alpha1.ReasonLegacyGateway {
-		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(u.CR), spec.AllowReplacement)
+		return rules.Problemf(p.Reason, "connection Secret %q no longer has the generated token, and this legacy gateway cannot change the token of a subscription; %s, or restore the Secret", connectionsecret.Name(u.CR), u.adviseReplacement(c.Inputs, c.Token))
 	}
 	return err
 }
@@ -106,7 +106,7 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 			return err
 		}
 	}
-	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), spec.DiffersBeyondStatus(c.Desired, after), t.State); p != nil {
+	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), spec.DiffersBeyondStatus(c.Desired, after), t.State, u.adviseReplacement(c.Inputs, t)); p != nil {
 		if u.Gateway.UpdatesOnlyStatus() {
 			u.CR.Status.AtProvider.IgnoredUpdate = requestedChange(u.CR, c.Desired, c.Token)
 			u.tokens.MarkIgnored(t)

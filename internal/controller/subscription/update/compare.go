@@ -110,6 +110,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		ResentRecently:    u.memory.updates.resentRecently(now),
 		UpdatesOnlyStatus: u.Gateway.UpdatesOnlyStatus(),
 		KeepsBeingUndone:  u.Contests.FieldsPaused(u.CR.GetGeneration(), spec.Differs(d, *live), now),
+		AllowToken:        u.adviseReplacement(in, t),
 		SentAlready:       equality.Semantic.DeepEqual(u.CR.Status.AtProvider.IgnoredUpdate, requestedChange(u.CR, d, t)),
 	})
 	c := Change{Inputs: in, Live: *live, Token: t, decision: decided}

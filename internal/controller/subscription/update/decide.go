@@ -58,6 +58,8 @@ type updateFacts struct {
 
 	// SentAlready is true if a gateway that updates only the status has ignored this plan and token before.
 	UpdatesOnlyStatus, SentAlready bool
+	// AllowToken is the advice for a new token on such a gateway.
+	AllowToken string
 }
 
 // An action is the request that Update sends.
@@ -116,7 +118,7 @@ func decideUpdate(f updateFacts) decision {
 	case d.Plan.Pending:
 		return decision{Problem: d.Plan.Problem, Waiting: true}
 	case f.UpdatesOnlyStatus && restDiffers && f.SentAlready:
-		return statusOnly(legacyProblem(planDiffers, f.Token))
+		return statusOnly(legacyProblem(planDiffers, f.Token, f.AllowToken))
 	case f.UpdatesOnlyStatus && restDiffers:
 		return decision{Action: actionFull}
 	case anyDiffers && f.KeepsBeingUndone && !revokes:

@@ -127,12 +127,12 @@ func TestDecideUpdate(t *testing.T) {
 		"LostAccess":      {reason: "Not to give access either.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Observed.Status = true, "SUSPENDED" }, want: decision{Contested: true, Problem: &rules.Problem{Reason: v1alpha1.ReasonRefused}}},
 		"LostRevocation":  {reason: "But always to take it away.", change: func(c *updateFacts) { c.KeepsBeingUndone, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
 		"LegacyToken":     {reason: "A legacy gateway is sent a token once.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Changed }, want: decision{Action: actionFull}},
-		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Token = true, true, token.Changed }, want: decision{Problem: legacyProblem(false, token.Changed)}},
+		"LegacyTokenSent": {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Token = true, true, token.Changed }, want: decision{Problem: legacyProblem(false, token.Changed, "")}},
 		"LegacyPlan":      {reason: "So is a plan.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Plan.ID = true, "silver" }, want: decision{Action: actionFull}},
-		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: decision{Problem: legacyProblem(true, token.Applied)}},
+		"LegacyPlanSent":  {reason: "And then told of.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID = true, true, "silver" }, want: decision{Problem: legacyProblem(true, token.Applied, "")}},
 		"LegacyBothStatus": {reason: "Which delays no status.", change: func(c *updateFacts) {
 			c.UpdatesOnlyStatus, c.SentAlready, c.Desired.Plan.ID, c.Token, c.Desired.Status = true, true, "silver", token.Changed, "REVOKED"
-		}, want: decision{Action: actionStatus, Problem: legacyProblem(true, token.Changed)}},
+		}, want: decision{Action: actionStatus, Problem: legacyProblem(true, token.Changed, "")}},
 		"LegacyUnknown":    {reason: "A token of which nothing is known is not sent there.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Token = true, token.Unknown }, want: decision{}},
 		"LegacyStatus":     {reason: "A status is.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.Desired.Status = true, "REVOKED" }, want: decision{Action: actionFull}},
 		"LegacySentBefore": {reason: "What is as it should be is not complained about.", change: func(c *updateFacts) { c.UpdatesOnlyStatus, c.SentAlready = true, true }, want: decision{}},
@@ -290,7 +290,7 @@ func TestCheckIgnored(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			if got := spectest.ReasonOf(CheckIgnored(tc.generation == connection.GenerationLegacy, tc.planKept, tc.sent)); got != tc.want {
+			if got := spectest.ReasonOf(CheckIgnored(tc.generation == connection.GenerationLegacy, tc.planKept, tc.sent, "")); got != tc.want {
 				t.Errorf("%s checkIgnored(...): want %q, got %q", tc.reason, tc.want, got)
 			}
 		})

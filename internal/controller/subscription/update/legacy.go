@@ -20,16 +20,17 @@ import (
 	"cmp"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// CheckIgnored reports a change that the gateway accepted and did not make.
-func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State) *rules.Problem {
+// CheckIgnored reports a change that the gateway accepted and did not make. allowToken is the advice for a new token.
+func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State, allowToken string) *rules.Problem {
 	switch {
 	case updatesOnlyStatus && (planKept || t == token.Changed):
-		return legacyProblem(planKept, t)
+		return legacyProblem(planKept, t, allowToken)
 	case planKept:
 		return rules.Problemf(v1alpha1.ReasonRefused, "the gateway accepted the new subscriptionPlanId, but kept the old plan; check the gateway's log, or revert the plan")
 	}
@@ -45,9 +46,9 @@ func PlanNeedsToken() *rules.Problem {
 		"or allow a replacement and rotate the token, which ends the callers' current token")
 }
 
-func legacyProblem(planDiffers bool, t token.State) *rules.Problem {
+func legacyProblem(planDiffers bool, t token.State, allowToken string) *rules.Problem {
 	const undoPlan, undoToken = "restore the plan in the spec", "restore the earlier token, which stays valid, in its Secret (and undo any change of the annotation rotate-token or of spec.rotation.every)"
-	what, allow, undo := "the token", spec.AllowReplacement, undoToken
+	what, allow, undo := "the token", allowToken, undoToken
 	switch {
 	case planDiffers && t == token.Changed:
 		what, undo = "the plan and the token", undoPlan+" and "+undoToken
@@ -55,9 +56,17 @@ func legacyProblem(planDiffers bool, t token.State) *rules.Problem {
 		return PlanNeedsToken()
 	case planDiffers:
 		what, undo = "the plan", undoPlan
-		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, which ends the current token and needs only ZeroDowntime"
+		allow = "set spec.replacementPolicy to AllowDowntime to have the subscription deleted and created again with the same token, or rotate the token as well, which ends the current token and needs no downtime"
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
+}
+
+// adviseReplacement returns the advice for a token that a legacy gateway ignores, and "" for any other token.
+func (u *Updater) adviseReplacement(in spec.Inputs, t token.Token) string {
+	if t.State != token.Changed || !u.Gateway.UpdatesOnlyStatus() {
+		return ""
+	}
+	return secrets.AdviseReplacement(u.CR, in)
 }
 
 // ForgetIgnored drops the record of an ignored update, once the gateway has the token in another way.

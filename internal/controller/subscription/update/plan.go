@@ -29,7 +29,7 @@ func (u *Updater) Describe(p *writeplan.Plan, c Change) {
 	status, rest := c.Changes()
 	problem := c.decision.Problem
 	if u.Gateway.UpdatesOnlyStatus() && c.decision.Action == actionFull {
-		problem = CheckIgnored(true, spec.DiffersBeyondStatus(c.Desired, &c.Live), c.Token.State)
+		problem = CheckIgnored(true, spec.DiffersBeyondStatus(c.Desired, &c.Live), c.Token.State, u.adviseReplacement(c.Inputs, c.Token))
 	}
 	if problem == nil {
 		c.Describe(p, writeplan.Step{Action: writeplan.Update}, c.decision.ExternalWrite || c.Token.State == token.Unknown && !u.Gateway.UpdatesOnlyStatus())
