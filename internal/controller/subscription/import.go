@@ -66,6 +66,10 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		return nil, nil
 	}
 
+	id, err := e.owners.IDToImport(ctx, id)
+	if err != nil {
+		return nil, err
+	}
 	switch exists, err := e.mayExist(ctx, id); {
 	case err != nil:
 		return nil, err

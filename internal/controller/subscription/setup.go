@@ -80,6 +80,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)
 	kubestore.WatchInvocations(k, kube)
+	owner.WatchHandOvers(k, kube)
 	return k
 }
 

@@ -185,6 +185,8 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, e.ask(ctx, *o.check)
 	case o.strays != nil:
 		return managed.ExternalDelete{}, e.DeleteAll(ctx, o.strays.leftovers)
+	case o.remove.successor != "":
+		return managed.ExternalDelete{}, e.awaitSuccessor(ctx, *o.remove)
 	}
 	d := e.observation.remove
 	err := e.records.DeleteSubscription(ctx, d.id)

@@ -42,6 +42,9 @@ func (j *Judge) rivals(ctx context.Context, h ownerindex.Object) ([]ownerindex.C
 	proven := self.ConfirmedByStatus() || mayBeResult || self.HasObserved(h.CreatedAt)
 	var rivals []ownerindex.Candidate
 	for i := range others {
+		if yieldsTo(&others[i], j.CR) {
+			continue
+		}
 		theirs := identifyOwned(&others[i])
 		if kubestore.SecondID(&others[i]) == h.ID {
 			theirs.ID = h.ID
@@ -62,7 +65,7 @@ func (j *Judge) rivals(ctx context.Context, h ownerindex.Object) ([]ownerindex.C
 // isOthersUID reports whether an ID is another resource's UID, and so that resource's default ID.
 func (j *Judge) isOthersUID(ctx context.Context, id string) (bool, error) {
 	others, err := j.others(ctx, IndexID, id)
-	return slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool { return string(o.GetUID()) == id }), err
+	return slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool { return string(o.GetUID()) == id && !yieldsTo(&o, j.CR) }), err
 }
 
 // asOwner returns a resource as a candidate owner of a subscription, with the evidence in its status.

@@ -1,0 +1,194 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"net/http"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+)
+
+// scheduledWorld returns a world in which only the provider decides when to reconcile.
+func scheduledWorld(t *testing.T, g emulator.Generation) (*world, *scenario.Manager) {
+	t.Helper()
+	w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok", secretToken))
+	return w, w.h.Schedule(scenario.Scheduled(Kind))
+}
+
+// importedCustomer has Subscription s import a subscription with a plan, whose token no Secret has.
+func importedCustomer(t *testing.T, g emulator.Generation) (*world, *scenario.Manager, change) {
+	t.Helper()
+	w, m := scheduledWorld(t, g)
+	fields := byHandLike(otherToken, "app", "")
+	fields["subscriptionPlanId"] = w.addPlan("Gold").ID
+	id := w.byHand(fields)
+	manifest := func(cr *v1alpha1.Subscription) { generated(cr); application("app")(cr); externalName(id)(cr) }
+	w.add(subscription("s", manifest))
+	m.RunOnePoll()
+	wantApplied(t, w.stored("s"))
+	return w, m, manifest
+}
+
+func (w *world) wantGone(names ...string) {
+	w.t.Helper()
+	for _, name := range names {
+		if cr := w.stored(name); cr != nil {
+			w.t.Fatalf("%s is not deleted: %+v", name, cr.Status.Conditions)
+		}
+	}
+}
+
+// contract: A14
+func TestARenamedImportKeepsItsSubscription(t *testing.T) {
+	for gname, g := range generations() {
+		for name, beforePrune := range map[string]time.Duration{"AtOnce": 0, "PrunedLater": 10 * time.Minute} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w, m, manifest := importedCustomer(t, g)
+				before := w.only()
+				if w.add(subscription("renamed", manifest)); beforePrune > 0 {
+					m.Run(beforePrune)
+				}
+				w.remove("s")
+				m.Run(2 * time.Second)
+
+				w.wantGone("s")
+				wantApplied(t, w.stored("renamed"))
+				if after := w.only(); w.count(http.MethodDelete) > 0 || after.ID != before.ID || after.SubscriptionPlanID != before.SubscriptionPlanID {
+					t.Errorf("the gateway had %+v, and has %+v", before, after)
+				}
+				w.wantCalls(true, otherToken)
+
+				w.remove("renamed")
+				m.Run(2 * time.Second)
+				w.wantCalls(false, otherToken)
+			})
+		}
+	}
+}
+
+// contract: A14
+func TestARenameKeepsTheSubscriptionThatGitNames(t *testing.T) {
+	for gname, g := range generations() {
+		for name, tc := range map[string]struct {
+			token  change
+			rotate func(*world)
+		}{
+			"Generated":         {generated, func(*world) {}},
+			"Own":               {writesTo("conn"), func(*world) {}},
+			"GeneratedReplaced": {generated, func(w *world) { w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1")) }},
+			"OwnReplaced":       {writesTo("conn"), func(w *world) { w.setToken("tok", otherToken) }},
+			"OwnWithoutSecret":  {func(*v1alpha1.Subscription) {}, func(w *world) { w.setToken("tok", otherToken) }},
+		} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w, m := scheduledWorld(t, g)
+				w.add(subscription("s", tc.token, application("app"), zeroDowntime))
+				m.RunOnePoll()
+				inGit := meta.GetExternalName(w.stored("s"))
+				tc.rotate(w)
+				m.RunOnePoll()
+				id, token := w.only().ID, otherToken
+				if w.secret("conn") != nil {
+					token = w.published()
+				}
+
+				w.add(subscription("renamed", tc.token, application("app"), zeroDowntime, externalName(inGit)))
+				m.RunOnePoll()
+				w.remove("s")
+				m.Run(2 * time.Second)
+				w.wantGone("s")
+				m.RunOnePoll()
+				if cr := w.stored("renamed"); !spec.PreviousOf(cr).Applied || cr.Status.AtProvider.ID != id || meta.GetExternalName(cr) != inGit {
+					t.Errorf("the successor has the external-name %q and the status %+v", meta.GetExternalName(cr), cr.Status)
+				}
+				if w.only().ID != id || w.secret("conn") != nil && w.published() != token {
+					t.Error("the successor has another subscription or token")
+				}
+				w.wantCalls(true, token)
+			})
+		}
+	}
+}
+
+// contract: A14
+func TestADeletionEndsATokenThatNobodyTakesOver(t *testing.T) {
+	for name, add := range map[string]func(w *world, manifest change){
+		"OtherApplication": func(w *world, manifest change) { w.add(subscription("renamed", manifest, application("other"))) },
+		"OtherAPI":         func(w *world, manifest change) { w.add(subscription("renamed", manifest, api("films"))) },
+		"OtherNamespace":   func(w *world, manifest change) { w.add(subscription("team-b/renamed", manifest)) },
+		"ObserveOnly":      func(w *world, manifest change) { w.add(subscription("renamed", manifest, observeOnly)) },
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, m, manifest := importedCustomer(t, emulator.Legacy)
+			add(w, manifest)
+			m.RunOnePoll()
+			w.remove("s")
+			m.Run(time.Second)
+			w.wantGone("s")
+			w.wantCalls(false, otherToken)
+		})
+	}
+}
+
+// The successor's reference has a typo, so it cannot import the subscription.
+//
+// contract: A14
+func TestAHandOverThatWaits(t *testing.T) {
+	refersTo := func(name string) change {
+		return func(cr *v1alpha1.Subscription) {
+			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: name}
+		}
+	}
+	correct := func(w *world) {
+		w.edit("renamed", api("books"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.APIIDRef = nil })
+	}
+	for name, tc := range map[string]struct {
+		do           func(*world)
+		passes, goes bool
+	}{
+		"Corrected":        {correct, true, true},
+		"SuccessorDeleted": {func(w *world) { w.remove("renamed") }, false, true},
+		"Revoked":          {func(w *world) { w.edit("s", status(v1alpha1.SubscriptionRevoked)) }, false, false},
+		"Leaked":           {func(w *world) { w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(otherToken))) }, false, false},
+		"RevokedAndCorrected": {func(w *world) {
+			correct(w)
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+		}, false, true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, m, manifest := importedCustomer(t, emulator.Legacy)
+			w.add(subscription("renamed", manifest, refersTo("mistyped")))
+			w.remove("s")
+			m.Run(20 * time.Minute)
+			w.wantCalls(true, otherToken)
+			wantMessage(t, w.stored("s"), `Subscription "renamed" names it`)
+
+			tc.do(w)
+			m.Run(2 * time.Second)
+			if w.wantCalls(tc.passes, otherToken); (w.stored("s") == nil) != tc.goes {
+				t.Errorf("the deleted Subscription is gone: want %t", tc.goes)
+			}
+		})
+	}
+}

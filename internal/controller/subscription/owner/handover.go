@@ -1,0 +1,141 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package owner
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// A Subscription that is renamed with its external-name hands its subscription over. The successor imports the
+// subscription while the deleted resource still exists, and the deleted resource waits for that. So the subscription
+// has an owner at all times, and is deleted if the successor is deleted too.
+
+// indexHandOver finds both sides of a hand-over, by the namespace and the ID that the successor names.
+const indexHandOver = "subscription.handOver"
+
+func handOverKeys(cr *v1alpha1.Subscription) (keys []string) {
+	var ids []string
+	if meta.WasDeleted(cr) {
+		if b, _ := kubestore.LoadBaseline(cr); b != nil {
+			ids = append([]string{b.ID}, b.FormerIDs...)
+		}
+	} else if name := meta.GetExternalName(cr); name != "" && (!cr.Status.Deployed || cr.Status.AtProvider.Origin == v1alpha1.OriginImported) {
+		ids = []string{name}
+	}
+	for _, id := range ids {
+		keys = append(keys, cr.GetNamespace()+"/"+id)
+	}
+	return keys
+}
+
+// WatchHandOvers has each side of a hand-over reconciled when the other side changes.
+func WatchHandOvers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader) {
+	k.AddWatch(k.New(), func(ctx context.Context, o client.Object) (requests []reconcile.Request) {
+		changed, ok := o.(*v1alpha1.Subscription)
+		if !ok {
+			return nil
+		}
+		isOtherSide := func(cr *v1alpha1.Subscription) bool { return meta.WasDeleted(cr) != meta.WasDeleted(changed) }
+		for _, key := range handOverKeys(changed) {
+			requests = append(requests, k.Select(ctx, kube, isOtherSide, client.MatchingFields{indexHandOver: key})...)
+		}
+		return requests
+	})
+}
+
+// succeeds reports whether next names the subscription of a deleted Subscription, and may manage it.
+func succeeds(next, deleted *v1alpha1.Subscription) bool {
+	// While another finalizer keeps the deleted resource, that resource goes on managing its subscription.
+	leaves := meta.WasDeleted(deleted) && len(deleted.GetFinalizers()) <= 1
+	manages := !meta.WasDeleted(next) && managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldUpdate()
+	if !leaves || !manages || next.GetNamespace() != deleted.GetNamespace() || scheduling.ConfigOf(next) != scheduling.ConfigOf(deleted) {
+		return false
+	}
+	old, _ := kubestore.LoadBaseline(deleted)
+	if !old.HasID(meta.GetExternalName(next)) {
+		return false
+	}
+	// A copy of the resource with its baseline is a rival, and no successor.
+	own, _ := kubestore.LoadBaseline(next)
+	hasImported := kubestore.Imported(own) && next.Status.RefusedID == "" && (old.HasID(own.ID) || own.ID == kubestore.SecondID(deleted))
+	// A manifest that was copied for another application can have kept the external-name by mistake.
+	sameApplication := strings.TrimSpace(spec.Value(next.Spec.ForProvider.ApplicationID)) == old.Fields[spec.FieldApplicationID]
+	return (own == nil || hasImported) && sameApplication
+}
+
+// yieldsTo reports whether a deleted Subscription lets next import its subscription now.
+func yieldsTo(deleted, next *v1alpha1.Subscription) bool {
+	// An import keeps the status that it finds, so a revocation has to arrive first.
+	return succeeds(next, deleted) && (spec.Withdrawn(deleted) == "" || deleted.Status.AtProvider.Status != gateway.SubscriptionActive)
+}
+
+// Successor returns the Subscription that takes over the subscription of this deleted resource, or nil.
+func (j *Judge) Successor(ctx context.Context, b *record.Baseline) (*v1alpha1.Subscription, error) {
+	var found []*v1alpha1.Subscription
+	for _, key := range handOverKeys(j.CR) {
+		others, err := j.others(ctx, indexHandOver, key)
+		if err != nil {
+			return nil, err
+		}
+		for i := range others {
+			o := &others[i]
+			if !succeeds(o, j.CR) {
+				continue
+			}
+			if o.Status.Deployed {
+				return o, nil
+			}
+			// The successor's RestApi may be renamed too, and then resolves only after its own hand-over.
+			if api, _, err := j.references.ResolveAPI(ctx, o, spec.Inputs{Baseline: b}); err != nil {
+				return nil, err
+			} else if api == "" || api == b.Fields[spec.FieldAPIID] {
+				found = append(found, o)
+			}
+		}
+	}
+	if len(found) == 0 {
+		return nil, nil
+	}
+	// The message names the successor, and must not change with the order of a list.
+	return slices.MinFunc(found, func(a, b *v1alpha1.Subscription) int { return strings.Compare(a.GetName(), b.GetName()) }), nil
+}
+
+// IDToImport returns the ID that the external-name stands for. That is the ID of a deleted Subscription's present
+// subscription, if that has replaced the named subscription.
+func (j *Judge) IDToImport(ctx context.Context, named string) (string, error) {
+	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+named)
+	for i := range others {
+		if yieldsTo(&others[i], j.CR) {
+			return identifyOwned(&others[i]).ID, nil
+		}
+	}
+	return named, err
+}
