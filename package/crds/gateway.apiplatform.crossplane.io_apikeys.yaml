@@ -213,7 +213,8 @@ spec:
                         type: object
                       idSelector:
                         description: Selects a managed resource of that kind whose
-                          handle to use.
+                          handle to use. If that parent is removed, the key moves
+                          only to a matching resource with the same context and hosts.
                         properties:
                           matchControllerRef:
                             description: If true, the selected resource must have
@@ -394,6 +395,11 @@ spec:
                 - digest
                 - ended
                 type: object
+              apiAddress:
+                description: Hosts and context of the API that a selector has chosen.
+                  If that API is removed, the token or key moves only to an API with
+                  the same hosts and context.
+                type: string
               atProvider:
                 description: State of the key as last observed on the gateway.
                 properties:
@@ -632,6 +638,13 @@ spec:
                 x-kubernetes-list-map-keys:
                 - type
                 x-kubernetes-list-type: map
+              connectionSecretName:
+                description: Name of the connection Secret that this resource wrote.
+                  If spec.writeConnectionSecretToRef gets another name, the provider
+                  moves the token or key from this Secret. If a Subscription's Secret
+                  is deleted, the name stays reserved as long as the Subscription
+                  is deployed and its spec names the Secret.
+                type: string
               deletedAtGateway:
                 description: True if the resource is being deleted, has nothing left
                   at the gateway, and waits only for the removal of its finalizer.
@@ -640,6 +653,14 @@ spec:
                 description: True once the key exists on the gateway and this resource
                   owns it.
                 type: boolean
+              formerConnectionSecrets:
+                description: Earlier connection Secrets that may still have the token
+                  or key. The provider removes a value from them once it has replaced
+                  that value.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               grant:
                 description: Last answer of the APIProduct, if an APIAccess composed
                   this resource.

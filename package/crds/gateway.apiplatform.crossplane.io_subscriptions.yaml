@@ -180,9 +180,9 @@ spec:
                   apiIdSelector:
                     description: Selector for the RestApi to subscribe to, in the
                       same namespace. If several RestApis match, the provider selects
-                      the first by name and keeps it as long as it matches. Once the
-                      subscription exists, the selector must keep resolving to the
-                      same API.
+                      the first by name and keeps it as long as it matches. If that
+                      API is removed, the subscription moves with its token only to
+                      a matching RestApi with the same context and hosts.
                     properties:
                       matchControllerRef:
                         description: If true, the selected resource must have the
@@ -521,6 +521,11 @@ spec:
                 - digest
                 - ended
                 type: object
+              apiAddress:
+                description: Hosts and context of the API that a selector has chosen.
+                  If that API is removed, the token or key moves only to an API with
+                  the same hosts and context.
+                type: string
               atProvider:
                 description: State of the subscription as observed on the gateway.
                 properties:
@@ -743,9 +748,10 @@ spec:
                 x-kubernetes-list-type: map
               connectionSecretName:
                 description: Name of the connection Secret that this resource wrote.
-                  If the Secret is deleted, the name stays reserved for this Subscription
-                  as long as it is deployed and spec.writeConnectionSecretToRef names
-                  the Secret.
+                  If spec.writeConnectionSecretToRef gets another name, the provider
+                  moves the token or key from this Secret. If a Subscription's Secret
+                  is deleted, the name stays reserved as long as the Subscription
+                  is deployed and its spec names the Secret.
                 type: string
               createAttempt:
                 description: Record of a pending create request, for the provider's
@@ -793,6 +799,14 @@ spec:
                   this resource owns it. From then on, externalRefId, the API, applicationId
                   and the billing IDs cannot be changed.
                 type: boolean
+              formerConnectionSecrets:
+                description: Earlier connection Secrets that may still have the token
+                  or key. The provider removes a value from them once it has replaced
+                  that value.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               formerIds:
                 description: 'IDs of subscriptions that the provider replaced, or
                   deleted after an overlap: the first, and the latest. A manifest

@@ -69,7 +69,8 @@ type APIKeyParent struct {
 	// +optional
 	IDRef *Reference `json:"idRef,omitempty"`
 
-	// Selects a managed resource of that kind whose handle to use.
+	// Selects a managed resource of that kind whose handle to use. If that parent is
+	// removed, the key moves only to a matching resource with the same context and hosts.
 	// +optional
 	IDSelector *Selector `json:"idSelector,omitempty"`
 }
@@ -359,6 +360,8 @@ type ApiKeyStatus struct { //nolint:revive // Named as the gateway names it.
 	// +optional
 	// +listType=atomic
 	Leaks []Leak `json:"leaks,omitempty"`
+
+	CredentialStatus `json:",inline"`
 
 	// Last five values of the annotation rotate-token that caused a rotation. They
 	// cause none when they come back, as after a revert in Git.

@@ -224,6 +224,10 @@ type ArtifactObservation struct {
 	// Base path on the gateway, with $version replaced by the version.
 	// +optional
 	Context string `json:"context,omitempty"`
+	// Host names on the gateway, separated by semicolons. A star stands for the
+	// gateway's default host.
+	// +optional
+	Hosts string `json:"hosts,omitempty"`
 	// Deployment state that the gateway has stored: deployed or undeployed. The gateway's
 	// routers apply a change a few seconds later.
 	// +optional

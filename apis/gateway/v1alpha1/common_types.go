@@ -56,6 +56,9 @@ const (
 	// AnnotationAPISeenAt, on a connection Secret, is a time at which the gateway had the API of its generated
 	// value. After a restore, it shows whether the gateway has lost that API since.
 	AnnotationAPISeenAt = Group + "/api-seen-at"
+	// AnnotationAPIAddress, on a connection Secret, is a copy of status.apiAddress. It stays with the token or key if
+	// status is lost, or if the Secret passes to a renamed resource.
+	AnnotationAPIAddress = Group + "/api-address"
 	// AnnotationSecondSubscription, on a connection Secret, is the ID of the other subscription of
 	// the last overlap.
 	AnnotationSecondSubscription = Group + "/second-subscription"

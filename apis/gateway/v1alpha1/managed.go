@@ -101,6 +101,8 @@ type CommonStatus struct {
 	Origin        Origin
 	CreationStamp *metav1.MicroTime
 	UpdatedAt     *metav1.Time
+	// Context and Hosts say where the gateway serves an artifact.
+	Context, Hosts string
 	// UndeployPending is true if the spec undeploys an artifact that status shows as deployed, or not at all.
 	UndeployPending bool
 }
@@ -110,7 +112,7 @@ func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, withd
 		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: withdrawal,
 		Deployed: deployed, CreateAttempt: attempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
-		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
+		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt, Context: at.Context, Hosts: at.Hosts,
 		UndeployPending: undeployPending(desired, at.ID, at.State),
 	}
 }

@@ -493,6 +493,10 @@ type RestApiObservation struct { //nolint:revive // Named as the gateway names i
 	// Base path of the API on the gateway, with $version replaced by the version.
 	// +optional
 	Context string `json:"context,omitempty"`
+	// Host names on the gateway, separated by semicolons. A star stands for the
+	// gateway's default host.
+	// +optional
+	Hosts string `json:"hosts,omitempty"`
 	// Deployment state that the gateway has stored: deployed or undeployed. The
 	// gateway's routers apply a change a few seconds later.
 	// +optional
@@ -679,7 +683,7 @@ func (mg *RestApi) CommonStatus() CommonStatus {
 		Conditions: &s.ConditionedStatus, ObservedGeneration: &s.ObservedGeneration, Withdrawal: &s.WithdrawalStatus,
 		Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
-		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt,
+		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt, Context: at.Context, Hosts: at.Hosts,
 		UndeployPending: undeployPending(mg.Spec.ForProvider.DeploymentState, at.ID, at.State),
 	}
 }

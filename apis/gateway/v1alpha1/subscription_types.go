@@ -107,8 +107,8 @@ type SubscriptionParameters struct {
 
 	// Selector for the RestApi to subscribe to, in the same namespace. If several
 	// RestApis match, the provider selects the first by name and keeps it as long as
-	// it matches. Once the subscription exists, the selector must keep resolving to
-	// the same API.
+	// it matches. If that API is removed, the subscription moves with its token only
+	// to a matching RestApi with the same context and hosts.
 	// +optional
 	APIIDSelector *Selector `json:"apiIdSelector,omitempty"`
 
@@ -480,11 +480,7 @@ type SubscriptionStatus struct {
 	// +listType=atomic
 	UnownedIDs []string `json:"unownedIds,omitempty"`
 
-	// Name of the connection Secret that this resource wrote. If the Secret is
-	// deleted, the name stays reserved for this Subscription as long as it is deployed
-	// and spec.writeConnectionSecretToRef names the Secret.
-	// +optional
-	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
+	CredentialStatus `json:",inline"`
 
 	// Leaked tokens, which the provider never applies again. They stay
 	// here when the annotation that reported them is removed. The latest 100 are kept.

@@ -91,11 +91,12 @@ func loadRecords(cr apiKey) (location, error) {
 func (e *external) locate(ctx context.Context) (location, error) {
 	l, err := loadRecords(e.cr)
 	if err == nil {
-		l.spec, err = e.resolveParent(ctx, l.id.Parent)
+		l.spec, err = e.resolveParent(ctx, l)
 	}
 	if err != nil {
 		return l, err
 	}
+	e.noteAddress(l)
 	desired := gateway.APIKeyID{Parent: l.spec.APIKeyParent, Name: cmp.Or(meta.GetExternalName(e.cr), l.id.Name, e.cr.GetName())}
 	if l.id.Name != "" {
 		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.mustEnd(l) {
@@ -110,11 +111,19 @@ func (e *external) locate(ctx context.Context) (location, error) {
 		if err := e.awaitCreate(l); err != nil {
 			return l, err
 		}
+		if l.spec.refusal != nil {
+			// The records stay, so that the key comes back with its parent.
+			e.showNoKey()
+			return l, l.spec.refusal
+		}
 		meta.RemoveAnnotations(e.cr, v1alpha1.AnnotationBaseline, v1alpha1.AnnotationCreateAttempt)
 		e.clearStatus()
 	}
 	if l.spec.problem != nil {
 		return e.locateUnderAwaited(ctx, l.spec, desired)
+	}
+	if l.spec.refusal != nil {
+		return l, l.spec.refusal
 	}
 	if !translate.IsAPIKeyName(desired.Name) {
 		return l, rules.Problemf(v1alpha1.ReasonRefused, "%q cannot be the name of a key; set the annotation crossplane.io/external-name to 3 to 63 lower-case letters and digits, with single hyphens or underscores between them", desired.Name)

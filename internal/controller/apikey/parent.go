@@ -70,22 +70,23 @@ type resolvedParent struct {
 	awaited string
 	// note is the message of the condition Applied.
 	note string
+	// refusal is set if a selector has chosen a parent that the key must not open. Otherwise address is where
+	// the gateway serves the selector's choice.
+	refusal *rules.Problem
+	address string
 }
 
-func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyParent) (resolvedParent, error) {
+func (e *external) resolveParent(ctx context.Context, l location) (resolvedParent, error) {
 	spec := e.cr.Spec.ForProvider.Parent
 	p := resolvedParent{APIKeyParent: gateway.APIKeyParent{Kind: gateway.Kind(spec.Kind)}}
 	if spec.ID != nil {
 		p.Handle = *spec.ID
 		return p, nil
 	}
-	if recorded.Kind == p.Kind {
+	if recorded := l.id.Parent; recorded.Kind == p.Kind {
 		p.Handle = recorded.Handle
 	}
-	mg, err := rules.Resolve(ctx, e.Kube, parentReferences[spec.Kind], e.cr, func(o v1alpha1.KeyParent) bool {
-		at := statusOfParent(o)
-		return at.ID != "" && at.ID == p.Handle
-	})
+	mg, issued, err := e.chooseParent(ctx, l)
 	const reason = v1alpha1.ReasonParentMissing
 	message, isUnsupported := unsupported(mg)
 	switch at := statusOfParent(mg); {
@@ -101,6 +102,7 @@ func (e *external) resolveParent(ctx context.Context, recorded gateway.APIKeyPar
 	case !e.Target.Matches(at.Endpoint, at.GatewayID):
 		p.problem = rules.Problemf(reason, "%s %q is not deployed on the gateway at %s, which this ApiKey uses; give both a provider config with the same endpoint", spec.Kind, mg.GetName(), e.Target.Endpoint)
 	default:
+		p.address, p.refusal = e.judgeChoice(issued, at)
 		if p.Handle = at.ID; !translate.AsksForKey(mg) {
 			p.note = fmt.Sprintf("%s %q does not ask callers for a key; add the policy api-key-auth to its spec", spec.Kind, mg.GetName())
 		}

@@ -107,6 +107,7 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 		DisplayName:       observed.Spec.DisplayName,
 		Version:           observed.Spec.Version,
 		Context:           observed.Spec.ResolvedContext(),
+		Hosts:             translate.Hosts(observed.Spec.Vhosts),
 		SubscriptionPlans: observed.Spec.SubscriptionPlans,
 		GatewayID:         p.GatewayID,
 		Endpoint:          p.Endpoint,

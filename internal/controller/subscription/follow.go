@@ -20,12 +20,8 @@ import (
 	"context"
 	"maps"
 
-	"k8s.io/utils/ptr"
-
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // followRenamedAPI returns the inputs to recreate a subscription with.
@@ -40,11 +36,9 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.I
 	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: was}); !gateway.IsAPIMissing(err) {
 		return in, err
 	}
-	if p.APIIDRef == nil && !ptr.Deref(p.APIIDSelector.MatchControllerRef, false) {
-		in.Desired.APIProblem = rules.Problemf(v1alpha1.ReasonImmutableField, "the gateway no longer has API %q or its subscription, so calls with the token fail; "+
-			"spec.forProvider.apiIdSelector now leads to API %q, which may be somebody else's; "+
-			"if the API was renamed, replace the selector by apiIdRef with the new RestApi's name, which keeps the token; otherwise bring the former API back, or delete this Subscription", was, is).Final()
-		return in, nil
+	if in.Desired.APIRefusal != nil {
+		in.Desired.APIProblem = in.Desired.APIRefusal
+		return in, nil //nolint:nilerr // The create reports the refusal.
 	}
 	moved := *in.Baseline
 	moved.Fields = map[string]string{}

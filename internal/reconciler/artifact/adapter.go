@@ -148,7 +148,8 @@ func (a Adapter[M, P, S]) SetAtProvider(mg M, observed *gateway.Artifact[S], p l
 	}
 	spec := observed.Spec.Summary()
 	*at = v1alpha1.ArtifactObservation{
-		ID: observed.Metadata.Name, DisplayName: spec.DisplayName, Version: spec.Version, Context: spec.ResolvedContext(),
+		ID: observed.Metadata.Name, DisplayName: spec.DisplayName, Version: spec.Version,
+		Context: spec.ResolvedContext(), Hosts: translate.Hosts(&gateway.Vhosts{Main: spec.Vhost}),
 		GatewayID: p.GatewayID, Endpoint: p.Endpoint, Origin: p.Origin, UnknownFields: a.UnknownFields(mg, observed),
 		CreatedAt: conditions.Seconds(p.CreatedAt), CreationStamp: conditions.Microseconds(p.CreatedAt),
 	}

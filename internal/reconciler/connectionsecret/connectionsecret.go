@@ -127,6 +127,7 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 	if was == nil {
 		c.apply(fresh)
 		applyMetadata(fresh, Metadata(mg))
+		applyAddress(fresh, mg)
 		return fresh, unwritable(kube.Create(ctx, fresh), Name(mg))
 	}
 	s, restored := was.DeepCopy(), metav1.GetControllerOf(was) == nil
@@ -134,6 +135,7 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 		s.OwnerReferences = append(s.OwnerReferences, fresh.OwnerReferences...)
 	}
 	relabeled := applyMetadata(s, Metadata(mg))
+	relabeled = applyAddress(s, mg) || relabeled
 	described := maps.Clone(s.Annotations)
 	if c.apply(s); !restored && maps.EqualFunc(was.Data, s.Data, bytes.Equal) {
 		unchanged := s.DeepCopy()

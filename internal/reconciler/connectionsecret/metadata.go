@@ -69,3 +69,15 @@ func applyMetadata(s *corev1.Secret, m v1alpha1.ConnectionSecretMetadata) bool {
 	}
 	return !maps.Equal(labels, s.Labels) || !maps.Equal(annotations, s.Annotations)
 }
+
+// applyAddress copies status.apiAddress to a Secret, and reports whether the Secret changed.
+func applyAddress(s *corev1.Secret, mg resource.ModernManaged) bool {
+	was := s.Annotations[v1alpha1.AnnotationAPIAddress]
+	if cr, ok := mg.(v1alpha1.Credential); !ok || !cr.SelectsAPI() {
+		// A reference may take the value to any API.
+		meta.RemoveAnnotations(s, v1alpha1.AnnotationAPIAddress)
+	} else if address := cr.CredentialStatus().APIAddress; address != "" {
+		meta.AddAnnotations(s, map[string]string{v1alpha1.AnnotationAPIAddress: address})
+	}
+	return s.Annotations[v1alpha1.AnnotationAPIAddress] != was
+}

@@ -53,8 +53,8 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 		BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
 		Status:                r.desiredStatus(in.Baseline),
 	}
-	var err error
-	if d.APIID, d.APIProblem, err = r.ResolveAPI(ctx, r.CR, in); err != nil {
+	d, err := r.withAPI(ctx, in, d)
+	if err != nil {
 		return spec.Desired{}, err
 	}
 	if cause := r.Veto.PlanCause; cause != "" {
@@ -73,24 +73,25 @@ func (r Resolver) desiredStatus(b *record.Baseline) string {
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)
 }
 
-// ResolveAPI returns the handle of the API that a spec names.
+// ResolveAPI returns the handle of the API that a spec names, or "".
 func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
-	p, kept := cr.Spec.ForProvider, ""
-	if p.APIID != nil {
-		return *p.APIID, nil, nil
+	if id := cr.Spec.ForProvider.APIID; id != nil {
+		return *id, nil, nil
 	}
-	if in.Baseline != nil {
-		kept = in.Baseline.Fields[spec.FieldAPIID]
-	} else if in.Attempt != nil {
-		kept = in.Attempt.APIID
-	}
-	api, err := rules.Resolve(ctx, r.Kube, API(), cr, func(api *v1alpha1.RestApi) bool { return kept != "" && api.Status.AtProvider.ID == kept })
+	api, err := rules.ResolveAPI[*v1alpha1.Subscription, *v1alpha1.RestApi](ctx, r.Kube, API(), cr, recordedAPI(cr, in))
 	if err != nil {
 		return "", nil, err
 	}
-	missing := func(format string, args ...any) (string, *rules.Problem, error) {
+	handle, problem := r.handleOf(ctx, cr, api)
+	return handle, problem, nil
+}
+
+// handleOf returns the handle of the RestApi that a spec has led to, which may be nil.
+func (r Resolver) handleOf(ctx context.Context, cr *v1alpha1.Subscription, api *v1alpha1.RestApi) (string, *rules.Problem) {
+	p := cr.Spec.ForProvider
+	missing := func(format string, args ...any) (string, *rules.Problem) {
 		scheduling.RetryAtEachPoll(ctx)
-		return "", rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...), nil
+		return "", rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...)
 	}
 	if api == nil {
 		if why := r.explainKeysOnly(ctx, cr); why != "" {
@@ -107,12 +108,12 @@ func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in 
 	case api.Status.AtProvider.ID == "":
 		return missing("waiting for RestApi %q in namespace %q to be deployed; if this lasts, check its conditions", api.GetName(), api.GetNamespace())
 	case !r.DeployedHere(api.Status.AtProvider.Endpoint):
-		return "", rules.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, r.Target.Endpoint), nil
+		return "", rules.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, r.Target.Endpoint)
 	case !r.Target.Matches(r.Target.Endpoint, api.Status.AtProvider.GatewayID):
 		// An API with that handle on this gateway has another owner.
 		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), r.Target.Endpoint)
 	}
-	return api.Status.AtProvider.ID, nil, nil
+	return api.Status.AtProvider.ID, nil
 }
 
 // AwaitedAPI returns the handle that the spec's RestApi asks for, while that RestApi is not deployed. Otherwise it returns "".

@@ -197,7 +197,7 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	overlapping := k.CR.Status.Replacement != nil
 	invocation := k.records.Invocation(ctx, b.Fields[spec.FieldAPIID])
 	state := func(source, secret *v1alpha1.TokenVersion) string {
-		return fmt.Sprintf("%q %q %v %q %v %v %q %v %v %t", b.Fields[spec.FieldAPIID], b.ID, kubestore.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping)
+		return fmt.Sprintf("%q %q %v %q %v %v %q %v %v %t %q", b.Fields[spec.FieldAPIID], b.ID, kubestore.CreatedAt(k.CR).Unix(), k.Gateway.InvocationURL(), k.CR.Spec.Invocation, invocation, connectionsecret.Metadata(k.CR), source, secret, overlapping, k.CR.Status.APIAddress)
 	}
 	cached, err := k.records.CachedVersion(ctx, connectionsecret.Name(k.CR), kubestore.KeyToken)
 	if err != nil {

@@ -70,6 +70,8 @@ type Desired struct {
 	// APIID is the API's handle. If it is empty, APIProblem says why.
 	APIID      string
 	APIProblem *rules.Problem
+	// APIRefusal is set if a selector has chosen an API that the token must not open.
+	APIRefusal *rules.Problem
 
 	ExternalRefID         string
 	ApplicationID         string

@@ -822,6 +822,10 @@ spec:
                     description: ID that the gateway reports for itself. Unset until
                       the provider has read a plan or a subscription from the gateway.
                     type: string
+                  hosts:
+                    description: Host names on the gateway, separated by semicolons.
+                      A star stands for the gateway's default host.
+                    type: string
                   id:
                     description: Handle of the object, which is its unique name on
                       the gateway.
