@@ -25,6 +25,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 )
 
 // rotationSpec returns a Subscription's replacementPolicy and rotation, from its product. If the product is
@@ -93,24 +94,46 @@ func (c accessFacts) explainLegacy(t target, sub *resource, detail string) strin
 	policy := v1alpha1.ReplacementPolicy(text(sub.Object.Object, "spec", "replacementPolicy"))
 	newToken := inForce.Reason == string(v1alpha1.ReasonLegacyGateway)
 	allow := func(change string, needed v1alpha1.ReplacementPolicy) string {
-		return fmt.Sprintf("this legacy gateway can change %s only by replacing the subscription: the administrator of APIProduct %s has to set spec.replacementPolicy to %s", change, t.Product, needed)
+		return fmt.Sprintf(needsReplacement+"the administrator of APIProduct %s has to set spec.replacementPolicy to %s", change, t.Product, needed)
 	}
-	switch {
+	const restores = "the owner of this access restores the Secret, or gives the annotation rotate-token a new value"
+	switch rotates := replaceable.OnRequest(sub.subscription()); {
+	case generated && !sub.Keys[keyToken] && rotates:
+		return "the Secret has lost the generated token, which stays valid until " + restores
 	case generated && !sub.Keys[keyToken]:
 		return "the Secret has lost the generated token, and " + allow("a token", v1alpha1.ReplaceZeroDowntime) + ", or the owner of this access restores the Secret"
+	case newToken && generated && rotates:
+		return "the Secret has another value than the generated token, which stays valid until " + restores
 	case newToken && plan != t.Plan:
-		return allow("plan and token", v1alpha1.ReplaceZeroDowntime) + fmt.Sprintf("; until then, plan %q and the earlier token stay in use", plan)
+		return c.allowRotation("plan and token", t, sub) + fmt.Sprintf("; until then, plan %q and the earlier token stay in use", plan)
 	case newToken:
-		return allow("a token", v1alpha1.ReplaceZeroDowntime) + "; until then, the earlier token stays valid"
+		return c.allowRotation("a token", t, sub) + "; until then, the earlier token stays valid"
 	case plan == t.Plan:
 		return fmt.Sprintf("the administrator of APIProduct %s has to resolve this: %s", t.Product, detail)
 	case policy == v1alpha1.ReplaceAllowDowntime:
 		return fmt.Sprintf("this legacy gateway can change a plan only by replacing the subscription, and the provider cannot confirm which token the gateway has: the owner of this access has to set spec.plan back to %q, or rotate the token, which ends the current one", plan)
-	case policy == v1alpha1.ReplaceZeroDowntime:
+	case rotates:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access rotates the token, which ends the current one, or sets spec.plan back to %q", plan)
 	default:
 		return allow("a plan", v1alpha1.ReplaceAllowDowntime) + fmt.Sprintf(", or the owner of this access sets spec.plan back to %q", plan)
 	}
+}
+
+const needsReplacement = "this legacy gateway can change %s only by replacing the subscription: "
+
+// allowRotation says who has to do what, so that a requested rotation replaces the subscription.
+func (c accessFacts) allowRotation(change string, t target, sub *resource) string {
+	byProduct := c.hasProductOf(t) && c.Product.Spec.ReplacementPolicy == string(v1alpha1.ReplaceNever)
+	advice := fmt.Sprintf("the administrator of APIProduct %s has to set spec.replacementPolicy to %s", t.Product, v1alpha1.ReplaceZeroDowntime)
+	switch {
+	case !replaceable.OnlyNeverForbids(sub.subscription()):
+	case byProduct:
+		advice = fmt.Sprintf("the administrator of APIProduct %s has to remove its replacementPolicy: Never", t.Product)
+	default:
+		// An earlier release has stored the value as a default. Crossplane removes only the fields that it has set.
+		advice = "the platform team has to " + replaceable.Advice(sub.subscription())
+	}
+	return fmt.Sprintf(needsReplacement, change) + advice
 }
 
 // maxRotateToken is the longest value of the annotation rotate-token that is copied as it is.

@@ -207,13 +207,22 @@ func TestExplainLegacy(t *testing.T) {
 	)
 	sameToken, newToken := `status: {`+reports(isFalse, "LegacyGateway", "InForce")+`}`, `status: {`+reports(isFalse, "LegacyGateway", "LegacyGateway")+`}`
 	const allow = `the administrator of APIProduct "books" has to set spec.replacementPolicy to `
+	const never = "spec: {replacementPolicy: Never}\n"
+	created := func(status string) string {
+		return strings.Replace(status, "status: {", "status: {atProvider: {origin: Created}, ", 1)
+	}
 	cases := map[string]struct {
 		args accessCase
 		want string
 	}{
-		"Token":        {args: accessCase{subscription: newToken}, want: allow + "ZeroDowntime; until then, the earlier token stays valid"},
-		"PlanAndToken": {args: accessCase{access: asksGold, subscription: gold + newToken}, want: allow + `ZeroDowntime; until then, plan "bronze" and the earlier token stay in use`},
-		"Plan":         {args: accessCase{access: asksGold, subscription: gold + sameToken}, want: allow + `AllowDowntime, or the owner of this access sets spec.plan back to "bronze"`},
+		"NeverInProduct":     {args: accessCase{product: never, subscription: never + created(newToken)}, want: "has to remove its replacementPolicy: Never; until then, the earlier token stays valid"},
+		"NeverStored":        {args: accessCase{subscription: never + created(newToken)}, want: `--type merge -p '{"spec":{"replacementPolicy":null}}'); until then, the earlier token stays valid`},
+		"CreatedSecretLost":  {args: accessCase{subscription: created(newToken), tokenLost: true}, want: "restores the Secret, or gives the annotation rotate-token a new value"},
+		"CreatedOverwritten": {args: accessCase{subscription: created(newToken)}, want: "restores the Secret, or gives the annotation rotate-token a new value"},
+		"CreatedPlan":        {args: accessCase{access: asksGold, subscription: gold + created(sameToken)}, want: `rotates the token, which ends the current one, or sets spec.plan back to "bronze"`},
+		"Token":              {args: accessCase{subscription: newToken}, want: allow + "ZeroDowntime; until then, the earlier token stays valid"},
+		"PlanAndToken":       {args: accessCase{access: asksGold, subscription: gold + newToken}, want: allow + `ZeroDowntime; until then, plan "bronze" and the earlier token stay in use`},
+		"Plan":               {args: accessCase{access: asksGold, subscription: gold + sameToken}, want: allow + `AllowDowntime, or the owner of this access sets spec.plan back to "bronze"`},
 		"PlanWithNextRotation": {
 			args: accessCase{
 				access: asksGold, product: `spec: {replacementPolicy: ZeroDowntime}`,

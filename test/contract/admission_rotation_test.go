@@ -57,8 +57,8 @@ func TestRotationAdmission(t *testing.T) {
 		}
 		t.Cleanup(func() { _ = shared.kube.Delete(shared.life, o) })
 	}
-	if s.Spec.ReplacementPolicy != gatewayv1alpha1.ReplaceNever || s.Spec.Rotation != nil || s.Spec.ExpiresAt != nil {
-		t.Errorf("want the policy Never and no other default, got %+v", s.Spec)
+	if s.Spec.ReplacementPolicy != "" || s.Spec.Rotation != nil || s.Spec.ExpiresAt != nil {
+		t.Errorf("want no default, got %+v", s.Spec)
 	}
 
 	// check merges each value into the spec. The client decodes the response into the Go type.

@@ -78,6 +78,7 @@ func TestRestartDuringCreate(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			inBoth(t, func(t *testing.T, w *world) {
 				w.gw.AddAPI("api")
+				w.setEventPoll(shortestEventPoll)
 				held := make(chan struct{})
 				w.gw.Inject(emulator.FailOnce(emulator.Match{Method: "POST", Kind: emulator.Subscriptions}, emulator.Cut().After().Held(held)))
 				s := w.subscription("one", "api")
@@ -92,23 +93,23 @@ func TestRestartDuringCreate(t *testing.T) {
 				close(held)
 				change(w, s)
 				w.start(w.ns)
-				works, want := "token-of-one", corev1.ConditionTrue
-				switch {
-				case name == "Token" && !w.inPlace:
-					w.refused(s, gatewayv1alpha1.ReasonLegacyGateway)
-					want = corev1.ConditionFalse
-				case name == "Token":
-					w.ready(s)
+				works := "token-of-one"
+				if name == "Token" {
 					works = "edited"
-				default:
-					w.ready(s)
+					framework.Eventually(w.t, patience, "the edited token has replaced the first", func() error {
+						if all := w.gw.Subscriptions(); len(all) != 1 || !w.gw.HoldsToken(all[0].ID, works) {
+							return fmt.Errorf("the gateway has %+v", all)
+						}
+						return nil
+					})
 				}
+				w.ready(s)
 				if !w.gw.LetThrough("api", works) {
 					t.Errorf("the token %q is not let through", works)
 				}
 				in := s.GetCondition(gatewayv1alpha1.TypeTokenInForce)
-				if in.Status != want {
-					t.Errorf("want TokenInForce %s, got %+v", want, in)
+				if in.Status != corev1.ConditionTrue {
+					t.Errorf("want TokenInForce True, got %+v", in)
 				}
 				if at := w.only(); at.ID != externalName(s) {
 					t.Errorf("want external-name %q, got %q", at.ID, externalName(s))

@@ -182,7 +182,7 @@ func TestStatusFirst(t *testing.T) {
 	}
 }
 
-// A legacy gateway accepts a change of plan or token and ignores it. The provider sends the change
+// A legacy gateway accepts a change of plan or token and ignores it. Under the policy Never, the provider sends the change
 // once, reports that it was ignored, and does not retry.
 //
 // contract: S4, S28
@@ -192,6 +192,8 @@ func TestLegacyGateway(t *testing.T) {
 		framework.Create(w.t, w.kube, gold)
 		w.ready(gold)
 		s := w.subscribed("one")
+		framework.Edit(w.t, w.kube, s, withPolicy(gatewayv1alpha1.ReplaceNever))
+		w.ready(s)
 		put := emulator.Match{Method: "PUT", Kind: emulator.Subscriptions}
 		puts := w.gw.Count(put)
 		for what, change := range map[string]struct {

@@ -356,10 +356,6 @@ func (w *world) takenOver(objects []unstructured.Unstructured) (all []resource.M
 		if was, is := o.GetAnnotations()[recordedMovedAt], now.GetAnnotations()[gatewayv1alpha1.AnnotationMovedAt]; was != "" && is != was {
 			w.t.Errorf("%s %s: the time of the move is %q, and was %q", o.GetKind(), o.GetName(), is, was)
 		}
-		if spec, _ := o.Object["spec"].(map[string]any); o.GetKind() == gatewayv1alpha1.SubscriptionKind && spec["replacementPolicy"] == nil {
-			// The API server adds the default of a field that the release did not have.
-			spec["replacementPolicy"] = string(gatewayv1alpha1.ReplaceNever)
-		}
 		if diff := cmp.Diff(o.Object["spec"], now.Object["spec"]); diff != "" {
 			w.t.Errorf("%s %s: the spec changes: -stored, +now:\n%s", o.GetKind(), o.GetName(), diff)
 		}

@@ -135,6 +135,8 @@ func TestGateway100IsNotSupported(t *testing.T) {
 func TestUpgradeToInPlaceIsNoticed(t *testing.T) {
 	in(t, emulator.Legacy, func(t *testing.T, w *world) {
 		s := w.subscribed("one")
+		framework.Edit(w.t, w.kube, s, withPolicy(gatewayv1alpha1.ReplaceNever))
+		w.ready(s)
 		framework.Edit(w.t, w.kube, w.secret("one", nil), func(secret *corev1.Secret) { secret.Data["token"] = []byte("rotated-token") })
 		w.refused(s, gatewayv1alpha1.ReasonLegacyGateway)
 

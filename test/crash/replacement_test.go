@@ -45,11 +45,11 @@ const (
 func replacementJourneys() []journey {
 	all := []journey{
 		{
-			name: "ReplaceGeneratedToken", only: emulator.Legacy, shape: shapes(generated, policy(zeroDowntime), overlap(shortOverlap)),
+			name: "ReplaceGeneratedToken", only: emulator.Legacy, shape: shapes(generated, policy(""), overlap(shortOverlap)),
 			act: rotate, settled: generatedTokenRotated, invariant: publishedTokenExists,
 		},
 		{
-			name: "ReplaceOwnToken", only: emulator.Legacy, shape: shapes(publishing, policy(zeroDowntime)),
+			name: "ReplaceOwnToken", only: emulator.Legacy, shape: shapes(publishing, policy("")),
 			act: editToken, settled: ownTokenRotated, invariant: publishedTokenExists,
 		},
 		{

@@ -109,6 +109,8 @@ func (c *scene) subscription() *gatewayv1alpha1.Subscription {
 		ObjectMeta: c.named(theName),
 		Spec: gatewayv1alpha1.SubscriptionSpec{
 			ManagedResourceSpec: managed(),
+			// The journeys in replacement_test.go set another policy, or none.
+			ReplacementPolicy: gatewayv1alpha1.ReplaceNever,
 			ForProvider: gatewayv1alpha1.SubscriptionParameters{
 				APIID: ptr(theAPI), ApplicationID: ptr(application), SubscriptionPlanID: ptr(c.gold),
 				SubscriptionTokenSecretRef: &gatewayv1alpha1.TokenSecretReference{Name: tokenSecret},

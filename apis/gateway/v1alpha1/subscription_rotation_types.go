@@ -42,8 +42,7 @@ type Rotation struct {
 	// How long the old token keeps working after a rotation, as a duration from 0s to
 	// 8760h. An edit also applies to an overlap in progress, so 0s ends it at once.
 	// Another rotation ends it too. The gateway counts each token's quota separately.
-	// Gateways before 2026.10.0 also need a replacementPolicy. If unset, the old token
-	// stops working within seconds.
+	// If unset, the old token stops working within seconds.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32
@@ -52,8 +51,7 @@ type Rotation struct {
 
 	// Age at which a generated token is rotated, as a duration from 1m to 87600h, for
 	// example 720h for 30 days. A token is not rotated while its subscription denies
-	// access. Gateways before 2026.10.0 also need a replacementPolicy. If unset, a token
-	// is rotated only on request.
+	// access. If unset, a token is rotated only on request.
 	// +optional
 	// +kubebuilder:validation:Type=string
 	// +kubebuilder:validation:MaxLength=32

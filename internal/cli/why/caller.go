@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -241,7 +242,7 @@ func (g guard) judgeToken(m credential.Match, s *v1alpha1.Subscription) (o outco
 	case previous && !overlaps:
 		o = unsure("the overlap of this previous token is just ending")
 	case inForce.Reason == v1alpha1.ReasonLegacyGateway && !published:
-		o = g.refuse("the gateway still has the token from before, and cannot change it in place", "set spec.replacementPolicy in "+cmp.Or(productOf(m), m.String()))
+		o = g.refuse("the gateway still has the token from before, and cannot change it in place", adviseReplacement(m, s))
 	case m.Value.Role == credential.Staged || !published && inForce.Status != corev1.ConditionTrue:
 		o = unsure(fmt.Sprintf("the gateway never reveals a token, and %s does not show that this one is in force; see its condition TokenInForce", m.Ref))
 	}
@@ -268,6 +269,14 @@ func (g guard) judgeKey(m credential.Match, k *v1alpha1.ApiKey) outcome {
 		return unsure(fmt.Sprintf("the gateway never reveals a key, and %s does not show that this one is in force; see its condition Applied", m.Ref))
 	}
 	return outcome{}
+}
+
+// adviseReplacement says how a legacy gateway gets a Subscription's new token.
+func adviseReplacement(m credential.Match, s *v1alpha1.Subscription) string {
+	if m.Product == "" && replaceable.OnlyNeverForbids(s) {
+		return replaceable.Advice(s)
+	}
+	return "set spec.replacementPolicy: ZeroDowntime in " + cmp.Or(productOf(m), m.String())
 }
 
 func productOf(m credential.Match) string {

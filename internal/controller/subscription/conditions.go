@@ -31,10 +31,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -121,7 +121,7 @@ func (e *external) setTokenInForce(f spec.Findings) {
 	case f.Token != nil && f.ForeignWrites:
 		conditions.Set(e.CR, tokenUnsure("another client updated this subscription on the gateway, and may have changed its token"))
 	case f.Token != nil:
-		conditions.Set(e.CR, tokenCondition(*f.Token, e.Gateway.UpdatesOnlyStatus(), spec.Replaceable(e.CR)))
+		conditions.Set(e.CR, tokenCondition(*f.Token, e.Gateway.UpdatesOnlyStatus(), replaceable.Always(e.CR)))
 	case f.Gone != "" && f.Outcome != spec.Absent && f.Outcome != spec.Observed:
 		conditions.Set(e.CR, tokenUnsure(f.Gone))
 	}
@@ -134,7 +134,7 @@ func tokenUnsure(why string) xpv2.Condition {
 	return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionUnknown, "Unknown", why)
 }
 
-func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xpv2.Condition {
+func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaces bool) xpv2.Condition {
 	notInForce := func(r xpv2.ConditionReason, message string) xpv2.Condition {
 		return conditions.New(v1alpha1.TypeTokenInForce, corev1.ConditionFalse, r, message)
 	}
@@ -149,7 +149,7 @@ func tokenCondition(t spec.TokenFinding, updatesOnlyStatus, replaceable bool) xp
 		return notInForce(t.Problem.Reason, t.Problem.Message)
 	case t.State == token.Unknown:
 		return tokenUnsure("the gateway does not reveal tokens, and the provider does not know which token it applied last, so it does not publish the token; under the provider config's spec.ownership Exclusive it checks the token of an adopted or imported subscription")
-	case updatesOnlyStatus && !replaceable:
+	case updatesOnlyStatus && !replaces:
 		return tokenUnsure("the token was set outside the provider; it stays valid, and this legacy gateway cannot replace it unless spec.replacementPolicy allows that")
 	}
 	return tokenUnsure("the token was set outside the provider; to manage it, name a Secret with that token in spec.forProvider.subscriptionTokenSecretRef. To end it and get a new token, set spec.writeConnectionSecretToRef and give the annotation " + v1alpha1.AnnotationRotateToken + " a new value (a value that was already set at the import does not rotate the token)")
@@ -196,8 +196,8 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 	case !active && e.Veto.Cause != "":
 		suspend(v1alpha1.ReasonWithdrawn, "the access is suspended, because "+e.Veto.Cause,
 			event.Normal("Withdrawn", "Suspended the subscription, because "+e.Veto.Cause))
-	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !secrets.MayRotate(cr):
-		c.Message = "spec.rotation cannot work on this legacy gateway; " + secrets.AllowRotation(cr)
+	case cr.Spec.Rotation != nil && e.Gateway.UpdatesOnlyStatus() && !replaceable.OnRequest(cr):
+		c.Message = "spec.rotation cannot work on this legacy gateway; " + replaceable.Advice(cr)
 		fallthrough
 	default:
 		// Closing a plan is an ordinary commit, and the token keeps working, so this is only a warning.

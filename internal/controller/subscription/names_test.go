@@ -56,7 +56,6 @@ var (
 	isConnectionSecretOf = kubestore.IsConnectionSecretOf
 	operatorAnnotations  = kubestore.OperatorAnnotations
 	overlaps             = spec.Overlaps
-	replaceable          = spec.Replaceable
 	rotationRequested    = secrets.RotationRequested
 	sameMillisecond      = spec.SameMillisecond
 	secondID             = kubestore.SecondID

@@ -30,9 +30,9 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -134,7 +134,7 @@ func (e *external) mayHavePredecessor(in spec.Inputs) bool {
 // mayHaveSuccessor reports whether another subscription may have replaced the recorded subscription. A leak causes
 // a replacement under every spec.replacementPolicy, and a baseline from an older backup does not show that replacement.
 func (e *external) mayHaveSuccessor() bool {
-	return secrets.MayRotate(e.CR) || e.Gateway.Exclusive() && !e.memory.hadSubscription
+	return replaceable.OnRequest(e.CR) || e.Gateway.Exclusive() && !e.memory.hadSubscription
 }
 
 // takeOver records a predecessor's subscription, and compares it with the spec. It claims the Secret before it

@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
@@ -98,7 +99,7 @@ func TestWithoutCreateAPredecessorIsTakenOver(t *testing.T) {
 						w.edit("s", policies(xpv2.ManagementActionAll))
 						w.propagate()
 						lost := generatesToken(cr) && !withSecret
-						replaced := lost && (g == emulator.InPlace || replaceable(cr))
+						replaced := lost && (g == emulator.InPlace || replaceable.Always(cr))
 						if !replaced || overlaps(cr) {
 							w.wantCalls(open, old)
 						}

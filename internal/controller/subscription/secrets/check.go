@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -152,13 +153,13 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 		return nil, err
 	}
 	source, _ := spec.TokenSource(k.CR)
-	if k.LastApplied(in, live) != nil && !MayRotate(k.CR) {
+	if k.LastApplied(in, live) != nil && !replaceable.OnRequest(k.CR) {
 		return rules.Problemf(v1alpha1.ReasonLegacyGateway, "Secret %q has a new token, and this legacy gateway cannot change the token of a subscription; "+
 			"%s, or restore the earlier token, which stays valid, from connection Secret %q", source, AdviseReplacement(k.CR, in), connectionsecret.Name(k.CR)), nil
 	}
 	advice := fmt.Sprintf("put a new token into Secret %q", source)
-	if !MayRotate(k.CR) {
-		advice = AllowRotation(k.CR) + ", and " + advice
+	if !replaceable.OnRequest(k.CR) {
+		advice = replaceable.Advice(k.CR) + ", and " + advice
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; %s",
 		connectionsecret.Name(k.CR), source, live.ID, advice), nil

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 )
@@ -115,7 +116,7 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		}
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
-	v.Overwritten = spec.GeneratesToken(k.CR) && !spec.Replaceable(k.CR) && secretIsProof && v.Spec.Owned == verdict.Lacks
+	v.Overwritten = spec.GeneratesToken(k.CR) && !replaceable.Always(k.CR) && secretIsProof && v.Spec.Owned == verdict.Lacks
 	return v, nil
 }
 

@@ -18,46 +18,24 @@ package secrets
 
 import (
 	"context"
-	"fmt"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A legacy gateway takes a new token only with a new subscription. Without spec.replacementPolicy, the provider
-// replaces a subscription only if it has created that subscription, and a user has asked for a rotation. Callers of any
-// other subscription may not read the connection Secret, and a lost or overwritten Secret is usually an accident.
-
-// MayRotate reports whether a requested rotation replaces the subscription on a legacy gateway.
-func MayRotate(cr *v1alpha1.Subscription) bool {
-	return spec.Replaceable(cr) || cr.Spec.ReplacementPolicy == "" && createdByProvider(cr)
-}
-
-// createdByProvider reports whether this resource or its predecessor has created the subscription. It asks status and
-// the annotations, because a restore loses the former and kubectl replace the latter.
-func createdByProvider(cr *v1alpha1.Subscription) bool {
-	if cr.Status.AtProvider.Origin == v1alpha1.OriginCreated {
-		return true
-	}
-	if !(Ledger{cr: cr}).SentByProvider() {
-		return false
-	}
-	b, err := kubestore.LoadBaseline(cr)
-	return err == nil && !kubestore.Imported(b)
-}
-
-// MayReplace reports whether a new token in the spec may replace the subscription on a legacy gateway.
+// MayReplace reports whether a new token in the spec may replace the subscription on a legacy gateway. Without
+// spec.replacementPolicy that takes a request, because a lost or overwritten connection Secret is usually an accident.
 func (k *Keeper) MayReplace(ctx context.Context, in spec.Inputs, live *gateway.Subscription) bool {
 	switch {
-	case spec.Replaceable(k.CR):
+	case replaceable.Always(k.CR):
 		return true
 	case spec.GeneratesToken(k.CR):
-		return asksForGenerated(k.CR, in) && MayRotate(k.CR)
+		return asksForGenerated(k.CR, in) && replaceable.OnRequest(k.CR)
 	}
-	return k.mayBeEdited(ctx, in, live) && MayRotate(k.CR)
+	return k.mayBeEdited(ctx, in, live) && replaceable.OnRequest(k.CR)
 }
 
 func asksForGenerated(cr *v1alpha1.Subscription, in spec.Inputs) bool {
@@ -91,19 +69,10 @@ func AdviseReplacement(cr *v1alpha1.Subscription, in spec.Inputs) string {
 	const overlap = " to have the subscription replaced, and set spec.rotation.overlap to the time that callers need to switch (without an overlap, the old token ends within seconds)"
 	const request = "give the annotation rotate-token a new value"
 	switch requested := !spec.GeneratesToken(cr) || asksForGenerated(cr, in); {
-	case requested || !createdByProvider(cr):
-		return AllowRotation(cr) + overlap
-	case MayRotate(cr):
+	case requested || !replaceable.CreatedByProvider(cr):
+		return replaceable.Advice(cr) + overlap
+	case replaceable.OnRequest(cr):
 		return request + overlap
 	}
-	return AllowRotation(cr) + " and " + request + overlap
-}
-
-// AllowRotation says which edit of spec.replacementPolicy makes MayRotate true.
-func AllowRotation(cr *v1alpha1.Subscription) string {
-	if cr.Spec.ReplacementPolicy != v1alpha1.ReplaceNever || !createdByProvider(cr) {
-		return "set spec.replacementPolicy to ZeroDowntime"
-	}
-	// Earlier releases stored Never as a default. No manifest has that value, so applying a manifest cannot remove it.
-	return fmt.Sprintf(`remove replacementPolicy: Never from the spec (if no manifest has it: kubectl patch gwsub %s -n %s --type merge -p '{"spec":{"replacementPolicy":null}}')`, cr.Name, cr.Namespace)
+	return replaceable.Advice(cr) + " and " + request + overlap
 }
