@@ -50,7 +50,7 @@ metadata:
 
       The provider supports gateways from 1.1.0 to 2026.10.0. Versions 2026.09.24 and 2026.10.0 are
       [tested only against an emulator](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/docs/testing.md#gateway-versions).
-      Before 2026.10.0, a subscription's token or plan changes only if `spec.replacementPolicy` allows a new subscription.
+      Before 2026.10.0, a new token needs a new subscription, and so does a new plan, which `spec.replacementPolicy` must allow.
 
       A gateway that is connected to WSO2's hosted control plane
       [deletes the provider's plans, subscriptions and keys](https://github.com/crossplane-contrib/provider-apiplatform/blob/main/docs/connect.md#wso2s-control-plane).

@@ -10,7 +10,7 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
-  # Lets teams rotate tokens and change plans on gateways before 2026.10.0. A plan change
+  # Lets teams change plans on gateways before 2026.10.0. A plan change
   # can refuse calls there for a few seconds.
   replacementPolicy: AllowDowntime
   apis:

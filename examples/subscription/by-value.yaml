@@ -15,7 +15,6 @@ metadata:
   namespace: default
   name: reseller
 spec:
-  replacementPolicy: ZeroDowntime
   forProvider:
     externalRefId: books-reseller
     apiId: books-v1

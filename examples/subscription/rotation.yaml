@@ -6,8 +6,6 @@ metadata:
   namespace: default
   name: partner
 spec:
-  # On gateways before 2026.10.0, each rotation replaces the subscription.
-  replacementPolicy: ZeroDowntime
   rotation:
     # Rotate every 30 days.
     every: 720h

@@ -108,7 +108,6 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: gateway-eu
-  replacementPolicy: ZeroDowntime
   forProvider:
     externalRefId: weather-web-shop
     apiIdRef:
@@ -126,7 +125,6 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: gateway-us
-  replacementPolicy: ZeroDowntime
   forProvider:
     externalRefId: weather-web-shop
     apiIdRef:

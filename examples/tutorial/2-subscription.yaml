@@ -13,7 +13,5 @@ spec:
     applicationId: kiosk
   rotation:
     overlap: 1h
-  # Gateways before 2026.10.0 need this field to rotate the token.
-  replacementPolicy: ZeroDowntime
   writeConnectionSecretToRef:
     name: kiosk-connection

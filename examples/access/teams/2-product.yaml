@@ -12,7 +12,7 @@ spec:
   allowedNamespaces:
     matchLabels:
       api-consumer: "true"
-  # Lets teams rotate tokens and change plans on gateways before 2026.10.0. A plan change
+  # Lets teams change plans on gateways before 2026.10.0. A plan change
   # can refuse calls there for a few seconds.
   replacementPolicy: AllowDowntime
   # After a rotation, the old token works for this long, so that Pods can pick up the new one.

@@ -107,7 +107,7 @@ spec:
           kind: Subscription
           spec:
             adoptionPolicy: IfExclusive
-            # Gateways before 2026.10.0 need this to change a plan or a token. A plan change can
+            # Gateways before 2026.10.0 need this to change a plan. A plan change can
             # refuse calls there for a few seconds.
             replacementPolicy: AllowDowntime
             # After a rotation, the old token works for this long, so that Pods can pick up the new one.

@@ -4,7 +4,6 @@ kind: Subscription
 metadata:
   name: load-test
 spec:
-  replacementPolicy: ZeroDowntime  # Only for gateways before 2026.10.0.
   forProvider:
     apiIdRef:
       name: orders
