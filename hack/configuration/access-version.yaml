@@ -99,7 +99,7 @@ schema:
           billingSubscriptionId:
             $schemaOf: {kind: Subscription, path: [spec, forProvider, billingSubscriptionId]}
           tokenSecretRef:
-            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token, which on gateways before 2026.10.0 needs the product's spec.replacementPolicy. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
+            $schemaOf: {kind: Subscription, path: [spec, forProvider, subscriptionTokenSecretRef], merge: {description: "Secret that contains a token of your own. The product must set spec.ownTokens to Allow. Editing the Secret rotates the token. If unset, the provider generates a token. If you unset the field later, your token stays in use until you rotate it."}}
           secretName:
             description: >-
               Name of the Secret, in the same namespace, that receives the token.
