@@ -105,6 +105,8 @@ type CommonStatus struct {
 	Context, Hosts string
 	// UndeployPending is true if the spec undeploys an artifact that status shows as deployed, or not at all.
 	UndeployPending bool
+	// Undeployed is true if status shows an artifact as undeployed.
+	Undeployed bool
 }
 
 func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, withdrawal *WithdrawalStatus, deployed *bool, attempt **CreateAttempt, desired *DeploymentState) CommonStatus {
@@ -113,7 +115,7 @@ func (at *ArtifactObservation) commonStatus(s *xpv2.ManagedResourceStatus, withd
 		Deployed: deployed, CreateAttempt: attempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt, Context: at.Context, Hosts: at.Hosts,
-		UndeployPending: undeployPending(desired, at.ID, at.State),
+		UndeployPending: undeployPending(desired, at.ID, at.State), Undeployed: at.State == string(DeploymentStateUndeployed),
 	}
 }
 

@@ -684,7 +684,7 @@ func (mg *RestApi) CommonStatus() CommonStatus {
 		Deployed: &s.Deployed, CreateAttempt: &s.CreateAttempt,
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, Name: at.DisplayName + "/" + at.Version,
 		Origin: at.Origin, CreationStamp: at.CreationStamp, UpdatedAt: at.UpdatedAt, Context: at.Context, Hosts: at.Hosts,
-		UndeployPending: undeployPending(mg.Spec.ForProvider.DeploymentState, at.ID, at.State),
+		UndeployPending: undeployPending(mg.Spec.ForProvider.DeploymentState, at.ID, at.State), Undeployed: at.State == string(DeploymentStateUndeployed),
 	}
 }
 

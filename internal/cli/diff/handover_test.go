@@ -222,7 +222,7 @@ func TestAnAccessKeepsAnAPIFromPassingOn(t *testing.T) {
 
 // contract: G5, R16
 func TestAProductKeepsAnAPIForItsCallers(t *testing.T) {
-	const force = "kubectl annotate gwapi maps.v1 -n default access.apiplatform.crossplane.io/keep-while-used-"
+	const force = "kubectl annotate gwapi maps.v1 -n default --overwrite gateway.apiplatform.crossplane.io/delete-credentials=true"
 	base, files := productOffering("maps", atlasEntry, otherEntry), productOffering("maps", otherEntry)
 	keeps := func(t *testing.T, w *world, callers string) {
 		t.Helper()
@@ -264,7 +264,7 @@ func TestAProductKeepsAnAPIForItsCallers(t *testing.T) {
 			w.offer(files)
 			keeps(t, w, "1 subscription")
 			api := w.get(v1alpha1.RestApiKind, "maps.v1")
-			delete(api.GetAnnotations(), "access.apiplatform.crossplane.io/keep-while-used")
+			api.GetAnnotations()[v1alpha1.AnnotationDeleteCredentials] = "true"
 			framework.Must(t, w.Kube.Update(t.Context(), api))
 			deletes(t, w)
 		},

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/feature"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/util/sets"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -292,6 +293,9 @@ func (p *preview) observe(ctx context.Context, it *item) error {
 	switch {
 	case p.stored != nil && p.stored.OnlyNamespace != "" && p.stored.OnlyNamespace != it.Namespace:
 		return fmt.Errorf("you may not list managed resources in all namespaces, so only those of %q were read; compare each namespace in a run of its own", p.stored.OnlyNamespace)
+	case meta.WasDeleted(mg) && mg.GetCondition(v1alpha1.TypeApplied).Reason == xpv2.ReasonDeleting:
+		// The manifest may be back after a revert, and the deletion never ends by itself.
+		return fmt.Errorf("%w. It reports: %s", errBeingDeleted, mg.GetCondition(v1alpha1.TypeApplied).Message)
 	case meta.WasDeleted(mg):
 		return errBeingDeleted
 	case isPaused(mg):

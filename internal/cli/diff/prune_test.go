@@ -187,7 +187,7 @@ func TestPruning(t *testing.T) {
 		},
 		"APIRenamedWithItsHandle": {
 			after: []string{"metadata: {name: books", "metadata: {name: novels, annotations: {crossplane.io/external-name: books}", "name: books", "name: novels"},
-			want:  want{"RestApi/books": Delete, "RestApi/novels": Create, "Subscription/shop": Create, "ApiKey/partner": Create},
+			want:  want{"RestApi/books": Unchanged, "RestApi/novels": Update},
 		},
 		"SubscriptionRenamed": {after: []string{"name: shop", "name: store"}, want: want{"Subscription/shop": Delete, "Subscription/store": Create}},
 		"SecretInUse":         {remove: []string{"shared"}, want: want{"ManagedSecret/shared": Refused}},
@@ -265,6 +265,10 @@ func TestWhatGoesWithAPrunedObject(t *testing.T) {
 	// The change may be the one that corrects its base.
 	run(books+books, books, 0, "in the base: ")
 	run(books+resourceYAML("RestApi", "'b-${TEAM}'", "", apiSpec("b", "")), books, 1, "RestApi default/b-${TEAM}: delete")
+	run(books, "", 1, "RestApi default/books: delete", "its deletion waits", stranger.ID, "[Observe]", "delete-credentials=true")
+	consenting := w.get("RestApi", "books")
+	consenting.GetAnnotations()[gatewayv1alpha1.AnnotationDeleteCredentials] = "true"
+	framework.Must(w.t, w.Kube.Update(t.Context(), consenting))
 	run(books, "", 1, "RestApi default/books: delete", `also deleted: Subscription default/shop, of application "shop"`, "also deleted: ApiKey default/partner",
 		fmt.Sprintf("also deleted: the subscription %q without a resource", stranger.ID), "Subscription default/shop: refused", "depends on a resource that is pruned")
 	run(books, books+"  broken: [", 2, "deletions are not shown")
@@ -297,7 +301,7 @@ func TestPruningWithoutCluster(t *testing.T) {
 		"a.yaml":             resourceYAML("RestApi", "books", "", apiSpec("books", "")) + resourceYAML("RestApi", "absent", "", apiSpec("absent", "")),
 	})
 	got := clitest.Run[Command](t, clitest.Options{}, "--base", base, "-f", t.TempDir(), "--endpoint", gw.URL())
-	for _, text := range []string{"RestApi shop/books: delete", `"till"`, "RestApi shop/absent: unchanged"} {
+	for _, text := range []string{"RestApi shop/books: delete", `"till"`, "its deletion waits", "RestApi shop/absent: unchanged"} {
 		if got.Code != 1 || !strings.Contains(got.Stdout, text) {
 			t.Errorf("want %q, got %+v", text, got)
 		}

@@ -52,6 +52,9 @@ type deletions struct {
 	gone hidden
 	// users keep the object of a pruned resource at the gateway.
 	users map[*item][]gatewayObject
+	// successors take over the object of a pruned resource. claims has the candidates, by kind and ID.
+	successors map[*item]managedResource
+	claims     map[string]map[string][]managedResource
 	// documents and subscriptions are read once for each gateway.
 	documents     map[string][]gateway.Document
 	subscriptions map[string]map[string][]string
@@ -69,6 +72,7 @@ func (it *item) name() fullName { return nameIn(v1alpha1.Group, it.Kind, it.Name
 // startDeletions takes the pruned resources out of the items, and hides what they delete at once.
 func (p *preview) startDeletions(ctx context.Context) *deletions {
 	d := &deletions{preview: p, gone: hidden{}, users: map[*item][]gatewayObject{}, documents: map[string][]gateway.Document{}, subscriptions: map[string]map[string][]string{}}
+	d.successors, d.claims = map[*item]managedResource{}, map[string]map[string][]managedResource{}
 	p.items = slices.DeleteFunc(p.items, func(it *item) bool {
 		if it.Pruned {
 			d.pruned = append(d.pruned, it)
@@ -90,7 +94,7 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 		progress.Step()
 	}
 	for _, it := range d.pruned {
-		if len(d.users[it]) == 0 && (it.action() == Delete || it.action() == Unchanged) {
+		if !d.waits(it) && (it.action() == Delete || it.action() == Unchanged) {
 			d.removeResource(it)
 		}
 	}
@@ -123,6 +127,7 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	case !policiesOf(it.mg).ShouldDelete():
 		it.write = Unchanged
 		it.note("it is pruned, but spec.managementPolicies lacks Delete, so its object stays in force at the gateway")
+		d.removeResource(it) // A subscription or key then has no owner, which matters for the deletion of its API.
 		return nil
 	case progress.FinalizerWait(it.mg) != "" && withdrawal.Judge(it.mg, d.options.Clock.Now()).Pending != "":
 		// The resource was deleted earlier. Pruning its manifest looks like the end of its access, and changes nothing.
@@ -149,10 +154,17 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if it.write = Delete; it.handle == "" {
 		return nil
 	}
+	if d.successors[it] = d.successorOf(it); d.successors[it] != nil && d.stored == nil {
+		// Without the resource's records, the successor's controller cannot be asked about the handover.
+		it.write = Unchanged
+		it.note(fmt.Sprintf("it is pruned, and its object passes to %s %s/%s", it.Kind, it.Namespace, d.successors[it].GetName()))
+		delete(d.successors, it)
+		return nil
+	}
 	if d.users[it], err = d.usersOf(ctx, it); err != nil {
 		return err
 	}
-	if len(d.users[it]) == 0 {
+	if !d.waits(it) {
 		return d.hide(ctx, it)
 	}
 	// A successor takes the object from a resource that is being deleted.
@@ -204,12 +216,14 @@ func (it *item) collection(kind gateway.Kind) string {
 func (d *deletions) maintain(ctx context.Context, stage int) {
 	for _, it := range d.pruned {
 		stored := d.overlay.get(it.mg, it.name().key)
-		if it.stage != stage || len(d.users[it]) == 0 || stored == nil || stored.GetUID() != it.mg.GetUID() {
+		if it.stage != stage || !d.waits(it) || stored == nil || stored.GetUID() != it.mg.GetUID() {
 			continue
 		}
 		live := *it
 		live.mg = deepCopy(it.mg)
-		live.mg.SetDeletionTimestamp(nil)
+		if live.mg.SetDeletionTimestamp(nil); d.goesOffline(it, nil) {
+			undeploy(live.mg) // That frees its routes.
+		}
 		err := d.observe(ctx, &live)
 		if a := live.routes(); a != nil && len(a.Opened) > 0 {
 			live.result = nil // A deleted resource grants no new access, so the provider holds this update back.
@@ -248,14 +262,18 @@ func (d *deletions) proceed(ctx context.Context) bool {
 	var left []*item
 	holders := d.holders()
 	for _, it := range d.pruned {
-		if len(d.users[it]) == 0 {
+		if !d.waits(it) {
 			continue
 		}
 		switch successor := holders[it.object(it.Kind, it.handle)]; {
 		case successor != it && successor.isDecided() && successor.plan.Has(writeplan.Adopt):
 			it.write, it.problem = Unchanged, ""
 			it.note("it is pruned, and its object passes to " + successor.String())
-		case len(d.staying(it, holders)) > 0:
+		case len(d.staying(it, holders)) > 0 && d.goesOffline(it, holders):
+			// Its calls end, so --fail-on delete must fail too.
+			it.problem, it.partlyRefused = "", true
+			continue
+		case len(d.staying(it, holders)) > 0, d.successors[it] != nil:
 			it.problem = Refused
 			continue
 		default:
@@ -266,6 +284,7 @@ func (d *deletions) proceed(ctx context.Context) bool {
 			}
 		}
 		delete(d.users, it)
+		delete(d.successors, it)
 		d.removeResource(it)
 		left = append(left, it)
 	}
@@ -327,6 +346,10 @@ func (d *deletions) finish() {
 	}
 	for _, it := range d.pruned {
 		switch {
+		case d.successors[it] != nil:
+			it.note(fmt.Sprintf("its deletion waits until %s %s/%s can take its object over", it.Kind, it.Namespace, d.successors[it].GetName()))
+		case len(d.users[it]) > 0 && d.goesOffline(it, holders):
+			d.noteOffline(it, holders)
 		case len(d.users[it]) > 0 && d.mayLeave(it, holders):
 			// The resource is pruned whatever the value, so --fail-on delete must still fail.
 			it.doubt.problem = true
@@ -358,8 +381,8 @@ func (it *item) uses(used *item) bool {
 // leaves reports whether the predicted write makes a user stop using another item's object.
 func (it *item) leaves(used *item) bool {
 	switch {
-	case !it.writes(), used.Kind == v1alpha1.RestApiKind: // No write moves a subscription or key to another API.
-		return it.action() == Delete
+	case !it.writes(), used.Kind == v1alpha1.RestApiKind, it.Kind == v1alpha1.ApiKeyKind: // No write moves a subscription or key to another API.
+		return it.action() == Delete && !(it.Pruned && it.partlyRefused) // An artifact stays while its deletion waits.
 	case it.result != nil && it.result.Document != nil:
 		return !it.uses(used)
 	}

@@ -17,7 +17,6 @@ limitations under the License.
 package diff
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"net/url"
@@ -29,9 +28,9 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // This file finds the objects and resources that depend on a pruned resource.
@@ -56,8 +55,6 @@ func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObjec
 				users = append(users, it.object(v1alpha1.SubscriptionKind, id))
 			}
 		}
-	case kind == gateway.KindRestAPI && grant.KeepsWhileUsed(it.mg):
-		return d.callersOf(ctx, it)
 	case translate.Needs(kind) != nil:
 		documents, err := d.documentsAt(ctx, it)
 		if err != nil {
@@ -69,28 +66,8 @@ func (d *deletions) usersOf(ctx context.Context, it *item) (users []gatewayObjec
 			}
 		}
 	}
-	return users, nil
-}
-
-// callersOf returns the subscriptions and keys of a RestApi's API that are not deleted themselves.
-func (d *deletions) callersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
-	subscriptions, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})
-	if err != nil {
-		return nil, err
-	}
-	for _, s := range subscriptions {
-		if !d.gone[it.collection(gateway.KindSubscription)].Has(s.ID) {
-			users = append(users, it.object(v1alpha1.SubscriptionKind, s.ID))
-		}
-	}
-	parent := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: it.handle}
-	keys, err := it.connection.ListAPIKeys(ctx, parent)
-	for _, k := range translate.WithoutPlaceholders(keys) {
-		if !d.gone[it.keysOf(parent)].Has(k.Name) {
-			users = append(users, it.object(v1alpha1.ApiKeyKind, inventory.KeyID(parent, k.Name)))
-		}
-	}
-	return users, err
+	callers, err := d.callersOf(ctx, it)
+	return append(users, callers...), err
 }
 
 // keysOf returns the URL of a parent's keys at an item's gateway.
@@ -173,8 +150,8 @@ func (d *deletions) addAffected() {
 			cause = "it is not in the files, but depends on a resource that is pruned"
 		case onRenamed(r.Managed):
 			cause = "it is not in the files, but depends on a plan that is renamed"
-		case d.asksForKeptAPI(name, r.Managed):
-			cause = "it is not in the files, but has the handle of an API that is pruned"
+		case d.mayTakeOver(name, r.Managed):
+			cause = "it is not in the files, but names the object of a resource that is pruned"
 		default:
 			continue
 		}
@@ -183,10 +160,11 @@ func (d *deletions) addAffected() {
 	}
 }
 
-// asksForKeptAPI reports whether a resource is a RestApi to which a pruned RestApi may pass its API.
-func (d *deletions) asksForKeptAPI(name fullName, mg managedResource) bool {
-	return name.kind == v1alpha1.RestApiKind && policiesOf(mg).ShouldUpdate() && slices.ContainsFunc(d.pruned, func(it *item) bool {
-		return it.Kind == name.kind && len(d.users[it]) > 0 && it.Namespace == name.key.Namespace && it.handle == cmp.Or(meta.GetExternalName(mg), mg.GetName())
+// mayTakeOver reports whether a pruned resource may pass its object to a resource.
+func (d *deletions) mayTakeOver(name fullName, mg managedResource) bool {
+	id := successor.Claim(mg)
+	return id != "" && slices.ContainsFunc(d.pruned, func(it *item) bool {
+		return it.Kind == name.kind && d.waits(it) && it.Namespace == name.key.Namespace && it.handle == id
 	})
 }
 

@@ -19,13 +19,16 @@ package llmprovider
 import (
 	"context"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
@@ -114,25 +117,36 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 // delete an additional provider, and then fails at its next start. The proxies are listed live, and a
 // failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
-	users, err := a.users(ctx, observed)
+	proxies, err := a.Gateway.LLMProxies().List(ctx)
+	users := translate.ProviderUsers(observed.Metadata.Name, proxies)
 	if err != nil || len(users) == 0 {
 		return nil, err
+	}
+	wait := lifecycle.InUse
+	if len(translate.ProviderUsers(observed.Metadata.Name, slices.DeleteFunc(proxies, a.isEnded(ctx)))) == 0 {
+		// Those proxies can wait for days, and need no provider meanwhile. The provider's own callers must not pass until then.
+		wait = lifecycle.Offline
 	}
 	err = fmt.Errorf("the LLM provider is in use by LLM proxies at the gateway: %s; delete them or give them another provider, "+
 		"or keep the LLM provider: create an LlmProvider with another metadata.name and the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
 		strings.Join(users, ", "), observed.Metadata.Name)
 	// Poll, because no watch event reports the deletion of a proxy that has no managed resource.
-	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
+	return nil, scheduling.RetryAfter(wait(err), a.Options.PollInterval)
+}
+
+// isEnded returns the test of whether an LLM proxy is undeployed, and its LlmProxy deleted.
+func (a adapter) isEnded(ctx context.Context) func(gateway.Artifact[gateway.LLMProxySpec]) bool {
+	return func(proxy gateway.Artifact[gateway.LLMProxySpec]) bool {
+		owner, ok := record.ParseOwner(proxy.Metadata.Annotations[v1alpha1.AnnotationOwner])
+		mg := &v1alpha1.LlmProxy{}
+		return ok && owner.Cluster == a.Options.ClusterID && !proxy.Routed().Deployed &&
+			a.Kube.Get(ctx, client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}, mg) == nil && meta.WasDeleted(mg)
+	}
 }
 
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
-	users, err := a.users(ctx, observed)
-	return len(users) > 0, err
-}
-
-func (a adapter) users(ctx context.Context, observed *object) ([]string, error) {
 	proxies, err := a.Gateway.LLMProxies().List(ctx)
-	return translate.ProviderUsers(observed.Metadata.Name, proxies), err
+	return len(translate.ProviderUsers(observed.Metadata.Name, proxies)) > 0, err
 }
 
 func (a adapter) Namesake(ctx context.Context, mg managed) (*object, error) {

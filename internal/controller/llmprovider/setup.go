@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 )
 
 type (
@@ -60,7 +61,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.LlmProvider] {
 			GroupVersionKind: v1alpha1.LlmProxyGroupVersionKind,
 			New:              func() client.Object { return &v1alpha1.LlmProxy{} },
 			Uses: func(o client.Object) string {
-				if proxy, ok := o.(*v1alpha1.LlmProxy); ok {
+				// A deleted proxy that is undeployed no longer keeps its provider online.
+				if proxy, ok := o.(*v1alpha1.LlmProxy); ok && !(meta.WasDeleted(proxy) && proxy.CommonStatus().Undeployed) {
 					return proxy.Status.AtProvider.Provider
 				}
 				return ""

@@ -142,6 +142,8 @@ func (c *chaos) forbids(mg restAPI, r emulator.Request) string {
 	switch {
 	case creator == mg.UID, owner == "cluster-1/"+mg.Namespace+"/"+mg.Name:
 		return ""
+	case r.Method == http.MethodPut && c.handle(mg) == r.ID && c.Succeeds(mg, creator):
+		return ""
 	case c.HasUID(creator):
 		return "it belongs to " + string(creator)
 	case r.Method == http.MethodDelete && owner == "" && owned && (seen == nil || seen.Unix() == a.CreatedAt.Unix()):

@@ -104,6 +104,7 @@ func TestDeleteReportsSubscriptions(t *testing.T) {
 			t.Fatal("cannot subscribe")
 		}
 	}
+	s.Edit(mg, func(mg restAPI) { mg.Annotations[v1alpha1.AnnotationDeleteCredentials] = "true" })
 	s.DeleteAndWait(mg)
 	if got := s.Events.Messages("DeletesSubscriptions"); len(got) != 1 || !strings.Contains(got[0], "2 subscriptions") {
 		t.Errorf("the events are %q", got)

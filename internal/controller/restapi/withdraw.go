@@ -42,13 +42,12 @@ func undeploys(mg *v1alpha1.RestApi) bool {
 
 // Withdrawal returns the update that undeploys the API, or that locks out the callers of a removed client CA, or nil.
 func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed *connection.ObservedRestAPI, since time.Time) (*lifecycle.Withdrawal[connection.ObservedRestAPI], error) {
-	// The body takes no other object's route. The route guard is left out, so that it goes on watching the routes that the spec waits for.
-	put := func(ctx context.Context, body gateway.RestAPIWrite) (*connection.ObservedRestAPI, error) {
-		return asObserved(a.Gateway.UpdateRestAPI(ctx, body.Name, body))
-	}
 	api := apiOf(observed)
 	if undeploys(mg) {
-		return artifact.Undeploy(a.Env, mg, api, put), nil
+		if artifact.IsUndeployed(mg, api) {
+			return nil, nil
+		}
+		return a.Undeploy(observed), nil
 	}
 	if !mutualtls.AdmitsByCertificate(api) {
 		return nil, nil
@@ -63,7 +62,17 @@ func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed 
 		Postponable: removal.Postponable, Effect: removal.Effect, Avoidable: removal.Avoidable,
 	}
 	if removal.Due {
-		w.Send = func(ctx context.Context) (*connection.ObservedRestAPI, error) { return put(ctx, body) }
+		w.Send = func(ctx context.Context) (*connection.ObservedRestAPI, error) { return a.putWithdrawal(ctx, body) }
 	}
 	return w, nil
+}
+
+func (a adapter) Undeploy(observed *connection.ObservedRestAPI) *lifecycle.Withdrawal[connection.ObservedRestAPI] {
+	return artifact.Undeploy(a.Env, apiOf(observed), a.putWithdrawal)
+}
+
+// putWithdrawal sends a body that takes no other object's route. The route guard is left out, so that it goes on
+// watching the routes that the spec waits for.
+func (a adapter) putWithdrawal(ctx context.Context, body gateway.RestAPIWrite) (*connection.ObservedRestAPI, error) {
+	return asObserved(a.Gateway.UpdateRestAPI(ctx, body.Name, body))
 }

@@ -167,6 +167,8 @@ func (c *chaos) forbidsOwning(mg plan, p emulator.Plan, deletes bool) string {
 	switch {
 	case c.owner[p.ID] == mg.UID, c.creator[p.ID] == mg.UID:
 		return ""
+	case !deletes && c.chosen[mg.UID] == p.ID && c.Succeeds(mg, c.owner[p.ID]):
+		return ""
 	case c.HasUID(c.owner[p.ID]):
 		return "it belongs to " + string(c.owner[p.ID])
 	case c.HasUID(c.creator[p.ID]) && !c.older(mg, c.creator[p.ID]):

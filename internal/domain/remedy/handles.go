@@ -34,7 +34,7 @@ import (
 
 // ObserveFirst says how an object with callers outlives the resource that manages it.
 func ObserveFirst(kind string) string {
-	return fmt.Sprintf("set that %s's spec.managementPolicies to [Observe] before you delete it, or the callers lose their tokens and keys", kind)
+	return fmt.Sprintf("set that %s's spec.managementPolicies to [Observe] before you delete it, or its calls end", kind)
 }
 
 // OfferExisting says how a product gets an API that the gateway has, and that a plain RestApi may manage.
@@ -50,10 +50,10 @@ func (r Reader) HandleTaken(noun, kind string, isManaged bool) string {
 	switch {
 	case r == OfComposite:
 		return "for a second API, give the entry of spec.apis another name, and no externalName. " + OfferExisting()
+	case isManaged:
+		return fmt.Sprintf("%sdelete the %s that this object replaces, which passes the %s on if both have the same provider config", other, kind, noun)
 	case gateway.Kind(kind).HasKeys():
 		return fmt.Sprintf("%sreplace the %s that has the handle: %s%s", other, kind, ObserveFirst(kind), takeover)
-	case isManaged:
-		takeover = ""
 	}
 	return fmt.Sprintf("%sdelete the %s that this object replaces%s", other, kind, takeover)
 }
@@ -65,7 +65,8 @@ func (r Reader) DisplayNameTaken(kind string) string {
 	}
 	advice := "change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it"
 	if gateway.Kind(kind).HasKeys() {
-		advice += fmt.Sprintf(". If another %s manages it, also set spec.adoptionPolicy to Takeover, and %s", kind, ObserveFirst(kind))
+		advice += fmt.Sprintf(". Another %s of this namespace and provider config then passes it on when it is deleted. "+
+			"If any other manages it, also set spec.adoptionPolicy to Takeover, and %s", kind, ObserveFirst(kind))
 	}
 	return advice
 }
@@ -93,10 +94,21 @@ func (r Reader) HeldByProduct(holder *v1alpha1.RestApi) string {
 // edit of that RestApi, so both readers get the same words. The first and the last way create nothing, and so work
 // in a Terminating namespace.
 func KeptAPI(api metav1.Object, handle string) string {
-	force := shell.Command("kubectl annotate gwapi %s -n %s %s-", api.GetName(), api.GetNamespace(), grant.AnnotationKeepWhileUsed)
 	return fmt.Sprintf("to keep the API without a resource, set spec.managementPolicies of RestApi %q to [Observe]. "+
 		"If the namespace stays, you can instead give the handle %q to another RestApi there, or to a product's API as its externalName. "+
-		"To delete the API and end every token and key for good, run %s", api.GetName(), handle, force)
+		"To delete the API and end every token and key for good, run %s", api.GetName(), handle, deleteCredentials("gwapi", api))
+}
+
+// IrreplaceableCredentials ends the wait of a deleted resource whose artifact has tokens or keys that nobody can
+// create again.
+func IrreplaceableCredentials(kind gateway.Kind, mg metav1.Object, handle string) string {
+	return fmt.Sprintf("the provider undeploys it meanwhile. To bring it back with its callers, set spec.managementPolicies of %[1]s %[2]q to [Observe], "+
+		"and then apply the manifest again. After a rename, give the new %[1]s the annotation crossplane.io/external-name: %[3]s instead. "+
+		"To delete it and end those tokens and keys for good, run %[4]s", kind, mg.GetName(), handle, deleteCredentials(strings.ToLower(string(kind))+"."+v1alpha1.Group, mg))
+}
+
+func deleteCredentials(resource string, mg metav1.Object) string {
+	return shell.Command("kubectl annotate %s %s -n %s --overwrite %s=true", resource, mg.GetName(), mg.GetNamespace(), v1alpha1.AnnotationDeleteCredentials)
 }
 
 // LostHandle is for an object that an earlier resource of the same name has made under another handle.

@@ -36,22 +36,29 @@ func (a Adapter[M, P, S]) MayWithdraw(mg M) bool {
 
 // Withdrawal implements lifecycle.Withdrawer.
 func (a Adapter[M, P, S]) Withdrawal(_ context.Context, mg M, observed *gateway.Artifact[S], _ time.Time) (*lifecycle.Withdrawal[gateway.Artifact[S]], error) {
-	if !a.MayWithdraw(mg) {
+	if !a.MayWithdraw(mg) || IsUndeployed(mg, observed) {
 		return nil, nil
 	}
-	return Undeploy(a.Env, mg, observed, func(ctx context.Context, w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
-		return a.put(ctx, w, observed)
-	}), nil
+	return a.Undeploy(observed), nil
 }
 
-// Undeploy returns the update that undeploys the gateway's own copy of an artifact, or nil if the artifact is
-// known to be undeployed. The update moves the artifact to a private host, so put needs no route guard.
-func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, mg resource.Managed, observed *gateway.Artifact[S],
+// Undeploy implements lifecycle.Withdrawer.
+func (a Adapter[M, P, S]) Undeploy(observed *gateway.Artifact[S]) *lifecycle.Withdrawal[gateway.Artifact[S]] {
+	return Undeploy(a.Env, observed, func(ctx context.Context, w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
+		return a.put(ctx, w, observed)
+	})
+}
+
+// IsUndeployed reports whether an artifact that the spec undeploys is known to be undeployed.
+func IsUndeployed[S gateway.ArtifactSpec[S]](mg resource.Managed, observed *gateway.Artifact[S]) bool {
+	return !observed.Routed().Deployed && !lifecycle.UndeployIsUnanswered(mg)
+}
+
+// Undeploy returns the update that undeploys the gateway's own copy of an artifact. The update moves the artifact to a
+// private host, so put needs no route guard.
+func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, observed *gateway.Artifact[S],
 	put func(context.Context, gateway.ArtifactWrite[S]) (*O, error),
 ) *lifecycle.Withdrawal[O] {
-	if !observed.Routed().Deployed && !lifecycle.UndeployIsUnanswered(mg) {
-		return nil
-	}
 	send := func(spec S) func(context.Context) (*O, error) {
 		return func(ctx context.Context) (*O, error) {
 			body := observed.AsWrite()

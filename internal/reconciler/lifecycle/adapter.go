@@ -191,6 +191,8 @@ type Withdrawer[M resource.ModernManaged, O any] interface {
 	Withdrawal(ctx context.Context, mg M, observed *O, since time.Time) (*Withdrawal[O], error)
 	// MayWithdraw reports whether the spec makes a withdrawal likely enough to read an object only for that.
 	MayWithdraw(mg M) bool
+	// Undeploy returns the withdrawal that ends all calls, whatever the spec says.
+	Undeploy(observed *O) *Withdrawal[O]
 }
 
 // A Withdrawal is an update that ends access, and otherwise repeats the object that the gateway has.
@@ -219,14 +221,15 @@ type LateInitializer[M resource.ModernManaged, O any] interface {
 	LateInitialize(mg M, observed *O) []string
 }
 
-// A UseChecker lets an object that is in use pass from a deleted resource to its renamed successor.
+// A UseChecker lets an object that is in use pass from a deleted resource to a successor that successor.Follows does not
+// accept, because it finds the object by its unique name, or through another provider config.
 type UseChecker[O any] interface {
 	// InUse reports whether other objects at the gateway keep an object from being deleted.
 	InUse(ctx context.Context, observed *O) (bool, error)
 }
 
 // A Keeper is the UseChecker of a kind whose objects the gateway deletes even while they are in use. Only the
-// resources that ask for it wait for the users to leave, and pass their objects on.
+// resources that ask for it go on serving those users until they leave.
 type Keeper[M resource.ModernManaged, O any] interface {
 	UseChecker[O]
 

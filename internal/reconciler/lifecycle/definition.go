@@ -29,11 +29,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/irreplaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -205,5 +208,10 @@ func newKind[M resource.ModernManaged, O, D any](
 	rules.AddReferences(k, kube, def.References...)
 	rules.WakeObservers(k, kube)
 	addUsers(k, kube, def.Users...)
+	if gateway.Kind(def.GroupVersionKind.Kind).HasKeys() {
+		irreplaceable.Watch(k, func(ctx context.Context, handle string) []reconcile.Request {
+			return beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: handle})
+		})
+	}
 	return k
 }

@@ -17,9 +17,11 @@ limitations under the License.
 package lifecycle
 
 import (
+	"cmp"
 	"context"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
@@ -36,7 +38,13 @@ import (
 // Delete deletes the object, which Observe has just found to be the resource's own.
 func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalDelete, error) {
 	err := e.delete(ctx, mg, e.next)
-	if errors.As(err, new(inUseError)) {
+	switch wait := (inUseError{}); {
+	case !errors.As(err, &wait):
+	case wait.offline:
+		// The spec is not applied, because it would deploy the artifact again. Withdraw follows.
+		e.offline = true
+		conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, err.Error()))
+	default:
 		e.awaitUsers(ctx, mg, err)
 	}
 	return managed.ExternalDelete{}, rules.Report(mg, err)
@@ -62,7 +70,11 @@ func (e *external[M, O, D]) awaitUsers(ctx context.Context, mg M, wait error) {
 	conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, message))
 }
 
-type inUseError struct{ error }
+type inUseError struct {
+	error
+
+	offline bool
+}
 
 func (u inUseError) Unwrap() error { return u.error }
 
@@ -72,8 +84,11 @@ func InUse(err error) error {
 	if err == nil {
 		return nil
 	}
-	return inUseError{err}
+	return inUseError{error: err}
 }
+
+// Offline marks the error of a deletion that waits, while calls must end as if it did not. The artifact is then undeployed.
+func Offline(err error) error { return inUseError{error: err, offline: true} }
 
 func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) error {
 	if !s.plan.Has(writeplan.Delete) {
@@ -81,21 +96,15 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 	}
 	done := e.excludeNewUsers()
 	defer done()
-	if k, ok := e.adapter.(Keeper[M, O]); ok && k.KeepsWhileUsed(mg) {
-		if err := k.CheckUnused(ctx, mg, s.object); err != nil {
-			return err
-		}
+	warning, err := e.checkDelete(ctx, mg, s)
+	// Look for a successor last, so that it has no time to take the object over between the look and the write.
+	if err := cmp.Or(e.awaitSuccessor(ctx, mg, s.identity.ID), err); err != nil {
+		return err
 	}
-	if c, ok := e.adapter.(DeleteChecker[O]); ok {
-		warning, err := c.CheckDelete(ctx, s.object)
-		if err != nil {
-			return err
-		}
-		if warning != nil {
-			e.Recorder.Event(mg, *warning)
-		}
+	if warning != nil {
+		e.Recorder.Event(mg, *warning)
 	}
-	err := e.adapter.Delete(ctx, s.object)
+	err = e.adapter.Delete(ctx, s.object)
 	if err != nil && !gateway.IsNotFound(err) {
 		return err
 	}
@@ -115,4 +124,18 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 	}
 	scheduling.Deleted(ctx)
 	return nil
+}
+
+// checkDelete returns an error to block the deletion, or a warning to record before it.
+func (e *external[M, O, D]) checkDelete(ctx context.Context, mg M, s step[M, O, D]) (warning *event.Event, err error) {
+	if k, ok := e.adapter.(Keeper[M, O]); ok && k.KeepsWhileUsed(mg) {
+		return nil, k.CheckUnused(ctx, mg, s.object)
+	}
+	if c, ok := e.adapter.(DeleteChecker[O]); ok {
+		if warning, err = c.CheckDelete(ctx, s.object); err != nil {
+			return nil, err
+		}
+	}
+	ofCredentials, err := e.checkCredentials(ctx, mg, s.identity.ID)
+	return cmp.Or(warning, ofCredentials), err
 }

@@ -18,34 +18,40 @@ package lifecycle
 
 import (
 	"context"
+	"slices"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"k8s.io/apimachinery/pkg/types"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
-// succeeds reports whether mg takes over an object from a deleted resource, which cannot delete the object because
-// it is in use. This ends a deadlock when a resource is renamed in Git: the old resource waits for the object's
-// users to leave, the users wait for the new resource, and the new resource waits for the handle.
+// succeeds reports whether mg takes over an object from a deleted resource, which waits for mg (handover.go), or
+// cannot delete the object because it is in use. The second case would be a deadlock: the old resource waits for the
+// object's users to leave, the users wait for the new resource, and the new resource waits for the handle.
 func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation[M, O], object *O) (bool, error) {
-	checker, ok := s.adapter.(UseChecker[O])
-	if !ok || object == nil || !s.maySucceed(mg, o) {
+	if object == nil || meta.WasDeleted(mg) || s.DeletionWaits {
 		return false, nil
 	}
 	id := s.adapter.Identify(object)
-	named, ok := record.ParseOwner(id.Owner)
-	if !ok || named.Cluster != s.Options.ClusterID || named.Name == mg.GetName() || named.Namespace != mg.GetNamespace() {
+	if id.Owner == s.OwnerOf(mg).String() {
 		return false, nil
 	}
-	predecessor := s.def.New()
-	if err := s.Kube.Get(ctx, types.NamespacedName{Namespace: named.Namespace, Name: named.Name}, predecessor); err != nil {
-		return false, errors.Wrapf(client.IgnoreNotFound(err), "cannot get the owner of the %s", s.def.Noun)
+	owners, err := s.list(ctx, indexOwns, id.ID)
+	i := slices.IndexFunc(owners, func(owner M) bool {
+		// A resource without the management policy Update has written no owner annotation.
+		return (id.Owner == "" || id.Owner == s.OwnerOf(owner).String()) && s.isDeleting(owner, mg, id.ID, o.gateway.Endpoint)
+	})
+	if i < 0 {
+		return false, err
 	}
-	if !s.isDeleting(predecessor, mg, id.ID, o.gateway.Endpoint) {
+	predecessor := owners[i]
+	// A successor has a baseline already if a last update by its predecessor has put the former owner back.
+	if successor.Follows(mg, predecessor, id.ID) && !o.gatewayFacts().elsewhere() {
+		return true, nil
+	}
+	checker, ok := s.adapter.(UseChecker[O])
+	if !ok || !s.maySucceed(mg, o) {
 		return false, nil
 	}
 	if k, ok := s.adapter.(Keeper[M, O]); ok && !k.KeepsWhileUsed(predecessor) {

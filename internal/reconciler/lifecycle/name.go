@@ -53,7 +53,8 @@ func ByName[M resource.ModernManaged, O, D any](kube client.Client, def Definiti
 		if !*status.Deployed {
 			return nil
 		}
-		return scheduling.UniqueValues{"name/" + status.Name: strconv.FormatBool(meta.WasDeleted(mg))}
+		deleted := strconv.FormatBool(meta.WasDeleted(mg))
+		return scheduling.UniqueValues{"name/" + status.Name: deleted, "id/" + status.ID: deleted}
 	}
 	rules.AddIndex(k, indexCreates, func(mg M) []string {
 		if a := *def.Status(mg).CreateAttempt; a != nil {
@@ -72,7 +73,7 @@ type nameScheme[M resource.ModernManaged, O, D any] struct {
 }
 
 func (s nameScheme[M, O, D]) wantedValues(mg M) []connection.Obstacle {
-	return []connection.Obstacle{connection.Occupied("name/" + s.def.Name(mg))}
+	return []connection.Obstacle{connection.Occupied("name/" + s.def.Name(mg)), connection.Occupied("id/" + meta.GetExternalName(mg))}
 }
 
 // nameBaseline returns the baseline that status implies if the annotation was removed, or if it names
@@ -136,7 +137,7 @@ func (s nameScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M, 
 			return o, err
 		}
 	}
-	f.foundBy, f.sameName = o.foundBy, o.object != nil && o.identity.Name == o.key
+	f.foundBy, f.sameName = o.foundBy, o.object != nil && (o.identity.Name == o.key || o.inherits)
 	if f.rival {
 		f.holder = s.holder(ctx, mg, o.identity.ID, o.gateway.Endpoint)
 	}

@@ -51,7 +51,7 @@ func (s nameScheme[M, O, D]) findRival(ctx context.Context, mg M, o observation[
 	if o.predecessor, o.inherits, err = s.predecessor(ctx, mg, o, owners); err != nil {
 		return o, false, err
 	}
-	if s.ownedByRival(mg, o, owners) {
+	if s.hasPassedOn(mg, o, owners) || s.ownedByRival(mg, o, owners) {
 		return o, true, nil
 	}
 	if me, ok := s.claimant(mg, o.identity); ok && o.foundBy == byID && (me.ConfirmedByStatus() || me.HasObserved(o.identity.CreatedAt)) {

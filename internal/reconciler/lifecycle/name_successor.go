@@ -18,28 +18,30 @@ package lifecycle
 
 import (
 	"context"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
-	"sigs.k8s.io/controller-runtime/pkg/predicate"
-	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // predecessor returns the deleted resource whose object mg takes over. This ends a deadlock when a resource
 // is renamed in Git: the old resource waits for the object's users to leave, the users wait for the new
 // resource, and the new resource waits for the name.
 func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observation[M, O], owners []M) (predecessor M, ok bool, err error) {
-	if s.ObserveOnly() || meta.WasDeleted(mg) || o.identity.Name != o.key {
+	if s.ObserveOnly() || meta.WasDeleted(mg) {
 		return predecessor, false, nil
 	}
 	for _, owner := range owners {
 		if !s.isDeleting(owner, mg, o.identity.ID, o.gateway.Endpoint) {
+			continue
+		}
+		if successor.Follows(mg, owner, o.identity.ID) {
+			return owner, true, nil
+		}
+		if o.identity.Name != o.key {
 			continue
 		}
 		if o.baseline != nil && o.baseline.ID == o.identity.ID {
@@ -50,6 +52,14 @@ func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observatio
 		return owner, used && err == nil, err
 	}
 	return predecessor, false, nil
+}
+
+// hasPassedOn reports whether a successor has taken over the object of a deleted resource.
+func (s nameScheme[M, O, D]) hasPassedOn(mg M, o observation[M, O], owners []M) bool {
+	return (meta.WasDeleted(mg) || s.DeletionWaits) && slices.ContainsFunc(owners, func(next M) bool {
+		status := s.def.Status(next)
+		return successor.Follows(next, mg, o.identity.ID) && *status.Deployed && status.confirms(&record.Baseline{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
+	})
 }
 
 // isDeleting reports whether a resource in the successor's namespace is trying to delete an object.
@@ -64,24 +74,4 @@ func (s nameScheme[M, O, D]) inherit(mg M, o observation[M, O]) {
 		lateInitialized = b.LateInitialized
 	}
 	s.adapter.Inherit(mg, o.predecessor, lateInitialized)
-}
-
-// watchSuccessors enqueues a deleted resource as soon as a successor's status names its object, so that
-// the deleted resource drops its finalizer without waiting for its back-off.
-func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube client.Reader, def *Definition[M]) {
-	idOf := func(o client.Object) string {
-		if mg, ok := o.(M); ok {
-			return def.Status(mg).ID
-		}
-		return ""
-	}
-	k.AddWatch(def.New(), func(ctx context.Context, o client.Object) []reconcile.Request {
-		return beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: idOf(o)})
-	}, predicate.Funcs{
-		CreateFunc: func(ctrlevent.CreateEvent) bool { return false },
-		UpdateFunc: func(e ctrlevent.UpdateEvent) bool {
-			return idOf(e.ObjectNew) != "" && idOf(e.ObjectNew) != idOf(e.ObjectOld)
-		},
-		DeleteFunc: func(ctrlevent.DeleteEvent) bool { return false },
-	})
 }

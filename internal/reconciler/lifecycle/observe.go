@@ -50,6 +50,8 @@ type external[M resource.ModernManaged, O, D any] struct {
 	next step[M, O, D]
 	// Observe sets seen for Withdraw, even if it fails.
 	seen observation[M, O]
+	// Delete sets offline for Withdraw, if the calls have to end although the deletion waits.
+	offline bool
 }
 
 // A step is the input of Create, Update and Delete.

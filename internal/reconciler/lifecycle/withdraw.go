@@ -43,6 +43,9 @@ type postponement struct{ since time.Time }
 
 // Withdraw implements scheduling.Withdrawer.
 func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
+	if e.offline {
+		return e.takeOffline(ctx, mg)
+	}
 	if w, err := e.withdrawal(ctx, mg, e.seen); w == nil {
 		return err
 	}
@@ -67,7 +70,7 @@ func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observat
 	rest := fmt.Sprintf("the rest of the %s is unchanged", e.def.Noun)
 	updated, err := w.Send(ctx)
 	// The bare update also erases the fault policies that the resource does not manage.
-	if w.SendBare != nil && e.rejection(err) != nil && e.checkErasure(mg, o, origin) == nil {
+	if w.SendBare != nil && e.rejection(err) != nil && (e.offline || e.checkErasure(mg, o, origin) == nil) {
 		if paths := e.unknownFields(mg, o.object); len(paths) > len(w.Erases) {
 			e.warnOfErasure(mg, o, paths)
 		}
@@ -88,7 +91,8 @@ func (e *external[M, O, D]) withdrawalFailed(mg M, w *Withdrawal[O], err error) 
 	if w.SendBare == nil || e.rejection(err) == nil {
 		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
 	}
-	remedy := "correct the other problem, so that the whole spec can be applied, or delete the resource, which also deletes any keys and subscriptions"
+	remedy := "correct the other problem, so that the whole spec can be applied, or delete the resource with the annotation " +
+		v1alpha1.AnnotationDeleteCredentials + `: "true", which also deletes any keys and subscriptions`
 	if meta.WasDeleted(mg) {
 		remedy = "let the deletion finish"
 	}

@@ -14,8 +14,9 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package successor keeps a leaked token or key from coming back when its resource is deleted and another one
-// takes its place. The record of a leak is in status, and would otherwise be deleted with the resource.
+// Package successor is about a resource that is deleted while another one takes its place. It says which resource
+// gets the gateway's object (claim.go). It also keeps a leaked token or key from coming back: the record of a leak is
+// in status, and would otherwise be deleted with the resource.
 package successor
 
 import (

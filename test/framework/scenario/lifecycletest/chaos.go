@@ -121,6 +121,13 @@ func (c *Chaos[T]) HasUID(uid types.UID) bool {
 	return slices.ContainsFunc(c.All(), func(mg T) bool { return mg.GetUID() == uid })
 }
 
+// Succeeds reports whether the resource with a UID is being deleted in the namespace of mg, which may then get its object.
+func (c *Chaos[T]) Succeeds(mg T, uid types.UID) bool {
+	return slices.ContainsFunc(c.All(), func(o T) bool {
+		return o.GetUID() == uid && o.GetDeletionTimestamp() != nil && o.GetNamespace() == mg.GetNamespace()
+	})
+}
+
 func (c *Chaos[T]) existing(names []string) []T {
 	var out []T
 	for _, name := range names {

@@ -49,6 +49,7 @@ func (f *Fixture[T]) RunCommon(t *testing.T) {
 	t.Run("UnansweredRecreatesCount", f.unansweredRecreatesCount)
 	t.Run("GatewayRewritesField", f.gatewayRewritesField)
 	t.Run("ExternalNameIsImmutable", f.externalNameIsImmutable)
+	t.Run("Rename", f.runRename)
 	t.Run("BaselineRemoved", f.baselineRemoved)
 	t.Run("NewerBaseline", f.newerBaseline)
 	t.Run("UnreadableIsNotAbsent", f.unreadableIsNotAbsent)

@@ -98,9 +98,13 @@ func (f *Fixture[T]) RunUndeploy(t *testing.T, paths ArtifactFields) {
 	run("DeployedAgainDuringAWait", true, func(s state) { s.deleteSecret(); s.wantKeptUndeployed() })
 	run("NoUpdatePolicy", true, func(s state) { s.Edit(s.mg, f.Policies(observe, create, remove)); s.wantLeftAlone() })
 	run("OtherOwner", true, func(s state) { s.SetOwner(f.Name, foreignOwner); s.wantLeftAlone() })
+	run("Renamed", true, state.renamed)
 	run("ImpossibleUntilCorrected", paths.URL != "", state.impossibleUntilCorrected)
 	run("ImpossibleUntilDeleted", paths.URL != "", func(s state) { s.impossible(); s.DeleteAndWait(s.mg); s.wantCall(http.StatusNotFound) })
 
+	if _, hasKeys := any(f.Resource()).(v1alpha1.KeyParent); hasKeys {
+		t.Run("HandMadeKey", func(t *testing.T) { f.runHandMadeKey(t, paths) })
+	}
 	if paths.Auth != "" && f.Collection != emulator.Agents {
 		t.Run("GatewayKeepsNoCredential", func(t *testing.T) {
 			s := f.startUndeploy(t, paths, emulator.Options{Version: emulator.Version110})

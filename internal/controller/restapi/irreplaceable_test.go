@@ -1,0 +1,269 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package restapi_test
+
+import (
+	"net/http"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+)
+
+const (
+	customersToken = "the-token-that-a-customer-has"
+	customersKey   = "the-key-that-a-customer-has-had-for-years"
+	// atOnce is too short for a poll.
+	atOnce = 2 * time.Second
+)
+
+// A library is an API under the provider's scheduler, with the controllers of its credentials.
+type library struct {
+	*scenario.Manager
+
+	t   *testing.T
+	api restAPI
+}
+
+func startLibrary(t *testing.T, generation emulator.Generation) library {
+	t.Helper()
+	m := scenario.NewManager(t, scenario.Options{Gateway: emulator.Options{Generation: generation}},
+		scenario.Scheduled(restapi.Kind), scenario.Scheduled(subscription.Kind), scenario.Scheduled(apikey.Kind))
+	l := library{m, t, libraryManifest()}
+	l.apply(l.api)
+	return l
+}
+
+func libraryManifest() restAPI {
+	api := libraryAt("shop", "library", "/library")
+	api.Spec.ForProvider.Policies = []v1alpha1.Policy{{Name: "subscription-validation", Version: new("v1")}}
+	return api
+}
+
+func (l library) apply(objects ...client.Object) {
+	l.t.Helper()
+	l.Add(objects...)
+	l.RunOnePoll()
+	for _, o := range objects {
+		framework.Must(l.t, l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(o), o))
+		if mg, ok := o.(resource.Managed); ok && mg.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
+			l.t.Fatalf("%s is not Ready: %+v", o.GetName(), mg.GetCondition(xpv2.TypeSynced))
+		}
+	}
+}
+
+func (l library) edit(o client.Object, change func()) {
+	l.t.Helper()
+	framework.Must(l.t, l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(o), o))
+	change()
+	o.SetGeneration(o.GetGeneration() + 1)
+	framework.Must(l.t, l.Kube.Update(l.t.Context(), o))
+	l.Run(atOnce)
+}
+
+func (l library) delete(objects ...client.Object) {
+	l.t.Helper()
+	for _, o := range objects {
+		framework.Must(l.t, l.Kube.Delete(l.t.Context(), o))
+	}
+}
+
+func secretOf(name, key, value string) *corev1.Secret {
+	return &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: name}, Data: map[string][]byte{key: []byte(value)}}
+}
+
+func newSubscription() *v1alpha1.Subscription {
+	s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "reader"}}
+	s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
+	s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "token"}
+	s.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIIDRef: &v1alpha1.Reference{Name: "library"}, ApplicationID: new("reader")}
+	return s
+}
+
+func newKey() *v1alpha1.ApiKey {
+	k := &v1alpha1.ApiKey{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "reader"}}
+	k.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
+	k.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "key"}
+	k.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, IDRef: &v1alpha1.Reference{Name: "library"}}
+	return k
+}
+
+// subscribeByHand returns the manifest that imports the new subscription.
+func (l library) subscribeByHand() *v1alpha1.Subscription {
+	added, _ := l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library", ApplicationID: "reader"}, customersToken)
+	s := newSubscription()
+	meta.SetExternalName(s, added.ID)
+	return s
+}
+
+// addKeyByHand returns the manifest that imports the new key.
+func (l library) addKeyByHand() *v1alpha1.ApiKey {
+	l.Gateway.AddAPIKey("/rest-apis/library", "reader", customersKey)
+	l.Add(secretOf("own-key", "apiKey", customersKey))
+	k := newKey()
+	meta.SetExternalName(k, "reader")
+	k.Spec.WriteConnectionSecretToReference, k.Spec.ForProvider.APIKeySecretRef = nil, &v1alpha1.APIKeySecretReference{Name: "own-key"}
+	return k
+}
+
+// wantWait checks that calls have ended, and that the deletion waits for the given credentials.
+func (l library) wantWait(credentials string) {
+	l.t.Helper()
+	l.Run(atOnce)
+	if _, exists := l.Gateway.API("library"); !exists {
+		l.t.Fatal("the API is deleted with its credentials")
+	}
+	framework.Must(l.t, l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(l.api), l.api))
+	if message := l.api.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(message, "destroy "+credentials+" that") {
+		l.t.Errorf("want a wait for %s, got %q", credentials, message)
+	}
+	if got := l.Gateway.CallWith(emulator.RestAPIs, "library", customersToken).Status; got != http.StatusNotFound {
+		l.t.Errorf("a call gets %d, want 404", got)
+	}
+}
+
+func (l library) wantGone() {
+	l.t.Helper()
+	l.Run(atOnce)
+	err := l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(l.api), l.api)
+	if _, exists := l.Gateway.API("library"); exists || err == nil {
+		l.t.Errorf("the API or its RestApi stays: %s", l.api.GetCondition(xpv2.TypeSynced).Message)
+	}
+}
+
+// contract: R18
+func TestADeletionWaitsOnlyForIrreplaceableCredentials(t *testing.T) {
+	ownToken := func(s *v1alpha1.Subscription) *v1alpha1.Subscription {
+		s.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: "own"}
+		return s
+	}
+	for name, tc := range map[string]struct {
+		prepare  func(library)
+		waitsFor string
+	}{
+		"Unowned": {func(l library) { l.subscribeByHand(); l.addKeyByHand() }, "1 subscription and 1 key"},
+		"Revoked": {func(l library) {
+			l.Gateway.SetSubscriptionStatus(meta.GetExternalName(l.subscribeByHand()), gateway.SubscriptionRevoked)
+		}, "1 subscription"},
+		"Imported": {func(l library) {
+			l.apply(l.subscribeByHand(), l.addKeyByHand())
+			l.delete(secretOf("own-key", "", ""))
+		}, "1 subscription and 1 key"},
+		"Observed": {func(l library) {
+			s := ownToken(l.subscribeByHand())
+			s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve}
+			l.apply(secretOf("own", "token", customersToken), s)
+		}, "1 subscription"},
+		"SecretIsLost": {func(l library) {
+			l.apply(secretOf("own", "token", customersToken), ownToken(newSubscription()), newKey())
+			l.delete(secretOf("own", "", ""))
+		}, "1 subscription"},
+		"Generated": {prepare: func(l library) { l.apply(newSubscription(), newKey()) }},
+		"ImportedWithValues": {prepare: func(l library) {
+			l.apply(secretOf("own", "token", customersToken), ownToken(l.subscribeByHand()), l.addKeyByHand())
+		}},
+		"Overlap": {prepare: func(l library) {
+			s, k, hour := newSubscription(), newKey(), &metav1.Duration{Duration: time.Hour}
+			s.Spec.ReplacementPolicy, s.Spec.Rotation, k.Spec.Rotation = v1alpha1.ReplaceZeroDowntime, &v1alpha1.Rotation{Overlap: hour}, &v1alpha1.APIKeyRotation{Overlap: hour}
+			l.apply(s, k)
+			for _, o := range []client.Object{s, k} {
+				l.edit(o, func() { meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationRotateToken: "1"}) })
+			}
+			if l.RunOnePoll(); len(l.Gateway.Subscriptions()) != 2 || len(l.Gateway.APIKeys()) != 2 {
+				l.t.Fatal("no overlap has begun")
+			}
+		}},
+		"Leftovers": {prepare: func(l library) {
+			l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library", ApplicationID: "token-check-1", Status: gateway.SubscriptionInactive}, customersToken)
+			parent := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: "library"}
+			framework.Must(l.t, l.Connection().PostAPIKey(l.t.Context(), parent, translate.APIKeyPlaceholder("placeholder", "owner", time.Time{})))
+			framework.Must(l.t, l.Connection().PostAPIKey(l.t.Context(), parent, gateway.APIKey{Name: "held", ExternalRefID: "record"}.NewHolder(customersKey)))
+		}},
+	} {
+		for _, generation := range []emulator.Generation{emulator.Legacy, emulator.InPlace} {
+			t.Run(name+"/"+string(generation), func(t *testing.T) {
+				l := startLibrary(t, generation)
+				tc.prepare(l)
+				l.Gateway.ResetJournal()
+				if l.delete(l.api); tc.waitsFor != "" {
+					l.wantWait(tc.waitsFor)
+					return
+				}
+				l.Step(v1alpha1.RestApiKind)
+				// One read of the API, a list of each kind of credential, and the DELETE.
+				if requests := l.Gateway.Requests(emulator.Match{}); len(requests) > 4 || l.Gateway.Writes() != 1 {
+					t.Errorf("the deletion takes the requests %v", requests)
+				}
+				l.wantGone()
+			})
+		}
+	}
+}
+
+// contract: R18
+func TestADeletedAPIComesBackWithItsTokens(t *testing.T) {
+	l := startLibrary(t, emulator.Legacy)
+	imported := l.subscribeByHand()
+	l.apply(imported)
+	l.delete(l.api)
+	l.wantWait("1 subscription")
+	l.edit(l.api, func() { l.api.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve} })
+	l.apply(libraryManifest())
+	if !l.Gateway.LetThrough("library", customersToken) || len(l.Gateway.Subscriptions()) != 1 {
+		t.Errorf("the customer's token is refused, or the gateway has other subscriptions: %v", l.Gateway.Subscriptions())
+	}
+}
+
+// A namespace or a composite resource deletes its resources and their Secrets in any order.
+//
+// contract: R18
+func TestAnAPIGoesWithItsCredentialsInAnyOrder(t *testing.T) {
+	for _, order := range []string{"asx", "axs", "sax", "sxa", "xas", "xsa"} {
+		for _, origin := range []v1alpha1.Origin{v1alpha1.OriginCreated, v1alpha1.OriginImported} {
+			t.Run(order+"/"+string(origin), func(t *testing.T) {
+				l, s, k := startLibrary(t, emulator.Legacy), newSubscription(), newKey()
+				if origin == v1alpha1.OriginImported {
+					s, k = l.subscribeByHand(), l.addKeyByHand()
+				}
+				l.apply(s, k)
+				for _, next := range order {
+					for _, o := range map[rune][]client.Object{'a': {l.api}, 's': {s, k}, 'x': {secretOf("token", "", ""), secretOf("key", "", ""), secretOf("own-key", "", "")}}[next] {
+						framework.Must(t, client.IgnoreNotFound(l.Kube.Delete(t.Context(), o)))
+					}
+					l.Step(v1alpha1.RestApiKind)
+				}
+				l.wantGone()
+			})
+		}
+	}
+}

@@ -1,0 +1,32 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package withdrawal
+
+import (
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+)
+
+// DeletesCredentials reports whether the deletion of an artifact may destroy credentials that nobody can create again.
+func DeletesCredentials(mg metav1.Object) bool {
+	return mg.GetAnnotations()[v1alpha1.AnnotationDeleteCredentials] == "true"
+}
+
+// IsKept reports whether the API of a product goes on serving its callers after its RestApi is deleted.
+func IsKept(api metav1.Object) bool { return grant.KeepsWhileUsed(api) && !DeletesCredentials(api) }

@@ -1,0 +1,105 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+// Package irreplaceable finds the subscriptions and keys of an artifact that nobody can create again. The gateway
+// deletes them together with the artifact, and never returns their values.
+//
+// A credential can be created again if a resource manages it and a Secret has its value. Only the resource's status
+// counts as evidence, because users can write annotations.
+package irreplaceable
+
+import (
+	"context"
+	"slices"
+	"strings"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+)
+
+// Credentials are subscriptions and keys of one artifact.
+type Credentials struct {
+	Subscriptions []gateway.Subscription
+	Keys          []gateway.APIKey
+}
+
+// IsEmpty reports whether there is no credential.
+func (c Credentials) IsEmpty() bool { return len(c.Subscriptions)+len(c.Keys) == 0 }
+
+// String counts the credentials in words.
+func (c Credentials) String() string {
+	var counts []string
+	if n := len(c.Subscriptions); n > 0 {
+		counts = append(counts, conditions.Count(n, "subscription"))
+	}
+	if n := len(c.Keys); n > 0 {
+		counts = append(counts, conditions.Count(n, "key"))
+	}
+	return strings.Join(counts, " and ")
+}
+
+// List returns the credentials of an artifact that callers may have. A suspended or revoked subscription counts,
+// because its token can be made to work again.
+func List(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) (c Credentials, err error) {
+	if parent.Kind == gateway.KindRestAPI {
+		if c.Subscriptions, err = gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.Handle}); err != nil {
+			return c, err
+		}
+		c.Subscriptions = slices.DeleteFunc(c.Subscriptions, isTokenCheck)
+	}
+	keys, err := gw.ListAPIKeys(ctx, parent)
+	c.Keys = slices.DeleteFunc(translate.WithoutPlaceholders(keys), func(k gateway.APIKey) bool { return k.Held() != "" })
+	return c, err
+}
+
+// A Finder compares a gateway with the cluster.
+type Finder struct {
+	// Kube has the indexes from Watch. Cache has the metadata of Secrets.
+	Kube, Cache client.Reader
+	Gateway     *connection.Gateway
+	// Endpoint is the gateway's, as status has it.
+	Endpoint string
+}
+
+// Find returns all credentials of an artifact, and those of them that nobody can create again.
+func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (all, lost Credentials, err error) {
+	// Read the cluster first. A resource that is deleted together with the artifact could otherwise disappear after
+	// the gateway has listed its credential, which would then look unowned.
+	subscriptions, keys := &v1alpha1.SubscriptionList{}, &v1alpha1.ApiKeyList{}
+	lists := []client.ObjectList{keys}
+	if parent.Kind == gateway.KindRestAPI {
+		lists = append(lists, subscriptions)
+	}
+	for _, l := range lists {
+		if err := f.Kube.List(ctx, l, client.MatchingFields{indexOf(parent.Kind): parent.Handle}); err != nil {
+			return all, lost, errors.Wrap(err, "cannot list the Subscriptions and ApiKeys")
+		}
+	}
+	if all, err = List(ctx, f.Gateway, parent); err != nil {
+		return all, lost, err
+	}
+	if lost.Subscriptions, err = f.lostSubscriptions(ctx, all.Subscriptions, subscriptions.Items); err != nil {
+		return all, lost, err
+	}
+	lost.Keys, err = f.lostKeys(ctx, all.Keys, keys.Items)
+	return all, lost, err
+}

@@ -1,0 +1,96 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package irreplaceable
+
+import (
+	"context"
+
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/event"
+	"sigs.k8s.io/controller-runtime/pkg/predicate"
+	"sigs.k8s.io/controller-runtime/pkg/reconcile"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+)
+
+// indexOf finds Subscriptions and ApiKeys by the handle of their artifact. Each kind of artifact adds its own index,
+// because any other kind may be inactive.
+func indexOf(kind gateway.Kind) string { return "credentialOf." + string(kind) }
+
+// handleOf returns the handle of the artifact in a resource's status, if that artifact is of a kind.
+func handleOf(o client.Object, kind gateway.Kind) string {
+	switch o := o.(type) {
+	case *v1alpha1.Subscription:
+		return o.Status.AtProvider.APIID
+	case *v1alpha1.ApiKey:
+		if at := &o.Status.AtProvider; at.ParentKind == string(kind) {
+			return at.ParentID
+		}
+	}
+	return ""
+}
+
+// Watch gives a kind with keys the indexes that a Finder needs. It also retries a waiting deletion when a
+// Subscription or ApiKey of the artifact goes or changes. waiting returns the deleted resources that have a handle.
+func Watch[M resource.ModernManaged](k *scheduling.Kind[M], waiting func(ctx context.Context, handle string) []reconcile.Request) {
+	kind, others := gateway.Kind(k.GroupVersionKind.Kind), k.Index
+	owners := []client.Object{&v1alpha1.ApiKey{}}
+	k.Needs = append(k.Needs, v1alpha1.ApiKeyGroupVersionKind)
+	if kind == gateway.KindRestAPI {
+		owners = append(owners, &v1alpha1.Subscription{})
+		k.Needs = append(k.Needs, v1alpha1.SubscriptionGroupVersionKind)
+	}
+	k.Index = func(ctx context.Context, indexer client.FieldIndexer) error {
+		for _, owner := range owners {
+			err := indexer.IndexField(ctx, owner, indexOf(kind), func(o client.Object) []string {
+				if handle := handleOf(o, kind); handle != "" {
+					return []string{handle}
+				}
+				return nil
+			})
+			if err != nil {
+				return errors.Wrapf(err, "cannot add the index %s", indexOf(kind))
+			}
+		}
+		return others(ctx, indexer)
+	}
+	for _, owner := range owners {
+		k.AddWatch(owner, func(ctx context.Context, o client.Object) []reconcile.Request {
+			if handle := handleOf(o, kind); handle != "" {
+				return waiting(ctx, handle)
+			}
+			return nil
+		}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }, UpdateFunc: mayHaveValue})
+	}
+}
+
+// mayHaveValue reports whether an update can make a resource's credential one that can be created again. The poll
+// notices the rest, such as a restored Secret.
+func mayHaveValue(e event.UpdateEvent) bool {
+	was, ok := e.ObjectOld.(v1alpha1.Managed)
+	is, _ := e.ObjectNew.(v1alpha1.Managed)
+	if !ok {
+		return false
+	}
+	before, after := was.CommonStatus(), is.CommonStatus()
+	isNew := before.ID != after.ID || !before.CreationStamp.Equal(after.CreationStamp)
+	return isNew || manages(was) != manages(is) || isEnding(was) != isEnding(is) || *before.ObservedGeneration != *after.ObservedGeneration
+}
