@@ -33,6 +33,8 @@ const (
 	// AnnotationTokenMemory records the version of the Secret whose token the subscription
 	// was created with.
 	AnnotationTokenMemory = Group + "/token-memory"
+	// AnnotationKeptStatus records a Subscription's status.keptStatus.
+	AnnotationKeptStatus = Group + "/kept-status"
 	// AnnotationFormerGateways lists the gateways that a Subscription or ApiKey has left, and that
 	// may still accept its token or key. A user removes it once those gateways no longer do.
 	AnnotationFormerGateways = Group + "/former-gateways"

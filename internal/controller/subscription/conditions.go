@@ -204,7 +204,7 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 		c.Message = conditions.JoinNotes(c.Message, references.ExplainClosedPlan(ctx, e.Kube, e.CR), e.replacer.Note(), e.tokens.Note())
 	}
 	// The warning comes first, because the rest of the message may say that access has ended.
-	c.Message = e.owners.WithUnowned(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), c.Message))
+	c.Message = e.owners.WithUnowned(conditions.JoinNotes(references.ExplainUnprotectedAPI(ctx, e.Kube, e.CR), explainKeptStatus(cr), c.Message))
 	return c
 }
 

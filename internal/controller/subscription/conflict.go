@@ -43,21 +43,26 @@ func (e *external) prove(ctx context.Context, c creation, t token.Token, candida
 	if !e.owners.Reserve(candidate) {
 		return false, nil
 	}
-	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Request(c.Desired, c.Desired.Status, t.Value))
+	status := cmp.Or(e.statusToKeep(c.Desired, candidate), c.Desired.Status)
+	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Request(c.Desired, status, t.Value))
 	if remote.Rejected(err) || gateway.IsNotFound(err) {
 		e.owners.Release(candidate)
 		return false, nil
 	}
 	if err == nil {
-		e.updater.WarnOfReactivation(candidate.Status, c.Desired.Status)
+		e.updater.WarnOfReactivation(candidate.Status, status)
 	}
 	return err == nil, err
 }
 
 // recordAdopted records an adoption. t is nil if the subscription's token is unknown.
-func (e *external) recordAdopted(c creation, s *gateway.Subscription, t *token.Token) {
+func (e *external) recordAdopted(ctx context.Context, c creation, s *gateway.Subscription, t *token.Token) error {
+	if _, err := e.keepStatus(ctx, c.Desired, s); err != nil {
+		return err
+	}
 	e.reportAdopted(s)
 	e.recordCreated(c, s, c.Desired.Fields(), v1alpha1.OriginAdopted, t)
+	return nil
 }
 
 func (e *external) reportAdopted(s *gateway.Subscription) {

@@ -80,7 +80,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 	// A pending first create may still take effect with the published token, so that token must not be rotated.
 	t, err := e.tokens.PublishBeforeCreate(ctx, in, keepToken || in.Baseline == nil && c.earlierPending)
 	if err != nil {
-		return nil, err
+		return nil, cmp.Or(e.refuseRenameOnClosedPlan(ctx, in), err)
 	}
 	if t.Lost && in.Baseline != nil {
 		e.reportTokenLost(ctx, in.Baseline)

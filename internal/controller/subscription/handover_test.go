@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -148,6 +149,72 @@ func TestADeletionEndsATokenThatNobodyTakesOver(t *testing.T) {
 			w.wantGone("s")
 			w.wantCalls(false, otherToken)
 		})
+	}
+}
+
+// contract: A14
+func TestTheAdviceForAnImmutableFieldKeepsTheToken(t *testing.T) {
+	for gname, g := range generations() {
+		for name, token := range map[string]change{"Generated": generated, "Own": writesTo("conn")} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w, m := scheduledWorld(t, g)
+				w.add(subscription("s", token, application("app")))
+				m.RunOnePoll()
+				published := w.published()
+				w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = new("next") })
+				m.RunOnePoll()
+				wantMessage(t, w.stored("s"), "rename the Subscription", "the same Secrets", "The token stays")
+
+				w.renameUnder(m, "s", "renamed", time.Minute)
+				m.RunOnePoll()
+				if w.only().BillingCustomerID != "next" || w.published() != published {
+					t.Errorf("another token is published, or the gateway has %+v", w.only())
+				}
+				w.wantCalls(true, published)
+				w.edit("renamed", status(v1alpha1.SubscriptionInactive))
+				m.Run(time.Second)
+				w.wantCalls(false, published)
+			})
+		}
+	}
+}
+
+// contract: A14
+func TestASuccessorNamesAClosedPlanFirst(t *testing.T) {
+	setPlan := func(w *world, status string) {
+		w.Do(http.MethodPut, "/subscription-plans/"+w.Plans()[0].ID, map[string]string{"status": status})
+	}
+	for name, token := range map[string]change{"Generated": generated, "Own": writesTo("conn"), "OwnWithoutSecret": func(*v1alpha1.Subscription) {}} {
+		for way, follow := range map[string]func(*world){
+			"PlanOpened":   func(w *world) { setPlan(w, "ACTIVE") },
+			"ExternalName": func(w *world) { w.edit("renamed", externalName(w.only().ID)) },
+		} {
+			t.Run(name+"/"+way, func(t *testing.T) {
+				w, m := scheduledWorld(t, emulator.Legacy)
+				plan := planID(w.addPlan("Gold").ID)
+				w.add(subscription("s", token, plan, application("app")))
+				m.RunOnePoll()
+				published := secretToken
+				if w.secret("conn") != nil {
+					published = w.published()
+				}
+				setPlan(w, "INACTIVE")
+				w.add(subscription("renamed", token, plan, application("app")))
+				m.RunOnePoll()
+				if c := w.stored("renamed").GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonPlanMissing || strings.Contains(c.Message, "delete the old") {
+					t.Errorf("Applied has the reason %s: %s", c.Reason, c.Message)
+				}
+
+				follow(w)
+				m.RunOnePoll()
+				if c := w.stored("renamed").GetCondition(v1alpha1.TypeApplied); c.Reason == v1alpha1.ReasonPlanMissing {
+					t.Errorf("the successor still blames the plan: %s", c.Message)
+				}
+				w.prune(m, "s")
+				m.RunOnePoll()
+				w.wantCalls(true, published)
+			})
+		}
 	}
 }
 

@@ -33,6 +33,7 @@ import (
 func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
 	kubestore.ForgetUnnamedSecret(e.CR)
 	secrets.SkipPastRotation(e.CR)
+	e.records.SyncKeptStatus(ctx)
 	if e.Veto.Changed {
 		// A veto changes the desired state without a new generation. Do not blame the difference on another client.
 		e.Contests.Settled()
@@ -54,6 +55,9 @@ func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
 
 // resolveInputs adds the resolved spec to the records.
 func (e *external) resolveInputs(ctx context.Context, in spec.Inputs) (_ spec.Inputs, err error) {
+	if err := e.inheritStatus(ctx); err != nil {
+		return in, err
+	}
 	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil {
 		return in, err
 	}

@@ -29,22 +29,46 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
-// handOver prepares the successors of a deleted Subscription. They learn of its leaks before one of them gets its
-// connection Secret, so that none can send a leaked token.
+// refuseRenameOnClosedPlan returns an error if the deletion of the Subscription that has this resource's connection
+// Secret would lock its callers out. The usual advice for that Secret is just that deletion.
+func (e *external) refuseRenameOnClosedPlan(ctx context.Context, in spec.Inputs) error {
+	d, secret := in.Desired, connectionsecret.Name(e.CR)
+	if in.Baseline != nil || d.Plan.ID == "" || secret == "" || !remote.IsProblem(kubestore.LeaveToItsWriter(ctx, e.Kube, e.CR, secret)) {
+		return nil
+	}
+	// The caller has its own error for the case that the gateway does not tell.
+	why, _ := references.WhyClosedAt(ctx, e.Gateway.Client, d.APIID, d.Plan.ID)
+	if why == "" {
+		return nil
+	}
+	p := rules.Problemf(v1alpha1.ReasonPlanMissing, "%s, so this Subscription cannot get a subscription, and deleting the Subscription that has connection Secret %q would lock its callers out; "+
+		"first open the plan or choose another. If only the name has changed, set the annotation crossplane.io/external-name to that of the old Subscription instead, which keeps its subscription", why, secret)
+	e.references.AwaitPlan(ctx, d, p)
+	return p
+}
+
+// handOver prepares the successors of a deleted Subscription. They learn of its leaks and its revocation before one of
+// them gets its connection Secret, so that none can bring an ended token back.
 func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
 	choose := func(deleted, o *v1alpha1.Subscription, all leak.Record) leak.Record {
 		return leaksFor(deleted, o, all, func() leak.Record { return leaksOfSecret(ctx, kube, deleted, all) })
 	}
 	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, choose); err != nil {
+		return err
+	}
+	if err := passStatusOn(ctx, kube, cr); err != nil {
 		return err
 	}
 	return passSecretOn(ctx, kube, cr)
@@ -122,7 +146,8 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 // has ended for good.
 func renamedTo(deleted, o *v1alpha1.Subscription) bool {
 	sameSecret := spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted)
-	revives := spec.Revives(cmp.Or(spec.Value(deleted.Spec.ForProvider.Status), deleted.Status.AtProvider.Status), spec.Value(o.Spec.ForProvider.Status))
+	// A successor without a status keeps the revocation.
+	revives := o.Spec.ForProvider.Status != nil && spec.Revives(statusToPassOn(deleted), spec.Value(o.Spec.ForProvider.Status))
 	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && sameSecret && sameAPIAndApplication(deleted, o) && !revives && !leavesAPIAccess(deleted, o)
 }
 

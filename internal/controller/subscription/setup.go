@@ -76,6 +76,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())
+	rules.AddIndex(k, indexWithoutStatus, withoutStatusKeys)
 	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)

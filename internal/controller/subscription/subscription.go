@@ -188,6 +188,10 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 	case o.remove.successor != "":
 		return managed.ExternalDelete{}, e.awaitSuccessor(ctx, *o.remove)
 	}
+	// A successor with the same token creates its subscription as soon as this subscription is gone.
+	if err := passStatusOn(ctx, e.Kube, cr); err != nil {
+		return managed.ExternalDelete{}, err
+	}
 	d := e.observation.remove
 	err := e.records.DeleteSubscription(ctx, d.id)
 	if err != nil && !gateway.IsNotFound(err) {
@@ -255,7 +259,7 @@ func checkImmutable(cr *v1alpha1.Subscription, b *record.Baseline, d spec.Desire
 		case was == "" && is == observed[f]:
 		case f == spec.FieldAPIID && cr.Spec.ForProvider.APIID == nil:
 			return rules.Problemf(v1alpha1.ReasonImmutableField,
-				"%s now leads to the API %q, but the subscription exists on the API %q and cannot move; %s", spec.APIField(cr), is, was, remedy.ReaderOf(cr).RevertSubscription())
+				"%s now leads to the API %q, but the subscription exists on the API %q and cannot move; %s", spec.APIField(cr), is, was, remedy.ReaderOf(cr).RevertSubscription(false))
 		default:
 			return immutable(cr, f, was, is)
 		}
@@ -264,8 +268,9 @@ func checkImmutable(cr *v1alpha1.Subscription, b *record.Baseline, d spec.Desire
 }
 
 func immutable(cr *v1alpha1.Subscription, field, was, is string) *rules.Problem {
+	keepsToken := field != spec.FieldAPIID && field != spec.FieldApplicationID
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
-		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; %s", field, was, is, remedy.ReaderOf(cr).RevertSubscription()).Final()
+		"spec.forProvider.%s cannot be changed from %q to %q once the subscription exists at the gateway; %s", field, was, is, remedy.ReaderOf(cr).RevertSubscription(keepsToken)).Final()
 }
 
 // post sends the create, and records its outcome.
@@ -341,15 +346,13 @@ func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 
 	switch v := e.owners.DecideConflict(c.Inputs, there); {
 	case v.Ours != nil && e.owners.Reserve(v.Ours):
-		e.recordAdopted(c, v.Ours, nil)
-		return nil
+		return e.recordAdopted(ctx, c, v.Ours, nil)
 	case v.NeedsProof && e.Policies.ShouldUpdate(): // The proof is an update.
 		for _, s := range v.Candidates {
 			if proven, err := e.prove(ctx, c, t, &s); err != nil {
 				return err
 			} else if proven {
-				e.recordAdopted(c, &s, &t)
-				return nil
+				return e.recordAdopted(ctx, c, &s, &t)
 			}
 		}
 	}
@@ -414,7 +417,7 @@ func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string
 	}
 	fill(spec.FieldBillingCustomerID, &p.BillingCustomerID, s.BillingCustomerID)
 	fill(spec.FieldBillingSubscriptionID, &p.BillingSubscriptionID, s.BillingSubscriptionID)
-	if p.Status == nil && spec.KnownStatus(s.Status) {
+	if p.Status == nil && spec.KnownStatus(s.Status) && spec.Withdrawn(cr) == "" {
 		p.Status = new(v1alpha1.SubscriptionStatusValue(s.Status))
 	}
 	return filled

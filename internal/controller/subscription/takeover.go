@@ -159,6 +159,9 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 		return o, err
 	}
 
+	if in.Desired.Status, err = e.keepStatus(ctx, in.Desired, v.Ours); err != nil {
+		return nil, err
+	}
 	e.tokens.Ledger.NotSent()
 	e.forgetSubscription()
 	if secret.ID == v.Ours.ID {

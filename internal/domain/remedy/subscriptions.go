@@ -18,8 +18,6 @@ package remedy
 
 import (
 	"fmt"
-
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // These are the remedies of a Subscription. The team that reads them on an APIAccess can only choose among the
@@ -62,7 +60,14 @@ func (r Reader) PlanClosed() string {
 		anotherPlan+"see that the plan exists at the gateway and is ACTIVE")
 }
 
-// RevertSubscription is for a change of a field that a subscription cannot change.
-func (r Reader) RevertSubscription() string {
-	return r.choose("set it back, or "+Recreate(v1alpha1.SubscriptionKind), "revert the edit, or create a second APIAccess, which gets its own token")
+// RevertSubscription is for a change of a field that a subscription cannot change. The rules on the type
+// Subscription give the same advice. keepsToken is false for another API or application, which gets no generated token
+// from the old one.
+func (r Reader) RevertSubscription(keepsToken bool) string {
+	effect := "The token stays if one of those Secrets has it"
+	if !keepsToken {
+		effect = "Only your own token stays"
+	}
+	const rename = "rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. "
+	return r.choose("set it back, or "+rename+effect, "revert the edit, or create a second APIAccess, which gets its own token")
 }

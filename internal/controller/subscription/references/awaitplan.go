@@ -37,26 +37,27 @@ func (r Resolver) AwaitPlan(ctx context.Context, d spec.Desired, refusal *rules.
 	// The reads outlive this reconcile, and must not keep the resource in memory.
 	c, api, plan := r.Gateway.Client, d.APIID, d.Plan.ID
 	scheduling.Await(ctx, r.Gateway.Taken(fmt.Sprintf("plan %q of %q", plan, api), func(ctx context.Context) (bool, error) {
-		closed, err := isPlanClosed(ctx, c, api, plan)
+		why, err := WhyClosedAt(ctx, c, api, plan)
 		if gateway.LacksRole(err) || gateway.IsNotFound(err) {
 			// Only an admin can read a plan, and nobody can read an API by its UUID. The write is then repeated at each poll.
 			return false, nil
 		}
-		return closed, err
+		return why != "", err
 	}))
 }
 
-func isPlanClosed(ctx context.Context, c *gateway.Client, handle, planID string) (bool, error) {
+// WhyClosedAt says why a gateway refuses new subscriptions to an API with a plan, or returns "".
+func WhyClosedAt(ctx context.Context, c *gateway.Client, handle, planID string) (string, error) {
 	plan, err := c.GetSubscriptionPlan(ctx, planID)
 	if gateway.IsNotFound(err) {
-		return true, nil
+		return fmt.Sprintf("the gateway has no plan %q", planID), nil
 	}
 	if err != nil {
-		return false, err
+		return "", err
 	}
 	api, err := c.GetRestAPI(ctx, handle)
 	if err != nil {
-		return false, err
+		return "", err
 	}
-	return translate.PlanOffer{API: handle, Offered: api.Spec.SubscriptionPlans, PlanName: plan.PlanName, PlanStatus: plan.Status}.WhyClosed() != "", nil
+	return translate.PlanOffer{API: handle, Offered: api.Spec.SubscriptionPlans, PlanName: plan.PlanName, PlanStatus: plan.Status}.WhyClosed(), nil
 }

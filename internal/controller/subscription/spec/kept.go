@@ -17,14 +17,28 @@ limitations under the License.
 package spec
 
 import (
+	"cmp"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // Withdrawn returns the status by which a user has ended the access, or "".
 func Withdrawn(cr *v1alpha1.Subscription) string {
-	if status := Value(cr.Spec.ForProvider.Status); status != gateway.SubscriptionActive {
+	if status := cmp.Or(Value(cr.Spec.ForProvider.Status), withdrawal.KeptStatus(cr)); status != gateway.SubscriptionActive {
 		return status
 	}
 	return ""
+}
+
+// StatusToKeep returns the status of an adopted subscription if only the default of the spec would undo it, and
+// otherwise "". desired is the status that the subscription would get.
+func StatusToKeep(cr *v1alpha1.Subscription, desired, found string) string {
+	userHasChosen := cr.Spec.ForProvider.Status != nil || Withdrawn(cr) != ""
+	// A suspension that an expiry or a veto explains ends with its cause.
+	if userHasChosen || desired == "" || found == desired || found == gateway.SubscriptionActive {
+		return ""
+	}
+	return Suspended(found)
 }

@@ -28,10 +28,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 )
 
-// Status is the status that the spec asks for now, or "" if the spec sets none. An expiry and a
-// veto suspend like the spec itself.
+// Status is the status that the spec asks for now, or "" if the spec sets none. An expiry, a veto
+// and a kept status suspend like the spec itself.
 func Status(cr *v1alpha1.Subscription, now time.Time, veto selfservice.Veto) string {
-	status := Value(cr.Spec.ForProvider.Status)
+	status := cmp.Or(Withdrawn(cr), Value(cr.Spec.ForProvider.Status))
 	if Expired(cr, now) || veto.Cause != "" {
 		return Suspended(status)
 	}
