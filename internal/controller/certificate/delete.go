@@ -35,6 +35,10 @@ import (
 // Delete deletes all bundles of the Certificate once no API needs them. It returns an error while an upload
 // whose response was lost may still add a bundle, which would be left behind.
 func (e *external) Delete(ctx context.Context, mg certificate) (managed.ExternalDelete, error) {
+	e.writes.remove = where(e.writes.remove, func(c gateway.Certificate) bool { return !slices.Contains(e.handover.awaited, c) })
+	if e.writes.isEmpty() {
+		return managed.ExternalDelete{}, e.handover.wait(e.Options.PollInterval)
+	}
 	if err := e.awaitUsers(ctx, mg); err != nil {
 		return managed.ExternalDelete{}, err
 	}
@@ -46,7 +50,7 @@ func (e *external) Delete(ctx context.Context, mg certificate) (managed.External
 	case err != nil:
 		return managed.ExternalDelete{}, rules.Report(mg, err)
 	}
-	return managed.ExternalDelete{}, e.awaitUpload(e.facts.recorded)
+	return managed.ExternalDelete{}, cmp.Or(e.handover.wait(e.Options.PollInterval), e.awaitUpload(e.facts.recorded))
 }
 
 // awaitUsers returns an error while an API needs the bundles, and afterwards until the gateway's router has

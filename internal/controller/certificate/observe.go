@@ -51,6 +51,8 @@ type external struct {
 	facts  facts
 	writes writes
 	plan   writeplan.Plan
+	// handover is set for Delete only.
+	handover handover
 }
 
 // Disconnect does nothing: connections are shared.
@@ -71,6 +73,12 @@ func (e *external) observeDeleted(ctx context.Context, mg certificate) (managed.
 	f, err := e.read(ctx, mg, e.Read)
 	if err != nil {
 		return managed.ExternalObservation{}, err
+	}
+	if e.handover, err = e.findHandover(ctx, mg, f); err != nil {
+		return managed.ExternalObservation{}, err
+	}
+	if e.handover.passed {
+		f.recorded.importedID = ""
 	}
 	if e.facts, e.writes = f, f.decideDeletion(); e.writes.isEmpty() {
 		return managed.ExternalObservation{}, e.awaitUpload(f.recorded)

@@ -93,6 +93,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.Certificate] {
 		},
 	}
 	followConfigMaps(k, kube)
+	watchSuccessors(k, kube)
 	return k
 }
 
