@@ -45,9 +45,11 @@ func hasOtherHandle(api *resource) bool {
 	return ownedHandle(api) != "" && ownedHandle(api) != api.Object.GetName()
 }
 
-// waitsForCallers reports whether a RestApi is deleted, and the provider keeps its API while that is in use.
+// waitsForCallers reports whether a RestApi is deleted, and the provider keeps its API while that is in use. Without
+// the annotation, it keeps the API undeployed, for the tokens and keys that nobody can create again.
 func waitsForCallers(api *resource) bool {
-	return api != nil && meta.WasDeleted(api.Object) && grant.KeepsWhileUsed(api.Object)
+	return api != nil && meta.WasDeleted(api.Object) &&
+		(grant.KeepsWhileUsed(api.Object) || text(api.Object.Object, "status", "atProvider", "state") == string(v1alpha1.DeploymentStateUndeployed))
 }
 
 // explainWait returns the provider's account of who uses the API, and of how to end the wait.
@@ -75,7 +77,7 @@ func (c productFacts) observeDroppedAPIs() {
 }
 
 // observeFormerAPIs adds the RestApis to Observed that a deleted product of the same name has left waiting. Composing
-// such a RestApi unseen could remove grant.AnnotationKeepWhileUsed, and with it every token.
+// such a RestApi unseen could remove grant.AnnotationKeepWhileUsed, which ends every call.
 func (l lookup) observeFormerAPIs(c productFacts) {
 	for _, a := range c.Spec.APIs {
 		name := prefixAPI + a.Name

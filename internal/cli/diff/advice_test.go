@@ -94,15 +94,12 @@ func TestAdviceToReplaceARestApiKeepsItsCallers(t *testing.T) {
 	old := strings.Replace(plainAtlas, "{name: atlas}", "{name: old, annotations: {crossplane.io/external-name: atlas}}", 1)
 	w.offer(old)
 	w.offer(plainAtlas + strings.Replace(plainAtlas, "{name: atlas}", "{name: another-handle}", 1))
-	for _, name := range []string{"atlas", "another-handle"} {
-		told := w.get(v1alpha1.RestApiKind, name).GetCondition(v1alpha1.TypeApplied).Message
-		if !strings.Contains(told, "[Observe] before you delete it") || !strings.Contains(told, "Takeover") {
+	for name, advice := range map[string]string{"atlas": "delete the RestApi that this object replaces", "another-handle": "passes it on when it is deleted"} {
+		if told := w.get(v1alpha1.RestApiKind, name).GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(told, advice) {
 			t.Errorf("%s is told: %s", name, told)
 		}
 	}
-	observing := strings.Replace(old, "spec: {", "spec: {managementPolicies: [Observe], ", 1)
-	w.offer(observing)
-	w.commit(observing, strings.Replace(plainAtlas, "spec: {", "spec: {adoptionPolicy: Takeover, ", 1))
+	w.commit(old, plainAtlas)
 	w.wantOwner("atlas")
 }
 

@@ -146,3 +146,19 @@ func TestARenameWithoutClusterDeletesNothing(t *testing.T) {
 		t.Errorf("got %+v", got)
 	}
 }
+
+// contract: G5, R18
+func TestAProductReturnsToItsUndeployedAPI(t *testing.T) {
+	w, entry := newWorld(t, emulator.InPlace), strings.Replace(atlasEntry, "externalName: atlas, ", "", 1)
+	both, removed := productOffering("maps", entry, otherEntry), productOffering("maps", otherEntry)
+	w.offer(both)
+	w.Gateway.AddSubscription(emulator.Subscription{APIHandle: "maps.v1"}, oldToken)
+	w.wantPrediction(both, removed, map[string]Action{"APIProduct/maps": Update, "RestApi/maps.v1": Delete})
+	if w.offer(removed); len(w.Gateway.Subscriptions()) != 1 || w.Gateway.LetThrough("maps.v1", oldToken) {
+		t.Fatal("want the calls to end, and the subscription to stay")
+	}
+	w.wantPrediction(removed, both, map[string]Action{"APIProduct/maps": Update, "RestApi/maps.v1": Update})
+	if w.offer(both); !w.Gateway.LetThrough("maps.v1", oldToken) || w.productCondition("maps", "ApisReady").status != "True" {
+		t.Errorf("the API is not back: %v", w.productCondition("maps", "ApisReady"))
+	}
+}

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -146,7 +147,7 @@ func (k *Keeper) Ask(ctx context.Context, q Question, rivals Rivals) error {
 // Probe creates a subscription with the token, and deletes it at once if that succeeds. The subscription is
 // INACTIVE, so it grants no access. Status names it first, so that it is found after a failure or a crash.
 func (k *Keeper) Probe(ctx context.Context, q Question) (found verdict.Answer, err error) {
-	check := v1alpha1.TokenCheck{APIID: q.APIID, ApplicationID: "token-check-" + q.SubscriptionID, Time: metav1.NewTime(k.Now())}
+	check := v1alpha1.TokenCheck{APIID: q.APIID, ApplicationID: translate.TokenCheckPrefix + q.SubscriptionID, Time: metav1.NewTime(k.Now())}
 	earlierMayLand := k.UntilCheckExpires() > 0
 	if earlier := k.CR.Status.TokenCheck; earlier != nil {
 		check.ApplicationID = earlier.ApplicationID
