@@ -133,6 +133,42 @@ func TestARenameKeepsTheSubscriptionThatGitNames(t *testing.T) {
 }
 
 // contract: A14
+func TestAHandOverKeepsAnOverlap(t *testing.T) {
+	rotateOwn := func(w *world) { w.setToken("tok", otherToken) }
+	for gname, g := range generations() {
+		for name, tc := range map[string]struct {
+			token, renamed change
+			rotate         func(*world)
+		}{
+			"Generated":        {generated, generated, func(w *world) { w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "1")) }},
+			"Own":              {writesTo("conn"), writesTo("conn"), rotateOwn},
+			"OwnToOtherSecret": {writesTo("conn"), writesTo("next"), rotateOwn},
+		} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w, m := scheduledWorld(t, g)
+				w.add(subscription("s", tc.token, application("app"), overlap(time.Hour)))
+				m.RunOnePoll()
+				inGit, old := meta.GetExternalName(w.stored("s")), w.published()
+				tc.rotate(w)
+				m.RunOnePoll()
+				current := w.published()
+
+				w.add(subscription("renamed", tc.renamed, application("app"), overlap(time.Hour), externalName(inGit)))
+				w.prune(m, "s")
+				for range 100 {
+					m.Run(time.Second)
+					w.wantWorking(true, old, current)
+				}
+				m.Run(time.Hour)
+				w.only()
+				w.wantCalls(false, old)
+				w.wantCalls(true, current)
+			})
+		}
+	}
+}
+
+// contract: A14
 func TestADeletionEndsATokenThatNobodyTakesOver(t *testing.T) {
 	for name, add := range map[string]func(w *world, manifest change){
 		"OtherApplication": func(w *world, manifest change) { w.add(subscription("renamed", manifest, application("other"))) },

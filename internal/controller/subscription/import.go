@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -30,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
@@ -66,10 +68,11 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		return nil, nil
 	}
 
-	id, err := e.owners.IDToImport(ctx, id)
+	handedOver, _, err := e.owners.HandedOver(ctx)
 	if err != nil {
 		return nil, err
 	}
+	id = cmp.Or(handedOver, id)
 	switch exists, err := e.mayExist(ctx, id); {
 	case err != nil:
 		return nil, err
@@ -133,6 +136,13 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		in.Baseline.FormerIDs = []string{name}
 	}
 
+	if handedOver, rotation, err := e.owners.HandedOver(ctx); err != nil {
+		return nil, err
+	} else if handedOver == live.ID && rotation != nil {
+		// During an overlap, callers use the tokens of both subscriptions.
+		e.CR.Status.Replacement = rotation
+	}
+
 	// The records of an earlier create say nothing about an imported subscription.
 	tokenMemory := e.tokens.Ledger.NotSent()
 	if err := e.records.StoreImport(ctx, in.Baseline, v1alpha1.AnnotationCreateAttempt, tokenMemory); err != nil {
@@ -148,6 +158,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.
 		kubestore.ClearOwned(e.CR)
+		replacement.Drop(e.CR)
 		return nil, err
 	}
 	e.Recorder.Event(e.CR, event.Normal("Imported", fmt.Sprintf("Imported subscription %q from the gateway", live.ID)))

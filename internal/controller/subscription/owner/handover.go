@@ -128,14 +128,14 @@ func (j *Judge) Successor(ctx context.Context, b *record.Baseline) (*v1alpha1.Su
 	return slices.MinFunc(found, func(a, b *v1alpha1.Subscription) int { return strings.Compare(a.GetName(), b.GetName()) }), nil
 }
 
-// IDToImport returns the ID that the external-name stands for. That is the ID of a deleted Subscription's present
-// subscription, if that has replaced the named subscription.
-func (j *Judge) IDToImport(ctx context.Context, named string) (string, error) {
-	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+named)
+// HandedOver returns the subscription that a deleted Subscription hands to this resource, or "", and the state of its
+// rotation. That subscription may have replaced the one in the external-name.
+func (j *Judge) HandedOver(ctx context.Context) (id string, rotation *v1alpha1.Replacement, _ error) {
+	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+meta.GetExternalName(j.CR))
 	for i := range others {
-		if yieldsTo(&others[i], j.CR) {
-			return identifyOwned(&others[i]).ID, nil
+		if o := &others[i]; yieldsTo(o, j.CR) {
+			return identifyOwned(o).ID, kubestore.ReplacementOf(o), nil
 		}
 	}
-	return named, err
+	return "", nil, err
 }
