@@ -66,6 +66,7 @@ type findings struct {
 // finish is the closing step of each observation and write. It sets the conditions from the findings and
 // from the error, which overrules them. It returns the error for Crossplane.
 func (e *external) finish(ctx context.Context, err error) error {
+	e.clearFormerSecrets(ctx)
 	f := e.found
 	e.found = findings{}
 	if f.compared {

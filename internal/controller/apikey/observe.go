@@ -82,7 +82,13 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 			return managed.ExternalObservation{}, err
 		}
 	}
-	err := e.finish(ctx, e.planNext(ctx))
+	unmoved := e.moveSecret(ctx)
+	err := e.planNext(ctx)
+	if err == nil && e.found.applied && e.next.reason == "" {
+		// The key works from the old Secret, so a failed move counts only if it holds nothing up.
+		err = unmoved
+	}
+	err = e.finish(ctx, err)
 	return managed.ExternalObservation{ResourceExists: e.next.exists, ResourceUpToDate: e.next.reason == "", Diff: strings.Join(e.next.differences, ", ")}, err
 }
 

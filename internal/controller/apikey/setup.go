@@ -18,10 +18,12 @@ limitations under the License.
 // within its parent, and a POST overwrites an existing key. Each status field is written in one file:
 //
 //	locate.go      finds the keys, and decides who owns them
+//	selector.go    keeps a selector from taking the key to another URL; writes apiAddress
 //	moves.go       follows the provider config to another endpoint; writes that endpoint while there is no key
 //	keys.go        says which key has which value
 //	observe.go     plans the next step; writes the fields not named below, and clears or restores all of them
 //	value.go       reads and writes the Secrets; writes valueChecksum, handledRotation and pastRotations
+//	secretname.go  moves the values to a renamed connection Secret
 //	rotate.go      times a rotation; writes nextRotationAt, pending and retiring
 //	expiry.go      ends access (excluded.go does so in an excluded namespace)
 //	named.go       withdraws a key that status does not show; writes accessCheck, which a POST reopens
@@ -127,10 +129,11 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		Close:         c.closeExcluded,
 		BeforeRemoval: handOver,
 		Secrets: func(cr apiKey) []string {
+			names := []string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
-				return []string{connectionsecret.Name(cr), ref.Name}
+				return append(names, ref.Name)
 			}
-			return []string{connectionsecret.Name(cr)}
+			return names
 		},
 		// Deleting or replacing any key may free a name, a value or quota, so it wakes all ApiKeys whose problem has one of these reasons.
 		Occupies: func(cr apiKey) scheduling.UniqueValues {

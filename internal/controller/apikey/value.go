@@ -168,10 +168,11 @@ func (e *external) latestValue(ctx context.Context, l location) (v value, err er
 		if v.connection, err = connectionsecret.Read(ctx, e.Kube, e.cr); err != nil {
 			return v, err
 		}
+		e.cr.Status.ConnectionSecretName = connectionsecret.Name(e.cr)
 	}
 	s, key := cmp.Or(v.connection, &corev1.Secret{}), keyValue
 	switch ref := e.cr.Spec.ForProvider.APIKeySecretRef; {
-	case v.connection != nil && !connectionsecret.BelongsTo(s, e.cr, l.id.Covers(string(s.Data[keyName])) && string(s.Data[keyParentID]) == l.id.Parent.Handle):
+	case v.connection != nil && !isSecretOf(s, e.cr, l.id):
 		return value{problem: connectionsecret.Foreign(s.Name)}, nil
 	case ref != nil:
 		s, key = &corev1.Secret{}, cmp.Or(ref.Key, keyValue)
@@ -351,7 +352,7 @@ func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, err
 	keyIsLostToo := len(s.keys.old) == 0 && s.baseline.ID != "" && !droppedLeak && !e.reportedTokenLost
 	if err == nil && s.value.generate && s.value.stored(keyValue) == "" && !s.value.staged && (replacesKey || keyIsLostToo) {
 		e.Recorder.Event(e.cr, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated value, "+
-			"as after its deletion or a new name in spec.writeConnectionSecretToRef; a new value replaces it", connectionsecret.Name(e.cr))))
+			"as after its deletion; a new value replaces it", connectionsecret.Name(e.cr))))
 	}
 	return secret, err
 }

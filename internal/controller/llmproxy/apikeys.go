@@ -30,6 +30,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -61,8 +62,8 @@ func isAbsent(key *v1alpha1.ApiKey) bool {
 // secretOf returns the Secret and the key in it that hold an ApiKey's value. The name is empty if the
 // ApiKey has no Secret.
 func secretOf(key *v1alpha1.ApiKey) v1alpha1.SecretKeyReference {
-	if ref := key.GetWriteConnectionSecretToReference(); ref != nil {
-		return v1alpha1.SecretKeyReference{Name: ref.Name, Key: v1alpha1.DefaultAPIKeyKey}
+	if key.GetWriteConnectionSecretToReference() != nil {
+		return v1alpha1.SecretKeyReference{Name: connectionsecret.Name(key), Key: v1alpha1.DefaultAPIKeyKey}
 	}
 	if ref := key.Spec.ForProvider.APIKeySecretRef; ref != nil {
 		return v1alpha1.SecretKeyReference{Name: ref.Name, Key: cmp.Or(ref.Key, v1alpha1.DefaultAPIKeyKey)}

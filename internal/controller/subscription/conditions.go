@@ -50,6 +50,7 @@ const reasonForeignWrites xpv2.ConditionReason = "ForeignWrites"
 // finish ends Observe, Create and Update, and a Delete that cannot confirm a 404. It turns the findings and the
 // error into conditions; a later step overrules an earlier step. It returns the error for the runtime.
 func (e *external) finish(ctx context.Context, err error, creating bool) error {
+	e.tokens.ClearFormerSecrets(ctx)
 	f := e.Found
 	e.Found = spec.Findings{}
 	if noNews := f.TokenUnknown || f.Outcome == spec.Open; noNews && !e.Policies.ShouldUpdate() {

@@ -31,7 +31,6 @@ import (
 
 // loadInputs loads the records, and drops the state that an earlier reconcile has outdated.
 func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
-	kubestore.ForgetUnnamedSecret(e.CR)
 	secrets.SkipPastRotation(e.CR)
 	e.records.SyncKeptStatus(ctx)
 	if e.Veto.Changed {

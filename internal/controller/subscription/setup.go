@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"context"
 	"iter"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
@@ -33,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -91,7 +93,7 @@ func secretNames(cr *v1alpha1.Subscription) (names []string) {
 		names = append(names, ref.Name)
 	}
 	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
-		names = append(names, ref.Name)
+		names = append(names, slices.Compact([]string{ref.Name, connectionsecret.Name(cr)})...)
 	}
 	return names
 }

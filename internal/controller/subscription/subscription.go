@@ -57,8 +57,13 @@ import (
 // Observe decides which requests this reconcile sends. It never writes to the gateway.
 func (e *external) Observe(ctx context.Context, _ *v1alpha1.Subscription) (managed.ExternalObservation, error) {
 	e.leaks.Store(ctx)
+	unmoved := e.tokens.MoveSecret(ctx)
 	o, err := e.observe(ctx)
 	e.checkAccess(ctx, err)
+	if err == nil && e.Found.Outcome == spec.Applied && o.result().ResourceUpToDate {
+		// The token works from the old Secret, so a failed move counts only if it holds nothing up.
+		err = unmoved
+	}
 	if err := e.finish(ctx, err, false); err != nil {
 		return managed.ExternalObservation{}, err
 	}

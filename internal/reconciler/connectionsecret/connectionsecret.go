@@ -39,8 +39,18 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// Name returns the name of a resource's connection Secret, or "".
+// Name returns the name of a resource's connection Secret, or "". After a new name in the spec, that is the old name
+// until a Mover has copied the Secret.
 func Name(mg resource.ModernManaged) string {
+	name := NameInSpec(mg)
+	if cr, ok := mg.(v1alpha1.Credential); ok && name != "" {
+		return cmp.Or(cr.CredentialStatus().ConnectionSecretName, name)
+	}
+	return name
+}
+
+// NameInSpec returns the name in spec.writeConnectionSecretToRef, or "".
+func NameInSpec(mg resource.ModernManaged) string {
 	if ref := mg.GetWriteConnectionSecretToReference(); ref != nil {
 		return ref.Name
 	}
@@ -61,8 +71,12 @@ func Read(ctx context.Context, kube client.Reader, mg resource.ModernManaged) (*
 	if p := CheckName(mg); p != nil {
 		return nil, p
 	}
-	s, name := &corev1.Secret{}, Name(mg)
-	if err := kube.Get(ctx, types.NamespacedName{Namespace: mg.GetNamespace(), Name: name}, s); err != nil {
+	return read(ctx, kube, mg.GetNamespace(), Name(mg))
+}
+
+func read(ctx context.Context, kube client.Reader, namespace, name string) (*corev1.Secret, error) {
+	s := &corev1.Secret{}
+	if err := kube.Get(ctx, types.NamespacedName{Namespace: namespace, Name: name}, s); err != nil {
 		return nil, errors.Wrapf(client.IgnoreNotFound(err), "cannot read connection Secret %q", name)
 	}
 	return s, nil
@@ -125,6 +139,7 @@ func noteAPISeen(s *corev1.Secret, at time.Time) bool {
 func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, gvk schema.GroupVersionKind, was *corev1.Secret, c Change) (*corev1.Secret, error) {
 	fresh := resource.LocalConnectionSecretFor(mg, gvk)
 	if was == nil {
+		fresh.Name = Name(mg)
 		c.apply(fresh)
 		applyMetadata(fresh, Metadata(mg))
 		applyAddress(fresh, mg)

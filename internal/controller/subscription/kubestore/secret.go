@@ -181,19 +181,11 @@ func ReportSecretWritten(cr *v1alpha1.Subscription) {
 	cr.Status.ConnectionSecretName = connectionsecret.Name(cr)
 }
 
-// ForgetUnnamedSecret gives up a connection Secret that the spec no longer names. It may be another
-// resource's by the time the spec names it again.
-func ForgetUnnamedSecret(cr *v1alpha1.Subscription) {
-	if cr.Status.ConnectionSecretName != connectionsecret.Name(cr) {
-		cr.Status.ConnectionSecretName = ""
-	}
-}
-
 // LeaveToItsWriter refuses to write a connection Secret that another Subscription's status names, as after the
 // Secret was deleted. The Secret's readers would otherwise get the wrong subscription's token.
 func LeaveToItsWriter(ctx context.Context, cache client.Reader, cr *v1alpha1.Subscription, name string) error {
 	isWriter := func(o *v1alpha1.Subscription) bool {
-		return o.Status.Deployed && connectionsecret.Name(o) == name && o.Status.ConnectionSecretName == name
+		return o.Status.Deployed && connectionsecret.NameInSpec(o) == name && o.Status.ConnectionSecretName == name
 	}
 	if isWriter(cr) {
 		return nil
@@ -219,7 +211,9 @@ func IsConnectionSecretOf(s *corev1.Secret, cr *v1alpha1.Subscription) bool {
 
 // ForeignSecret records and reports that the connection Secret is not this resource's.
 func ForeignSecret(cr *v1alpha1.Subscription, name string) *rules.Problem {
-	cr.Status.ConnectionSecretName = ""
+	if cr.Status.ConnectionSecretName == name {
+		cr.Status.ConnectionSecretName = ""
+	}
 	p := connectionsecret.Foreign(name)
 	if !cr.Status.Deployed && metav1.GetControllerOf(cr) == nil {
 		// After a rename, the usual advice would cost the generated token.

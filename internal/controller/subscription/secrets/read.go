@@ -137,7 +137,7 @@ func (k *Keeper) ToSend(ctx context.Context, b *record.Baseline, observed token.
 		if ignored {
 			outcome = "this legacy gateway cannot replace the token, so it stays valid until the subscription is replaced, revoked or deleted"
 		}
-		k.Recorder.Event(k.CR, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated token, as after its deletion or a new name in spec.writeConnectionSecretToRef; %s", connectionsecret.Name(k.CR), outcome)))
+		k.Recorder.Event(k.CR, event.Warning("TokenLost", errors.Errorf("connection Secret %q does not have the generated token, as after its deletion; %s", connectionsecret.Name(k.CR), outcome)))
 	}
 	return t, nil
 }
