@@ -159,11 +159,14 @@ func (c *caller) wantCall(context, value string, pass bool) {
 
 func (c *caller) wantCallAt(host, context, value string, pass bool) {
 	c.t.Helper()
-	got := c.Gateway.Call(emulator.Call{Host: host, Path: context + "/items", Header: http.Header{credentialHeader: {value}}}).Status
-	if got == http.StatusOK != pass {
+	if c.passes(host, context, value) != pass {
 		c.read()
-		c.t.Fatalf("a call to %s%s gets %d; Applied is %+v", host, context, got, c.cr.GetCondition(v1alpha1.TypeApplied))
+		c.t.Fatalf("a call to %s%s passes: %t; Applied is %+v", host, context, !pass, c.cr.GetCondition(v1alpha1.TypeApplied))
 	}
+}
+
+func (c *caller) passes(host, context, value string) bool {
+	return c.Gateway.Call(emulator.Call{Host: host, Path: context + "/items", Header: http.Header{credentialHeader: {value}}}).Status == http.StatusOK
 }
 
 func (c *caller) wantApplied(status corev1.ConditionStatus, text string) {

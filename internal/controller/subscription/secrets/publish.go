@@ -117,7 +117,11 @@ func (k *Keeper) PublishAfterUpdate(ctx context.Context, b *record.Baseline, t t
 	if k.CR.GetWriteConnectionSecretToReference() == nil {
 		return nil
 	}
-	version, err := k.publishUpdated(ctx, b, t)
+	var version *v1alpha1.TokenVersion
+	err := kubestore.Insist(ctx, func() (err error) {
+		version, err = k.publishUpdated(ctx, b, t)
+		return err
+	})
 	switch {
 	case errors.Is(err, kubestore.ErrTokenGone):
 		// The Secret's event starts the reconcile that replaces the token.
