@@ -63,6 +63,9 @@ func decideKeys(l location, v value, checksum string) keySet {
 
 	s.unpublished = v.publishes && v.secret != "" && v.secret != published
 	switch {
+	case v.edited && v.secret != "":
+		// Callers still have the value that the edit has replaced.
+		s.published, s.unpublished, s.isNew = v.overwrittenKey(keys), true, true
 	case v.generate, v.staged:
 		s.isNew = true
 	case published != "":

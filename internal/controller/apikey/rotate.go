@@ -173,7 +173,9 @@ func (e *external) retire(ctx context.Context, s step) (remove []string, note st
 	for _, k := range s.keys.old {
 		// If a key still outlives the spec, shortenExpiry lacked its value. Only deleting the key ends it in time.
 		expiry, outlives := e.outlivesSpec(k)
-		neverPublished := !s.keys.onlyPrevious && k.CreatedAt.After(s.keys.desired.CreatedAt) && !recordOf(k).IsOf(s.value.stored(keyPrevious))
+		// After an edit back to the previous value, the Secret lacks the value that callers have.
+		wasPublished := recordOf(k).IsOf(s.value.stored(keyPrevious)) || issueOf(k).Before(s.value.annotatedTime(v1alpha1.AnnotationOverlapSince).Truncate(time.Second))
+		neverPublished := !s.keys.onlyPrevious && k.CreatedAt.After(s.keys.desired.CreatedAt) && !wasPublished
 		if neverPublished || s.value.isReplacedIn(k) || !worksAt(e.Now())(k) || outlives && expiry.Before(end) || expiry != nil && !e.waitUntil(ctx, *expiry) {
 			remove = append(remove, k.Name)
 		} else if expiry != nil && expiry.Before(until) {

@@ -193,27 +193,51 @@ func TestNewExpiryWithOwnValue(t *testing.T) {
 	w.wantOnly(k, old)
 }
 
-// The second rotation ends the oldest value, however soon it follows the first.
+// A rotation after the publication of another ends the oldest value.
 //
 // contract: Y9
-func TestRotationDuringRotation(t *testing.T) {
+func TestRotationDuringAnOverlap(t *testing.T) {
 	for name, source := range sources() {
-		for _, after := range []time.Duration{time.Second, 2 * routerWait} {
-			t.Run(fmt.Sprint(name, "/", after), func(t *testing.T) {
-				k := newKey(source, overlap(time.Hour))
-				w, oldest := startSlow(t, k)
-				w.requestRotation(k, second)
-				w.run(k, after, oldest)
-				w.requestRotation(k, third)
-				w.run(k, routerPoll)
-				w.skim(k, 4*routerWait)
-				old := string(w.secret("shop").Data["previousApiKey"])
-				w.wantCalls(false, oldest)
-				w.wantCalls(true, old)
-				w.wantKeys(2)
-				w.wantOnly(k, oldest, old)
-			})
-		}
+		t.Run(name, func(t *testing.T) {
+			k := newKey(source, overlap(time.Hour))
+			w, oldest, old := startOverlap(t, k)
+			w.requestRotation(k, third)
+			w.skim(k, 4*routerWait, old)
+			w.wantCalls(false, oldest)
+			w.wantKeys(2)
+			w.wantOnly(k, oldest, old)
+		})
+	}
+}
+
+// The overlap is for the value that callers have, and not for one that was never published.
+//
+// contract: Y9
+func TestARequestBeforePublicationJoinsTheRotation(t *testing.T) {
+	for name, source := range sources() {
+		t.Run(name, func(t *testing.T) {
+			k := newKey(source, overlap(time.Hour))
+			w, old := startSlow(t, k)
+			w.requestRotation(k, second)
+			w.run(k, time.Second, old)
+			w.requestRotation(k, third)
+			w.Restart()
+			w.run(k, 6*routerWait, old)
+			if string(w.secret("shop").Data["previousApiKey"]) != old {
+				t.Error("previousApiKey is not the value that callers had")
+			}
+			if k.Spec.ForProvider.APIKeySecretRef != nil {
+				w.wantCalls(true, third)
+			} else if got := w.Get(k); got.Status.AtProvider.HandledRotation != got.Annotations[v1alpha1.AnnotationRotateToken] {
+				t.Errorf("handledRotation is %q", got.Status.AtProvider.HandledRotation)
+			}
+
+			// A revert in Git to the first request finds it handled.
+			w.Edit(k, rotate(fmt.Sprint(len(second))))
+			w.skim(k, 3*routerWait, old)
+			w.wantEvents("TokenRotated", 1)
+			w.wantOnly(k, old, second)
+		})
 	}
 }
 

@@ -61,8 +61,10 @@ type value struct {
 	leaked gateway.Secret
 	// lost is true if a generated value is not in the connection Secret any more.
 	lost bool
-	// queued is true if another rotation waits for the publication of this value.
-	queued bool
+	// joined is true if rotate-token has changed again since this value was staged.
+	joined bool
+	// edited is true if a user has put this value into the connection Secret, in place of a generated value.
+	edited bool
 	// publishes is true if the resource writes a connection Secret. connection is nil until it exists.
 	publishes  bool
 	connection *corev1.Secret
@@ -98,12 +100,23 @@ func (v value) isRefused(keys []gateway.APIKey, now time.Time) bool {
 	})
 }
 
+// overwrittenKey returns the key whose value the connection Secret had until a user replaced that value, or nil. An
+// edit leaves the Secret's time of issue as it is, which a restore of the Secret or of the gateway does not.
+func (v value) overwrittenKey(keys []gateway.APIKey) *gateway.APIKey {
+	published, issued := v.stored(keyValue), v.annotatedTime(v1alpha1.AnnotationTokenIssuedAt)
+	isDescribed := func(k gateway.APIKey) bool { return hasRecord(k) && recordOf(k).IssuedAt.Equal(issued) }
+	if own := withValue(keys, published); published == "" || own != nil && isDescribed(*own) {
+		return nil
+	}
+	return find(keys, isDescribed)
+}
+
 // isWithdrawn reports whether a rotation has replaced the connection Secret's value, as when the Secret is
 // restored from a backup. If the gateway has no newer key, the time of issue in status shows that rotation.
 func (v value) isWithdrawn(cr apiKey, keys []gateway.APIKey) bool {
 	issued, last := v.annotatedTime(v1alpha1.AnnotationTokenIssuedAt), cr.Status.AtProvider.IssuedAt
 	newer := slices.ContainsFunc(keys, func(k gateway.APIKey) bool { return !recordOf(k).IsPlaceholder() && recordOf(k).IssuedAt.After(issued) })
-	return !v.staged && withValue(keys, v.stored(keyValue)) == nil && (newer || !issued.IsZero() && last != nil && last.After(issued))
+	return !v.staged && withValue(keys, v.stored(keyValue)) == nil && v.overwrittenKey(keys) == nil && (newer || !issued.IsZero() && last != nil && last.After(issued))
 }
 
 // comesBackFirst reports whether to create the published value's key again before the staged value's key. That is
@@ -149,20 +162,8 @@ func (e *external) rememberValue(s step) {
 	}
 }
 
-// readValue returns the desired value. A rotation that has reached the gateway ends before the next
-// begins. Otherwise the two would count as one, and the oldest value would get the whole overlap.
-func (e *external) readValue(ctx context.Context, l location) (value, error) {
-	v, err := e.latestValue(ctx, l)
-	next := v.stored(keyNext)
-	another := v.generate || v.secret != "" && v.secret != next && v.secret != v.stored(keyValue)
-	if another && withValue(l.keys, next) != nil {
-		v.secret, v.generate, v.staged, v.queued = next, false, true, true
-	}
-	return v, err
-}
-
-// latestValue returns the value that the spec and the annotation rotate-token ask for.
-func (e *external) latestValue(ctx context.Context, l location) (v value, err error) {
+// readValue returns the value that the spec and the annotation rotate-token ask for.
+func (e *external) readValue(ctx context.Context, l location) (v value, err error) {
 	const unusable = v1alpha1.ReasonTokenSecretMissing
 	if v.publishes = connectionsecret.Name(e.cr) != "" && l.action != watch; v.publishes {
 		if v.connection, err = connectionsecret.Read(ctx, e.Kube, e.cr); err != nil {
@@ -196,6 +197,12 @@ func (e *external) latestValue(ctx context.Context, l location) (v value, err er
 			return v, nil
 		}
 		v.generate = (v.lost || v.isRotationRequested(e.cr, l.keys)) && (len(l.keys) == 0 || e.Policies.ShouldUpdate())
+		if v.generate && v.staged && withValue(l.keys, v.stored(keyNext)) != nil {
+			// No caller has the staged value yet, so it answers this request too. A second rotation would end the
+			// callers' value, and give the overlap to one that was published for seconds.
+			v.generate, v.joined = false, true
+		}
+		v.edited = !v.staged && !v.generate && v.overwrittenKey(l.keys) != nil
 		if v.generate {
 			return v, nil
 		} else if v.lost {
@@ -306,8 +313,8 @@ func (e *external) lostWithParent(ctx context.Context, l location, v value) (boo
 	return !survived, err
 }
 
-// staysExpired reports whether a generated value has expired and is also lost, as after a rebuild from Git.
-// Replacing the lost value would renew the access, so only a new rotate-token request may do that. To recognise
+// staysExpired reports whether a generated value has expired, and is edited or lost, as after a rebuild from Git.
+// Replacing the value would renew the access, so only a new rotate-token request may do that. To recognise
 // a new request, staysExpired updates handledRotation, because publish does not run for an expired key.
 func (e *external) staysExpired(s step) bool {
 	at, p := &e.cr.Status.AtProvider, e.cr.Spec.ForProvider
@@ -326,7 +333,7 @@ func (e *external) staysExpired(s step) bool {
 	} else if !s.value.lost && s.value.connection != nil {
 		at.HandledRotation = s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
 	}
-	return s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(e.cr.Status.PastRotations, requested))
+	return s.value.edited || s.value.lost && (requested == "" || requested == at.HandledRotation || slices.Contains(e.cr.Status.PastRotations, requested))
 }
 
 // valueToSend returns the desired value, which it first generates and stores if necessary.
@@ -357,10 +364,10 @@ func (e *external) valueToSend(ctx context.Context, s step) (gateway.Secret, err
 	return secret, err
 }
 
-// stage copies the user's value into the connection Secret while it waits for the router, because the user
-// may edit the source Secret again meanwhile.
+// stage copies the user's value into the connection Secret while it waits for the router. If the user edits the
+// source Secret again meanwhile, a leak of this value can still be matched with its key.
 func (e *external) stage(ctx context.Context, s step) error {
-	if s.value.stored(keyValue) == "" || s.value.stored(keyNext) == s.value.secret {
+	if s.value.stored(keyValue) == "" || s.value.edited || s.value.stored(keyNext) == s.value.secret {
 		return nil
 	}
 	_, err := e.writeSecret(ctx, s, s.keys.name, connectionsecret.Change{Data: map[string][]byte{keyNext: []byte(s.value.secret.Reveal())}})
@@ -376,10 +383,12 @@ func (e *external) publish(ctx context.Context, s step) (v value, err error) {
 		if v.connection, err = e.publishValue(ctx, s); err != nil {
 			return v, err
 		}
-		v.staged, e.refused = false, false
+		v.staged, v.edited, e.refused = false, false, false
 	}
-	if v.queued {
-		scheduling.ReconcileAt(ctx, e.Now())
+	if v.joined {
+		v.joined = false
+		first := s.value.connection.Annotations[v1alpha1.AnnotationRotateToken]
+		e.cr.Status.PastRotations = rules.WithPastRotation(rules.WithPastRotation(e.cr.Status.PastRotations, e.cr.Status.AtProvider.HandledRotation), first)
 	}
 	requested, at := e.cr.Annotations[v1alpha1.AnnotationRotateToken], &e.cr.Status.AtProvider
 	if ref := e.cr.Spec.ForProvider.APIKeySecretRef; ref != nil && requested != "" && requested != at.HandledRotation {
@@ -408,6 +417,9 @@ func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, er
 	if e.cr.Spec.ForProvider.APIKeySecretRef == nil {
 		c.APISeenAt = s.keys.desired.CreatedAt
 	}
+	if s.value.joined {
+		c.Annotations[v1alpha1.AnnotationRotateToken] = e.cr.Annotations[v1alpha1.AnnotationRotateToken]
+	}
 	previous := s.value.stored(keyPrevious)
 	if s.keys.unpublished && !s.keys.onlyPrevious {
 		// If the Secret was lost in an overlap, the overlap counts from the key's record.
@@ -419,10 +431,17 @@ func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, er
 		c.Data[keyPrevious] = []byte(previous.Reveal())
 	}
 	secret, err := e.writeSecret(ctx, s, s.keys.desired.Name, c)
-	if err != nil || e.cr.Spec.ForProvider.ExpiresIn == nil || s.keys.unpublished || s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt).Equal(s.record.IssuedAt) {
+	if err != nil && e.refused && !errors.As(err, new(*rules.Problem)) {
+		// Callers are refused until this write succeeds, so it must not back off.
+		return nil, scheduling.RetryAfter(err, time.Second)
+	}
+	annotated := s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt)
+	needsTime := e.cr.Spec.ForProvider.ExpiresIn != nil || e.cr.Spec.ForProvider.APIKeySecretRef == nil && !annotated.IsZero()
+	if err != nil || !needsTime || s.keys.unpublished || annotated.Equal(s.record.IssuedAt) {
 		return secret, err
 	}
-	// The first value was stored before its time of issue was known. Add the time: expiresIn needs it after a restore.
+	// The first value, or an edited one, was stored before its time of issue was known. Add the time: expiresIn
+	// needs it after a restore, and overwrittenKey after the next edit.
 	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationTokenIssuedAt, issuedAt)
 	return secret, errors.Wrapf(e.Kube.Patch(ctx, secret, client.RawPatch(types.MergePatchType, patch)), "cannot annotate connection Secret %q", secret.Name)
 }
