@@ -70,6 +70,8 @@ type step struct {
 	sendsValueFirst bool
 	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey
+	// heir is set if the step of a deletion hands the key over.
+	heir *heir
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
 }
@@ -214,10 +216,16 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 		s.reason = writeplan.ResourceDeleted
 	}
 	e.trackStale(s)
+	s, waits, err := e.planHandOver(ctx, s)
+	if err != nil {
+		return s, err
+	}
 	s, until := e.planRepair(ctx, s)
 	s.exists = s.reason != ""
 	switch lost := e.lostPost; {
 	case s.exists:
+	case waits:
+		return s, awaitHeir()
 	case e.Now().Before(lost):
 		return s, rules.WaitFor(lost.Sub(e.Now()), "waiting for an earlier update: its response was lost, and it may still take effect")
 	case e.Now().Before(until):

@@ -32,6 +32,7 @@ limitations under the License.
 //	write.go       sends a step; has persist set expiryChanging, which the next observation clears
 //	taken.go       keeps the old value if the new value is taken, unless keys swap their values
 //	delete.go      deletes keys, and ends a new key at the router with a placeholder; writes deletedEarly
+//	handover.go    passes the key to a renamed resource
 //	conditions.go  sets the conditions
 package apikey
 
@@ -61,6 +62,8 @@ const (
 	noun = "API key"
 	// indexOwns finds ApiKeys by the endpoint and key in their status.
 	indexOwns = "apikey.owns"
+	// indexNames finds ApiKeys by their namespace and the name that they give their key.
+	indexNames = "apikey.names"
 )
 
 // A controller is the state that all reconciles of ApiKeys share.
@@ -152,6 +155,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			})
 		},
 	}
+	rules.AddIndex(k, indexNames, func(cr apiKey) []string { return []string{cr.Namespace + "/" + keyNameOf(cr)} })
 	for _, r := range parentReferences {
 		rules.AddReferences(k, kube, r)
 	}

@@ -319,6 +319,9 @@ func (e *external) announce(s step) {
 
 // Delete takes the next step of a deletion.
 func (e *external) Delete(ctx context.Context, _ apiKey) (managed.ExternalDelete, error) {
+	if e.next.heir != nil {
+		return managed.ExternalDelete{}, e.sendHandOver(ctx, e.next)
+	}
 	_, err := e.send(ctx, e.next)
 	return managed.ExternalDelete{}, err
 }
