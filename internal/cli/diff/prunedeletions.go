@@ -154,6 +154,12 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if it.write = Delete; it.handle == "" {
 		return nil
 	}
+	if key := it.plan.Key; key != nil && key.PassesTo != "" {
+		// The successor is compared with a gateway that lacks the key, which shows the same problems.
+		it.write = Unchanged
+		it.note(fmt.Sprintf("it is pruned, and its object passes to %s %s/%s", it.Kind, it.Namespace, key.PassesTo))
+		return d.hide(ctx, it)
+	}
 	if d.successors[it] = d.successorOf(it); d.successors[it] != nil && d.stored == nil {
 		// Without the resource's records, the successor's controller cannot be asked about the handover.
 		it.write = Unchanged
@@ -336,6 +342,15 @@ func (d *deletions) staying(it *item, holders map[gatewayObject]*item) (names []
 	return names
 }
 
+// noteInheritedKey corrects the result of the ApiKey that gets a pruned ApiKey's key, and so creates none.
+func (d *deletions) noteInheritedKey(pruned *item) {
+	heir := nameIn(v1alpha1.Group, pruned.Kind, pruned.Namespace, pruned.plan.Key.PassesTo)
+	for _, it := range d.itemsWhere(func(it *item) bool { return it.name() == heir && it.action() == Create }) {
+		it.write = Update
+		it.note(writeplan.OwnerNote)
+	}
+}
+
 // finish explains the deletions that still wait, and those that another resource undoes.
 func (d *deletions) finish() {
 	holders, creators := d.holders(), map[gatewayObject]*item{}
@@ -346,6 +361,8 @@ func (d *deletions) finish() {
 	}
 	for _, it := range d.pruned {
 		switch {
+		case it.plan.Key != nil && it.plan.Key.PassesTo != "":
+			d.noteInheritedKey(it)
 		case d.successors[it] != nil:
 			it.note(fmt.Sprintf("its deletion waits until %s %s/%s can take its object over", it.Kind, it.Namespace, d.successors[it].GetName()))
 		case len(d.users[it]) > 0 && d.goesOffline(it, holders):

@@ -36,6 +36,9 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 	if key := s.keys.current(); key != nil {
 		p.ID = key.Name
 	}
+	if s.heir != nil {
+		p.Key.PassesTo = s.heir.Name
+	}
 	creates := !s.exists && s.name != "" && e.Policies.ShouldCreate()
 	switch {
 	case creates:

@@ -77,4 +77,6 @@ type Key struct {
 	DeletesFirst, MaySwap bool
 	// Closes is true if a leak leaves the resource without a key, and no new value follows.
 	Closes bool
+	// PassesTo is the ApiKey, of the same namespace, to which a deletion hands the key instead of ending it.
+	PassesTo string
 }
