@@ -105,8 +105,7 @@ schema:
               Name of the Secret, in the same namespace, that receives the token.
               Defaults to the name of the APIAccess. An
               existing Secret that was not written for this APIAccess is rejected, and its
-              content is not revealed. Changing the name replaces a generated token, which on
-              gateways before 2026.10.0 needs the product's spec.replacementPolicy.
+              content is not revealed. If you change the name, the token moves to the new Secret.
             type: string
             minLength: 1
             maxLength: 253

@@ -198,9 +198,11 @@ func (c accessFacts) setStatus(v *decision, t target, askedSecret string, askedO
 			inAnotherSecret := c.Status.Secret.UID != "" && c.Status.Secret.UID != uid
 			// A restore also gives the Secret a new UID, but its token is then older than the restored access.
 			isRestored := cmp.Or(at.TokenIssuedAt, &metav1.Time{}).Time.Before(c.Created)
-			if inAnotherSecret && !isRestored {
+			// The provider lists a former Secret for as long as its token has not been replaced.
+			hasMoved := len(sub.subscription().Status.FormerConnectionSecrets) > 0
+			if inAnotherSecret && !isRestored && !hasMoved {
 				v.Events = append(v.Events, event{Reason: "TokenReplaced", Message: fmt.Sprintf(
-					"Secret %q has a new generated token, because the Secret was deleted or renamed, or the subscription was deleted. The old token stops working: switch all clients to the new token", askedSecret)})
+					"Secret %q has a new generated token, because the Secret or the subscription was deleted. The old token stops working: switch all clients to the new token", askedSecret)})
 			}
 		}
 		if applied.Status == isTrue {

@@ -403,7 +403,7 @@ func TestRenameEveryKind(t *testing.T) {
 	}
 }
 
-// A new name for a connection Secret replaces the generated value, and an event says so.
+// A new name for a connection Secret keeps the generated value.
 //
 // contract: A14
 func TestRenamedConnectionSecret(t *testing.T) {
@@ -422,9 +422,9 @@ func TestRenamedConnectionSecret(t *testing.T) {
 		for _, o := range all {
 			if name := o.GetName(); name == "the-shop" || name == "the-team" {
 				w.available(o)
-				_ = w.get(o) // Without its UID, no event matches.
-				w.tells(o, "TokenLost")
 			}
 		}
+		// The old Secrets have got no new value, so theirs work only if they were kept.
+		w.allCallsPass(estateCallers())
 	})
 }
