@@ -191,8 +191,8 @@ spec:
                 description: Name of the Secret, in the same namespace, that receives
                   the token. Defaults to the name of the APIAccess. An existing Secret
                   that was not written for this APIAccess is rejected, and its content
-                  is not revealed. Changing the name replaces a generated token, which
-                  on gateways before 2026.10.0 needs the product's spec.replacementPolicy.
+                  is not revealed. If you change the name, the token moves to the
+                  new Secret.
                 maxLength: 253
                 minLength: 1
                 pattern: ^[a-z0-9]([-a-z0-9.]*[a-z0-9])?$
@@ -206,9 +206,8 @@ spec:
               tokenSecretRef:
                 description: Secret that contains a token of your own. The product
                   must set spec.ownTokens to Allow. Editing the Secret rotates the
-                  token, which on gateways before 2026.10.0 needs the product's spec.replacementPolicy.
-                  If unset, the provider generates a token. If you unset the field
-                  later, your token stays in use until you rotate it.
+                  token. If unset, the provider generates a token. If you unset the
+                  field later, your token stays in use until you rotate it.
                 properties:
                   key:
                     description: Key of the Secret that contains the token. Defaults

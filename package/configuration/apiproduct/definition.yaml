@@ -1423,12 +1423,14 @@ spec:
                 - Suspend
                 type: string
               replacementPolicy:
-                description: Lets accesses change their token or plan on gateways
-                  before 2026.10.0, which have to replace the subscription for that.
-                  ZeroDowntime allows a new token, with or without a new plan, and
-                  refuses no call. AllowDowntime also allows a new plan with the same
-                  token, and can refuse calls for a few seconds. Defaults to Never,
-                  which allows neither.
+                default: Never
+                description: When an access gets a new subscription on gateways before
+                  2026.10.0, which cannot change a token or plan. If unset, a requested
+                  rotation replaces a subscription that the provider created. ZeroDowntime
+                  also replaces a lost token and that of an imported subscription,
+                  and refuses no call. AllowDowntime also allows a new plan with the
+                  same token, and can refuse calls for a few seconds. Never allows
+                  none of these.
                 enum:
                 - Never
                 - ZeroDowntime

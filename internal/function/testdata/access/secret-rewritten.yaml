@@ -100,8 +100,8 @@ want:
         matchName: books
         namespace: shop
   results:
-  - message: 'Secret "web-shop" has a new generated token, because the Secret was
-      deleted or renamed, or the subscription was deleted. The old token stops working:
+  - message: 'Secret "web-shop" has a new generated token, because the Secret or
+      the subscription was deleted. The old token stops working:
       switch all clients to the new token'
     reason: TokenReplaced
     severity: SEVERITY_WARNING
