@@ -415,7 +415,6 @@ spec:
                 - name
                 type: object
               replacementPolicy:
-                default: Never
                 description: 'What to do if the gateway cannot change the plan or
                   token of a subscription, as gateways before 2026.10.0 cannot. Never,
                   the default, reports LegacyGateway. ZeroDowntime applies a new token,

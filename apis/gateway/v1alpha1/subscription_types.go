@@ -175,10 +175,10 @@ type SubscriptionParameters struct {
 	Status *SubscriptionStatusValue `json:"status,omitempty"`
 
 	// Secret that contains the token that API consumers send. White space around the
-	// token is ignored. Editing the Secret rotates the token, which on gateways before
-	// 2026.10.0 needs spec.replacementPolicy. If unset, the provider generates a
-	// token and writes it to the Secret named in spec.writeConnectionSecretToRef. If
-	// unset on an imported subscription, the subscription keeps its token.
+	// token is ignored. Editing the Secret rotates the token. If unset, the provider
+	// generates a token and writes it to the Secret named in
+	// spec.writeConnectionSecretToRef. If unset on an imported subscription, the
+	// subscription keeps its token.
 	// +optional
 	SubscriptionTokenSecretRef *TokenSecretReference `json:"subscriptionTokenSecretRef,omitempty"`
 }
@@ -387,15 +387,17 @@ type SubscriptionSpec struct {
 	AdoptionPolicy SubscriptionAdoptionPolicy `json:"adoptionPolicy,omitempty"`
 
 	// What to do if the gateway cannot change the plan or token of a subscription, as
-	// gateways before 2026.10.0 cannot. Never, the default, reports LegacyGateway.
-	// ZeroDowntime applies a new token, with or without a new plan: it creates a new
-	// subscription and then deletes the old subscription, so no call is refused.
+	// gateways before 2026.10.0 cannot. If unset, a requested rotation replaces a
+	// subscription that the provider created: it creates a new subscription, with the
+	// spec's plan, and then deletes the old subscription, so no call is refused.
+	// ZeroDowntime does that for any new token, also for an imported or adopted
+	// subscription, and after the connection Secret was lost or overwritten.
 	// AllowDowntime also applies a new plan with the same token: it deletes the
 	// subscription and creates it again, so calls can be refused for a few seconds.
-	// Either way the subscription gets a new ID. A replacement needs the management
-	// policies Create, Update and Delete.
+	// Never replaces only a leaked token. A change that is not allowed reports
+	// LegacyGateway. A replacement gives the subscription a new ID, and needs the
+	// management policies Create, Update and Delete.
 	// +optional
-	// +kubebuilder:default=Never
 	ReplacementPolicy ReplacementPolicy `json:"replacementPolicy,omitempty"`
 
 	// Overlap and schedule of token rotations.
@@ -525,7 +527,7 @@ type TokenCheck struct {
 // A Subscription gives an application access to an API, with a token and an
 // optional plan. The gateway enforces subscriptions only on APIs that have the
 // policy subscription-validation. Gateways before 2026.10.0 can change only the
-// status of a subscription; spec.replacementPolicy allows a new plan or token there.
+// status of a subscription; spec.replacementPolicy says when it is replaced there.
 //
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId) || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId == oldSelf.spec.forProvider.externalRefId",fieldPath=".spec.forProvider.externalRefId",reason=FieldValueForbidden,message="externalRefId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. The token stays if one of those Secrets has it",messageExpression="'externalRefId cannot be changed from \"' + oldSelf.spec.forProvider.externalRefId + '\" to \"' + self.spec.forProvider.externalRefId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. The token stays if one of those Secrets has it'"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId) || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId == oldSelf.spec.forProvider.apiId",fieldPath=".spec.forProvider.apiId",reason=FieldValueForbidden,message="apiId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. Only your own token stays",messageExpression="'apiId cannot be changed from \"' + oldSelf.spec.forProvider.apiId + '\" to \"' + self.spec.forProvider.apiId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. Only your own token stays'"

@@ -183,11 +183,11 @@ func comesBack(r Result) bool {
 // contract: G1, S46
 func TestARebuildWithItsSecretsIsUnchanged(t *testing.T) {
 	for _, holderName := range []string{"GeneratedToken", "OwnToken"} {
-		for _, policy := range []v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime} {
-			t.Run(holderName+"/"+string(policy), func(t *testing.T) {
+		for name, policy := range map[string]string{"NoPolicy": "", "Never": "replacementPolicy: Never, ", "ZeroDowntime": "replacementPolicy: ZeroDowntime, "} {
+			t.Run(holderName+"/"+name, func(t *testing.T) {
 				t.Parallel()
 				w, h := newWorld(t, emulator.Legacy), holders()[holderName]
-				files := h.files([]string{"writeConn", "replacementPolicy: " + string(policy) + ", writeConn"})
+				files := h.files([]string{"writeConn", policy + "writeConn"})
 				w.sync("", files)
 				value := w.credentialOf(h.kind, "shop")
 				w.loseSubscription("shop")

@@ -85,7 +85,7 @@ func TestClosingAPlan(t *testing.T) {
 func TestLifeOnAClosedPlan(t *testing.T) {
 	h := holders()["GeneratedToken"]
 	overlap := func(*world, string) []string {
-		return append(annotating(v1alpha1.AnnotationRotateToken, "1"), "writeConn", "replacementPolicy: ZeroDowntime, rotation: {overlap: 1s}, writeConn")
+		return append(annotating(v1alpha1.AnnotationRotateToken, "1"), "writeConn", "rotation: {overlap: 1s}, writeConn")
 	}
 	for name, tc := range map[string]struct {
 		generation emulator.Generation
