@@ -27,6 +27,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 )
 
 // inOurTerms translates a Subscription's field paths to those of an APIAccess.
@@ -52,6 +53,10 @@ func (c accessFacts) explainApplied(applied condition, t target, p grant.Permiss
 	object := "the Subscription"
 	if sub != nil {
 		object = fmt.Sprintf("Subscription %q", sub.Object.GetName())
+	}
+	if sub != nil && c.productSetsNever(t) {
+		// Crossplane would undo a patch of the Subscription.
+		detail = strings.ReplaceAll(detail, replaceable.Advice(sub.subscription()), removeNever(t))
 	}
 	if applied.Reason == string(v1alpha1.ReasonWithdrawn) && p.Withheld != "" {
 		// The function has suspended the access too, so report an ordinary suspension. The condition

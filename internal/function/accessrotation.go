@@ -123,17 +123,24 @@ const needsReplacement = "this legacy gateway can change %s only by replacing th
 
 // allowRotation says who has to do what, so that a requested rotation replaces the subscription.
 func (c accessFacts) allowRotation(change string, t target, sub *resource) string {
-	byProduct := c.hasProductOf(t) && c.Product.Spec.ReplacementPolicy == string(v1alpha1.ReplaceNever)
 	advice := fmt.Sprintf("the administrator of APIProduct %s has to set spec.replacementPolicy to %s", t.Product, v1alpha1.ReplaceZeroDowntime)
 	switch {
 	case !replaceable.OnlyNeverForbids(sub.subscription()):
-	case byProduct:
-		advice = fmt.Sprintf("the administrator of APIProduct %s has to remove its replacementPolicy: Never", t.Product)
+	case c.productSetsNever(t):
+		advice = removeNever(t)
 	default:
 		// An earlier release has stored the value as a default. Crossplane removes only the fields that it has set.
 		advice = "the platform team has to " + replaceable.Advice(sub.subscription())
 	}
 	return fmt.Sprintf(needsReplacement, change) + advice
+}
+
+func (c accessFacts) productSetsNever(t target) bool {
+	return c.hasProductOf(t) && c.Product.Spec.ReplacementPolicy == string(v1alpha1.ReplaceNever)
+}
+
+func removeNever(t target) string {
+	return fmt.Sprintf("the administrator of APIProduct %s has to remove its replacementPolicy: Never", t.Product)
 }
 
 // maxRotateToken is the longest value of the annotation rotate-token that is copied as it is.

@@ -17,11 +17,16 @@ limitations under the License.
 package function
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
 	fnv1 "github.com/crossplane/function-sdk-go/proto/v1"
 	"github.com/google/go-cmp/cmp"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 )
 
 // An accessCase has merge patches for an access, its Subscription and its product.
@@ -245,6 +250,19 @@ func TestExplainLegacy(t *testing.T) {
 				t.Errorf("want a message that ends with %q, got %q", tc.want, got)
 			}
 		})
+	}
+}
+
+func TestNoteOnNeverNamesTheProduct(t *testing.T) {
+	cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "sub"}}
+	cr.Spec.ReplacementPolicy, cr.Status.AtProvider.Origin = v1alpha1.ReplaceNever, v1alpha1.OriginCreated
+	const never = "spec: {replacementPolicy: Never}\n"
+	sub := never + fmt.Sprintf(`metadata: {namespace: shop, name: sub}
+status: {atProvider: {origin: Created}, conditions: [{type: Applied, status: "True", reason: Applied, observedGeneration: 3, message: %q}]}`, replaceable.Advice(cr))
+	for product, want := range map[string]string{never: "has to remove its replacementPolicy: Never", "": replaceable.Advice(cr)} {
+		if got := conditionIn(accessCase{product: product, subscription: sub}.run(t), TypeApplied).GetMessage(); !strings.HasSuffix(got, want) {
+			t.Errorf("want a message that ends with %q, got %q", want, got)
+		}
 	}
 }
 

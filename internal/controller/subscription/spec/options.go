@@ -56,13 +56,6 @@ func GeneratesToken(cr *v1alpha1.Subscription) bool {
 	return cr.Spec.ForProvider.SubscriptionTokenSecretRef == nil && cr.GetWriteConnectionSecretToReference() != nil
 }
 
-// Replaceable reports whether spec.replacementPolicy allows a replacement for any new token, also for one that
-// nobody has asked for.
-func Replaceable(cr *v1alpha1.Subscription) bool {
-	p := cr.Spec.ReplacementPolicy
-	return p == v1alpha1.ReplaceZeroDowntime || p == v1alpha1.ReplaceAllowDowntime
-}
-
 // Overlaps reports whether the spec asks for the old token to go on working after a rotation.
 func Overlaps(cr *v1alpha1.Subscription) bool {
 	r := cr.Spec.Rotation
