@@ -251,7 +251,7 @@ func (d *deletions) holders() map[gatewayObject]*item {
 		switch {
 		case it.connection == nil, it.action() == Conflict, it.action() == Unknown:
 		case it.Kind == v1alpha1.SubscriptionKind && it.stored != nil:
-			holders[it.object(it.Kind, it.stored.CommonStatus().ID)] = it
+			holders[it.object(it.Kind, cmp.Or(it.stored.CommonStatus().ID, it.handle))] = it
 		case it.plan.Key != nil && it.handle != "":
 			// A key's name is unique only among the keys of its parent.
 			holders[it.object(it.Kind, inventory.KeyID(it.plan.Key.Parent, it.handle))] = it

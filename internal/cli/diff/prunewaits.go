@@ -38,7 +38,16 @@ func (d *deletions) waits(it *item) bool { return len(d.users[it]) > 0 || d.succ
 
 // successorOf returns the resource that takes over a pruned resource's object, or nil.
 func (d *deletions) successorOf(it *item) managedResource {
-	if !it.hasNameOrRoute() && it.Kind != v1alpha1.ManagedSecretKind && it.Kind != v1alpha1.LlmProviderTemplateKind {
+	if s := it.plan.Subscription; s != nil {
+		// A Subscription's successor must fit in more than the ID, which only its controller can tell.
+		name := nameIn(v1alpha1.Group, it.Kind, it.Namespace, s.Successor)
+		if s.Successor == "" || slices.ContainsFunc(d.pruned, func(p *item) bool { return p.name() == name }) {
+			return nil
+		}
+		next, _ := d.overlay.get(it.mg, name.key).(managedResource)
+		return next
+	}
+	if !it.hasNameOrRoute() && !slices.Contains([]string{v1alpha1.ManagedSecretKind, v1alpha1.LlmProviderTemplateKind, v1alpha1.SubscriptionKind}, it.Kind) {
 		return nil
 	}
 	if d.claims[it.Kind] == nil {

@@ -107,6 +107,7 @@ func TestDiffPredictsARenameWithTheSameExternalName(t *testing.T) {
 	for old, kind := range map[string]string{
 		"books": v1alpha1.RestApiKind, "silver": v1alpha1.SubscriptionPlanKind, "gold": v1alpha1.SubscriptionPlanKind, "tools": v1alpha1.McpKind,
 		"shared": v1alpha1.ManagedSecretKind, "acme": v1alpha1.LlmProviderTemplateKind, "vendor": v1alpha1.LlmProviderKind, "chat": v1alpha1.LlmProxyKind,
+		"shop": v1alpha1.SubscriptionKind,
 	} {
 		for _, appliedEarlier := range []bool{false, true} {
 			t.Run(old+map[bool]string{true: "/AppliedEarlier"}[appliedEarlier], func(t *testing.T) {

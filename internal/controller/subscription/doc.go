@@ -44,7 +44,7 @@ limitations under the License.
 //
 //	place                    holds                                                    survives
 //	annotations              external-name, baseline, create-attempt, token-memory,   a restart, and a restore without status
-//	                         former-gateways, moved-at
+//	                         former-gateways, moved-at, kept-status
 //	status                   the fields above, with copies of the baseline and the    a restart, and a user's edit of the annotations
 //	                         last create that win over those annotations
 //	the connection Secret's  token-issued-at, rotate-token, api-seen-at,              a rebuild from Git, if the Secret is restored;
@@ -67,6 +67,9 @@ limitations under the License.
 //	import    the external-name names a subscription         the immutable fields fit         observeImport
 //	reattach  a restored connection Secret names one         the Secret                       observeTakeover
 //	takeover  the provider config's ownership is Exclusive   it is the application's only one observeTakeover
+//
+// renamed.go and keptstatus.go have what a deleted Subscription passes to its successor, and owner/handover.go how the
+// subscription itself passes.
 //
 // Observe can run again within one reconcile, in three ways:
 //

@@ -174,6 +174,7 @@ func TestADeletionEndsATokenThatNobodyTakesOver(t *testing.T) {
 		"OtherApplication": func(w *world, manifest change) { w.add(subscription("renamed", manifest, application("other"))) },
 		"OtherAPI":         func(w *world, manifest change) { w.add(subscription("renamed", manifest, api("films"))) },
 		"OtherNamespace":   func(w *world, manifest change) { w.add(subscription("team-b/renamed", manifest)) },
+		"Paused":           func(w *world, manifest change) { w.add(subscription("renamed", manifest, paused)) },
 		"ObserveOnly":      func(w *world, manifest change) { w.add(subscription("renamed", manifest, observeOnly)) },
 	} {
 		t.Run(name, func(t *testing.T) {

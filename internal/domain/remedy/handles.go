@@ -144,10 +144,15 @@ func Recreate(kind string) string {
 	const another = "delete this object and create another one"
 	const observe = ". The deletion locks its callers out, unless you first set spec.managementPolicies to [Observe]"
 	switch k := gateway.Kind(kind); {
-	case k == gateway.KindSubscription, k == gateway.KindAPIKey:
-		return another + observe + ". To keep the connection Secret too, delete with --cascade=orphan"
+	case k == gateway.KindAPIKey:
+		// An orphaned key would go on working, out of reach of a suspension.
+		return rename(kind) + "Only your own key stays"
 	case k.HasKeys():
 		return another + observe
 	}
 	return another
+}
+
+func rename(kind string) string {
+	return "rename the " + kind + ": apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. "
 }

@@ -18,6 +18,8 @@ package remedy
 
 import (
 	"fmt"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // These are the remedies of a Subscription. The team that reads them on an APIAccess can only choose among the
@@ -68,6 +70,5 @@ func (r Reader) RevertSubscription(keepsToken bool) string {
 	if !keepsToken {
 		effect = "Only your own token stays"
 	}
-	const rename = "rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. "
-	return r.choose("set it back, or "+rename+effect, "revert the edit, or create a second APIAccess, which gets its own token")
+	return r.choose("set it back, or "+rename(v1alpha1.SubscriptionKind)+effect, "revert the edit, or create a second APIAccess, which gets its own token")
 }

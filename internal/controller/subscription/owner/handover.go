@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // A Subscription that is renamed with its external-name hands its subscription over. The successor imports the
@@ -75,8 +76,8 @@ func WatchHandOvers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Read
 func succeeds(next, deleted *v1alpha1.Subscription) bool {
 	// While another finalizer keeps the deleted resource, that resource goes on managing its subscription.
 	leaves := meta.WasDeleted(deleted) && len(deleted.GetFinalizers()) <= 1
-	manages := !meta.WasDeleted(next) && managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldUpdate()
-	if !leaves || !manages || next.GetNamespace() != deleted.GetNamespace() || scheduling.ConfigOf(next) != scheduling.ConfigOf(deleted) {
+	manages := !meta.WasDeleted(next) && !meta.IsPaused(next) && managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldUpdate()
+	if !leaves || !manages || !successor.IsNeighbour(next, deleted) {
 		return false
 	}
 	old, _ := kubestore.LoadBaseline(deleted)
