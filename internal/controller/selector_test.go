@@ -132,6 +132,23 @@ func TestTheRecordedAddressFollowsAnEdit(t *testing.T) {
 	})
 }
 
+// An undeployed API has a private host at the gateway.
+//
+// contract: S25, Y7
+func TestTheRecordedAddressOutlastsAnUndeploy(t *testing.T) {
+	eachCaller(t, func(t *testing.T, c *caller) {
+		value := c.subscribe("/catalog")
+		edit := client.RawPatch(types.MergePatchType, []byte(`{"metadata":{"generation":2},"spec":{"forProvider":{"deploymentState":"undeployed"}}}`))
+		framework.Must(t, c.Kube.Patch(t.Context(), &v1alpha1.RestApi{ObjectMeta: composed("catalog")}, edit))
+		c.Run(quietTime)
+		c.wantCall("/catalog", value, false)
+		c.removeAPI("catalog")
+		c.addAPI("renamed", "/catalog")
+		c.Run(quietTime)
+		c.wantCall("/catalog", value, true)
+	})
+}
+
 // contract: S25, Y7
 func TestASelectorWithoutARecord(t *testing.T) {
 	rename := func(c *caller) {

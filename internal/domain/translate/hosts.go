@@ -24,12 +24,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Hosts returns the host names of an artifact for its status, in one spelling. The result is never empty, so an
-// empty status means that the hosts are unknown.
+// Hosts returns the host names of an artifact for its status, in one spelling. It is empty only for the private
+// host of an undeployed artifact, which says nothing about where callers find the artifact.
 func Hosts(vhosts *gateway.Vhosts) string {
 	// The gateway stores its default hosts after a create, and no hosts after an update.
 	const defaultMain, defaultSandbox = "*", "sandbox-*"
 	v := cmp.Or(withoutDefaults(vhosts), &gateway.Vhosts{})
+	if IsPrivateHost(v.Main) {
+		return ""
+	}
 	hosts := strings.Split(cmp.Or(v.Main, defaultMain), ";")
 	for i, host := range hosts {
 		hosts[i] = strings.TrimSpace(host)

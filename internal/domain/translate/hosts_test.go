@@ -27,6 +27,7 @@ func TestHostsHaveOneSpelling(t *testing.T) {
 	for want, spellings := range map[string][]*gateway.Vhosts{
 		"*":                      {nil, {}, {Main: "*", Sandbox: "sandbox-*"}, {Main: gatewayDefault, Sandbox: gatewayDefault}},
 		"a.example;b.example":    {{Main: "b.example ; a.example"}, {Main: "a.example;b.example;a.example", Sandbox: "sandbox-*"}},
+		"":                       {{Main: NewPrivateHost()}},
 		"a.example;test.example": {{Main: "a.example", Sandbox: "test.example"}},
 	} {
 		for _, vhosts := range spellings {
