@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -39,8 +40,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// An ApiKey that is renamed with its key's name and value hands the key over. It gives the key a record that names
-// the successor, with the writes of a new expiry, which refuse no call:
+// An ApiKey that is renamed with its key's name, and with its value or its connection Secret, hands the key over. It
+// gives the key a record that names the successor, with the writes of a new expiry, which refuse no call:
 //
 //	post a holder with the successor's record -> PUT the key, which erases the old record -> wait for the successor
 //
@@ -69,7 +70,7 @@ func (e *external) planHandOver(ctx context.Context, s step) (_ step, waits bool
 	var next *heir
 	taken := given != nil && slices.ContainsFunc(others.Items, hasTaken)
 	if !taken {
-		next = e.findHeir(ctx, s.id, *key, others.Items)
+		next = e.findHeir(ctx, s, *key, others.Items)
 	}
 	switch {
 	case given != nil && (taken || next != nil):
@@ -105,9 +106,9 @@ func (e *external) givenAway(l location) *gateway.APIKey {
 	})
 }
 
-// findHeir returns the ApiKey that would create the same key again, or nil. A failed read counts as no successor,
+// findHeir returns the ApiKey that names the key and has its value, or nil. A failed read counts as no successor,
 // because it must not hold up a deletion.
-func (e *external) findHeir(ctx context.Context, id gateway.APIKeyID, key gateway.APIKey, others []v1alpha1.ApiKey) *heir {
+func (e *external) findHeir(ctx context.Context, s step, key gateway.APIKey, others []v1alpha1.ApiKey) *heir {
 	ended := e.suspended() || withdrawal.IsEndedBySpec(e.cr, e.Now()) || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 || !worksAt(e.Now())(key)
 	if ended || !e.Policies.ShouldUpdate() {
 		return nil
@@ -117,10 +118,13 @@ func (e *external) findHeir(ctx context.Context, id gateway.APIKeyID, key gatewa
 		o := &others[i]
 		manages := !meta.IsPaused(o) && managed.NewManagementPoliciesResolver(true, o.GetManagementPolicies()).ShouldUpdate()
 		sameIssuer := o.Spec.ForProvider.Issuer == e.cr.Spec.ForProvider.Issuer
-		if !namesKeyOf(e.cr, o) || !manages || !sameIssuer || withdrawal.IsEndedBySpec(o, e.Now()) || !e.hasParent(ctx, o, id.Parent) {
+		if !namesKeyOf(e.cr, o) || !manages || !sameIssuer || withdrawal.IsEndedBySpec(o, e.Now()) || !e.hasParent(ctx, o, s.id.Parent) {
 			continue
 		}
 		value := ownValueOf(ctx, e.Kube, o)
+		if o.Spec.ForProvider.APIKeySecretRef == nil && s.value.connection != nil && metav1.IsControlledBy(s.value.connection, e.cr) {
+			value = s.value.stored(keyValue) // The successor gets this Secret.
+		}
 		leaks, _ := leak.Record(e.cr.Status.Leaks).With(o.Annotations[v1alpha1.AnnotationLeaked])
 		if hasValue := value != "" && mayHave(key, value, []gateway.Secret{value}); hasValue && translate.EndsLikeAPIKey(value, &key) && !leaks.Has(value.Reveal()) {
 			return &heir{o, value}

@@ -26,7 +26,9 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -201,4 +203,78 @@ func TestARenameBringsBackNoEndedKey(t *testing.T) {
 			})
 		}
 	}
+}
+
+// collectSecret deletes the Secret "shop" if its owner is not the given ApiKey, as the garbage collector would.
+func (w world) collectSecret(left key) {
+	w.t.Helper()
+	if s := w.secret("shop"); !metav1.IsControlledBy(s, w.Get(left)) {
+		framework.Must(w.t, w.Kube.Delete(w.t.Context(), s))
+	}
+}
+
+func renamedToStore(k key) { k.Name = "store"; externalName("shop")(k) }
+
+// contract: A14
+func TestARenameWithTheExternalNameKeepsAGeneratedKey(t *testing.T) {
+	for name, rotating := range map[string]time.Duration{"Settled": 0, "BeforePublication": time.Second, "InAnOverlap": 2 * routerWait} {
+		t.Run(name, func(t *testing.T) {
+			old := newKey(overlap(time.Hour))
+			w, _ := startSlow(t, old)
+			renamed := newKey(overlap(time.Hour), renamedToStore)
+			if rotating > 0 {
+				w.Edit(old, rotate("1"))
+				rotate("1")(renamed)
+				w.run(old, rotating)
+			}
+			value := w.published()
+			stop := w.callAtEachRequest(value)
+			w.Add(renamed)
+			w.ReconcileTimes(1, renamed)
+			w.prune(old, renamed)
+			w.collectSecret(renamed)
+			w.skim(renamed, 3*routerWait, value)
+			if isKept := w.ready(renamed, 0) == value; isKept == (name == "BeforePublication") {
+				t.Errorf("the Secret has the former value: %t", isKept)
+			}
+			stop()
+			w.deleteOverTime(renamed)
+			w.wantCalls(false, value)
+		})
+	}
+}
+
+// contract: A14
+func TestARenamedGeneratedKeyStaysSuspended(t *testing.T) {
+	old, renamed := newKey(), newKey(renamedToStore)
+	w, value := startSlow(t, old)
+	w.Edit(old, suspended(true))
+	w.Settle(old)
+	w.Add(renamed)
+	w.prune(old, renamed)
+	w.collectSecret(renamed)
+	w.Settle(renamed)
+	w.wantKeys(0)
+
+	w.Edit(renamed, suspended(false))
+	w.Settle(renamed)
+	w.Advance(routerPoll)
+	w.wantCalls(true, value)
+}
+
+// Deleting an access is how a team ends its key.
+//
+// contract: A14
+func TestTheKeyOfAnAccessHasNoSuccessor(t *testing.T) {
+	old, renamed := newKey(), newKey(renamedToStore)
+	w, value := startSlow(t, old)
+	w.Edit(old, func(k key) {
+		k.OwnerReferences = []metav1.OwnerReference{{APIVersion: grant.Group + "/" + grant.Version, Kind: grant.KindAccess, Name: "app", UID: "app", Controller: new(true)}}
+	})
+	w.Add(renamed)
+	w.prune(old, renamed)
+	w.collectSecret(renamed)
+	w.Settle(renamed)
+	w.Advance(routerPoll)
+	w.wantOnly(renamed, value)
 }

@@ -22,22 +22,41 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	"k8s.io/apimachinery/pkg/api/equality"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
-// handOver keeps the leaks and the suspension of a deleted ApiKey from being forgotten. A generated value is not passed on.
+// handOver gives the successors of a deleted ApiKey its leaks and its suspension, and only then its connection Secret.
 func handOver(ctx context.Context, kube client.Client, cr apiKey) error {
 	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.ApiKeyList{}, leaksFor); err != nil {
 		return err
 	}
-	return passSuspension(ctx, kube, cr)
+	if !cr.Status.Deployed {
+		return nil
+	}
+	others := &v1alpha1.ApiKeyList{}
+	if err := kube.List(ctx, others, client.MatchingFields{indexNames: cr.Namespace + "/" + keyNameOf(cr)}); err != nil {
+		return errors.Wrap(err, "cannot list the successors")
+	}
+	for i := range others.Items {
+		if err := passSuspension(ctx, kube, cr, &others.Items[i]); err != nil {
+			return err
+		}
+		if err := passSecret(ctx, kube, cr, &others.Items[i]); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // leaksFor returns all leaks for an ApiKey that may send the deleted one's value.
@@ -52,33 +71,47 @@ func leaksFor(deleted, o apiKey, all leak.Record) leak.Record {
 
 // passSuspension suspends the successor of a suspended ApiKey. An emergency suspension is not in Git, so the successor
 // would create the key again. A composed successor is left to its composite, which could not undo the patch.
-func passSuspension(ctx context.Context, kube client.Client, cr apiKey) error {
-	if !cr.Spec.Suspended || !cr.Status.Deployed {
+func passSuspension(ctx context.Context, kube client.Client, cr, o apiKey) error {
+	if !cr.Spec.Suspended || !namesKeyOf(cr, o) || o.Spec.Suspended || metav1.GetControllerOf(o) != nil {
 		return nil
 	}
-	others := &v1alpha1.ApiKeyList{}
-	if err := kube.List(ctx, others, client.MatchingFields{indexNames: cr.Namespace + "/" + keyNameOf(cr)}); err != nil {
-		return errors.Wrap(err, "cannot list the successors to suspend")
+	if ours, theirs := ownValueOf(ctx, kube, cr), ownValueOf(ctx, kube, o); ours != "" && theirs != "" && ours != theirs {
+		return nil
 	}
-	for i := range others.Items {
-		o := &others.Items[i]
-		if !namesKeyOf(cr, o) || o.Spec.Suspended || metav1.GetControllerOf(o) != nil {
-			continue
-		}
-		if ours, theirs := ownValueOf(ctx, kube, cr), ownValueOf(ctx, kube, o); ours != "" && theirs != "" && ours != theirs {
-			continue
-		}
-		if err := kube.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`))); client.IgnoreNotFound(err) != nil {
-			return errors.Wrapf(err, "cannot suspend the successor %q", o.Name)
-		}
-	}
-	return nil
+	err := kube.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`)))
+	return errors.Wrapf(client.IgnoreNotFound(err), "cannot suspend the successor %q", o.Name)
 }
 
-// namesKeyOf reports whether an ApiKey that owns no key yet names a deleted ApiKey's key, and brings a value for it.
+// passSecret gives the connection Secret to a successor that has taken over the key, or its suspension. The garbage
+// collector would otherwise delete the only copy of a generated value.
+func passSecret(ctx context.Context, kube client.Client, cr, o apiKey) error {
+	hasKey := o.Status.Deployed && idInStatus(o) == idInStatus(cr) && o.Status.AtProvider.Endpoint == cr.Status.AtProvider.Endpoint
+	sameParent := equality.Semantic.DeepEqual(o.Spec.ForProvider.Parent, cr.Spec.ForProvider.Parent)
+	isSuspended := cr.Spec.Suspended && o.Spec.Suspended && namesKeyOf(cr, o) && sameParent
+	if meta.WasDeleted(o) || !mayGetSecret(cr, o) || !hasKey && !isSuspended {
+		return nil
+	}
+	s, err := connectionsecret.Read(ctx, kube, cr)
+	if s == nil || !metav1.IsControlledBy(s, cr) {
+		return resource.Ignore(secretaccess.IsDenied, err)
+	}
+	if !hasKey && (value{connection: s}).isWithdrawn(cr, nil) {
+		return nil // The Secret is from a backup, and the successor could not tell that a rotation has replaced its value.
+	}
+	return connectionsecret.Give(ctx, kube, s, o, v1alpha1.ApiKeyGroupVersionKind)
+}
+
+// namesKeyOf reports whether an ApiKey that owns no key yet names a deleted ApiKey's key, and may have its value.
 func namesKeyOf(deleted, o apiKey) bool {
-	waits := !meta.WasDeleted(o) && !o.Status.Deployed && o.Spec.ForProvider.APIKeySecretRef != nil
+	waits := !meta.WasDeleted(o) && !o.Status.Deployed && (o.Spec.ForProvider.APIKeySecretRef != nil || mayGetSecret(deleted, o))
 	return waits && o.Namespace == deleted.Namespace && keyNameOf(o) == keyNameOf(deleted) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
+}
+
+// mayGetSecret reports whether an ApiKey names the connection Secret of a deleted ApiKey. A composed Secret stays in its
+// composite, because deleting an access is how a team ends its key.
+func mayGetSecret(deleted, o apiKey) bool {
+	name := connectionsecret.Name(deleted)
+	return name != "" && connectionsecret.Name(o) == name && (metav1.GetControllerOf(deleted) == nil || meta.HaveSameController(deleted, o))
 }
 
 func keyNameOf(cr apiKey) string { return cmp.Or(meta.GetExternalName(cr), cr.Name) }

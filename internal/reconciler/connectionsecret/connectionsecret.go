@@ -23,6 +23,7 @@ import (
 	"cmp"
 	"context"
 	"maps"
+	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -161,6 +162,14 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 		noteAPISeen(s, c.APISeenAt)
 	}
 	return s, unwritable(kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{})), Name(mg))
+}
+
+// Give makes a resource the controller of a connection Secret.
+func Give(ctx context.Context, kube client.Client, secret *corev1.Secret, to resource.ModernManaged, gvk schema.GroupVersionKind) error {
+	s := secret.DeepCopy()
+	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
+	_, err := Write(ctx, kube, to, gvk, s, Change{})
+	return err
 }
 
 func (c Change) apply(s *corev1.Secret) {

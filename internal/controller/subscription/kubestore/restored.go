@@ -18,7 +18,6 @@ package kubestore
 
 import (
 	"context"
-	"slices"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -111,10 +110,7 @@ func (w Writer) ClaimSecretWithoutToken(ctx context.Context, r RestoredSecret) e
 
 // GiveSecret makes a Subscription the controller of a connection Secret.
 func GiveSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, to *v1alpha1.Subscription) error {
-	s := secret.DeepCopy()
-	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
-	_, err := connectionsecret.Write(ctx, kube, to, v1alpha1.SubscriptionGroupVersionKind, s, connectionsecret.Change{})
-	return err
+	return connectionsecret.Give(ctx, kube, secret, to, v1alpha1.SubscriptionGroupVersionKind)
 }
 
 // AddFinalizer gives the successor of a deleted Subscription its finalizer, before the runtime would.
