@@ -1423,7 +1423,6 @@ spec:
                 - Suspend
                 type: string
               replacementPolicy:
-                default: Never
                 description: When an access gets a new subscription on gateways before
                   2026.10.0, which cannot change a token or plan. If unset, a requested
                   rotation replaces a subscription that the provider created. ZeroDowntime
@@ -1444,9 +1443,8 @@ spec:
                   every:
                     description: Age at which a generated token is rotated, as a duration
                       from 1m to 87600h, for example 720h for 30 days. A token is
-                      not rotated while its subscription denies access. Gateways before
-                      2026.10.0 also need a replacementPolicy. If unset, a token is
-                      rotated only on request.
+                      not rotated while its subscription denies access. If unset,
+                      a token is rotated only on request.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -1458,9 +1456,8 @@ spec:
                     description: How long the old token keeps working after a rotation,
                       as a duration from 0s to 8760h. An edit also applies to an overlap
                       in progress, so 0s ends it at once. Another rotation ends it
-                      too. The gateway counts each token's quota separately. Gateways
-                      before 2026.10.0 also need a replacementPolicy. If unset, the
-                      old token stops working within seconds.
+                      too. The gateway counts each token's quota separately. If unset,
+                      the old token stops working within seconds.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:

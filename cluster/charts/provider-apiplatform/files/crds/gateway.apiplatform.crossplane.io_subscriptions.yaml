@@ -69,8 +69,8 @@ spec:
         description: A Subscription gives an application access to an API, with a
           token and an optional plan. The gateway enforces subscriptions only on APIs
           that have the policy subscription-validation. Gateways before 2026.10.0
-          can change only the status of a subscription; spec.replacementPolicy allows
-          a new plan or token there.
+          can change only the status of a subscription; spec.replacementPolicy says
+          when it is replaced there.
         properties:
           apiVersion:
             description: 'APIVersion defines the versioned schema of this representation
@@ -249,11 +249,11 @@ spec:
                   status:
                     description: Whether the gateway accepts calls under this subscription.
                       ACTIVE allows calls. INACTIVE and REVOKED both block calls,
-                      and both can be changed back to ACTIVE. If unset, an imported
-                      subscription keeps its status and any other subscription is
-                      ACTIVE. Every gateway version can change the status. The provider
-                      applies a status change even while a plan or token change is
-                      failing.
+                      and both can be changed back to ACTIVE. If unset, a new subscription
+                      is ACTIVE, and an imported, adopted or renamed subscription
+                      keeps its status. Every gateway version can change the status.
+                      The provider applies a status change even while a plan or token
+                      change is failing.
                     enum:
                     - ACTIVE
                     - INACTIVE
@@ -321,8 +321,7 @@ spec:
                   subscriptionTokenSecretRef:
                     description: Secret that contains the token that API consumers
                       send. White space around the token is ignored. Editing the Secret
-                      rotates the token, which on gateways before 2026.10.0 needs
-                      spec.replacementPolicy. If unset, the provider generates a token
+                      rotates the token. If unset, the provider generates a token
                       and writes it to the Secret named in spec.writeConnectionSecretToRef.
                       If unset on an imported subscription, the subscription keeps
                       its token.
@@ -415,16 +414,18 @@ spec:
                 - name
                 type: object
               replacementPolicy:
-                default: Never
                 description: 'What to do if the gateway cannot change the plan or
-                  token of a subscription, as gateways before 2026.10.0 cannot. Never,
-                  the default, reports LegacyGateway. ZeroDowntime applies a new token,
-                  with or without a new plan: it creates a new subscription and then
-                  deletes the old subscription, so no call is refused. AllowDowntime
+                  token of a subscription, as gateways before 2026.10.0 cannot. If
+                  unset, a requested rotation replaces a subscription that the provider
+                  created: it creates a new subscription, with the spec''s plan, and
+                  then deletes the old subscription, so no call is refused. ZeroDowntime
+                  does that for any new token, also for an imported or adopted subscription,
+                  and after the connection Secret was lost or overwritten. AllowDowntime
                   also applies a new plan with the same token: it deletes the subscription
                   and creates it again, so calls can be refused for a few seconds.
-                  Either way the subscription gets a new ID. A replacement needs the
-                  management policies Create, Update and Delete.'
+                  Never replaces only a leaked token. A change that is not allowed
+                  reports LegacyGateway. A replacement gives the subscription a new
+                  ID, and needs the management policies Create, Update and Delete.'
                 enum:
                 - Never
                 - ZeroDowntime
@@ -436,9 +437,8 @@ spec:
                   every:
                     description: Age at which a generated token is rotated, as a duration
                       from 1m to 87600h, for example 720h for 30 days. A token is
-                      not rotated while its subscription denies access. Gateways before
-                      2026.10.0 also need a replacementPolicy. If unset, a token is
-                      rotated only on request.
+                      not rotated while its subscription denies access. If unset,
+                      a token is rotated only on request.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -450,9 +450,8 @@ spec:
                     description: How long the old token keeps working after a rotation,
                       as a duration from 0s to 8760h. An edit also applies to an overlap
                       in progress, so 0s ends it at once. Another rotation ends it
-                      too. The gateway counts each token's quota separately. Gateways
-                      before 2026.10.0 also need a replacementPolicy. If unset, the
-                      old token stops working within seconds.
+                      too. The gateway counts each token's quota separately. If unset,
+                      the old token stops working within seconds.
                     maxLength: 32
                     type: string
                     x-kubernetes-validations:
@@ -853,6 +852,11 @@ spec:
                       says.
                     type: string
                 type: object
+              keptStatus:
+                description: REVOKED or INACTIVE, if this resource has adopted a subscription
+                  with that status, or has succeeded such a Subscription. The subscription
+                  keeps that status until spec.forProvider.status is ACTIVE.
+                type: string
               lastHandledReconcileAt:
                 description: LastHandledReconcileAt holds the value of the most recent
                   reconcile-requested-at annotation token that the controller has
@@ -1029,62 +1033,73 @@ spec:
         type: object
         x-kubernetes-validations:
         - fieldPath: .spec.forProvider.externalRefId
-          message: externalRefId cannot be changed once the subscription exists at
-            the gateway; create another Subscription instead. Deleting this one ends
-            its token, unless its managementPolicies are [Observe]
+          message: 'externalRefId cannot be changed once the subscription exists at
+            the gateway; rename the Subscription: apply a copy with a new name, the
+            new value, the same Secrets and no external-name, and then delete this
+            one. The token stays if one of those Secrets has it'
           messageExpression: '''externalRefId cannot be changed from "'' + oldSelf.spec.forProvider.externalRefId
             + ''" to "'' + self.spec.forProvider.externalRefId + ''" once the subscription
-            exists at the gateway; create another Subscription instead. Deleting this
-            one ends its token, unless its managementPolicies are [Observe]'''
+            exists at the gateway; rename the Subscription: apply a copy with a new
+            name, the new value, the same Secrets and no external-name, and then delete
+            this one. The token stays if one of those Secrets has it'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId)
             || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId
             == oldSelf.spec.forProvider.externalRefId'
         - fieldPath: .spec.forProvider.apiId
-          message: apiId cannot be changed once the subscription exists at the gateway;
-            create another Subscription instead. Deleting this one ends its token,
-            unless its managementPolicies are [Observe]
+          message: 'apiId cannot be changed once the subscription exists at the gateway;
+            rename the Subscription: apply a copy with a new name, the new value,
+            the same Secrets and no external-name, and then delete this one. Only
+            your own token stays'
           messageExpression: '''apiId cannot be changed from "'' + oldSelf.spec.forProvider.apiId
             + ''" to "'' + self.spec.forProvider.apiId + ''" once the subscription
-            exists at the gateway; create another Subscription instead. Deleting this
-            one ends its token, unless its managementPolicies are [Observe]'''
+            exists at the gateway; rename the Subscription: apply a copy with a new
+            name, the new value, the same Secrets and no external-name, and then delete
+            this one. Only your own token stays'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId)
             || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId ==
             oldSelf.spec.forProvider.apiId'
         - fieldPath: .spec.forProvider.applicationId
-          message: applicationId cannot be changed once the subscription exists at
-            the gateway; create another Subscription instead. Deleting this one ends
-            its token, unless its managementPolicies are [Observe]
+          message: 'applicationId cannot be changed once the subscription exists at
+            the gateway; rename the Subscription: apply a copy with a new name, the
+            new value, the same Secrets and no external-name, and then delete this
+            one. Only your own token stays'
           messageExpression: '''applicationId cannot be changed from "'' + oldSelf.spec.forProvider.applicationId
             + ''" to "'' + self.spec.forProvider.applicationId + ''" once the subscription
-            exists at the gateway; create another Subscription instead. Deleting this
-            one ends its token, unless its managementPolicies are [Observe]'''
+            exists at the gateway; rename the Subscription: apply a copy with a new
+            name, the new value, the same Secrets and no external-name, and then delete
+            this one. Only your own token stays'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.applicationId)
             || !has(self.spec.forProvider.applicationId) || self.spec.forProvider.applicationId
             == oldSelf.spec.forProvider.applicationId'
         - fieldPath: .spec.forProvider.billingCustomerId
-          message: billingCustomerId cannot be changed once the subscription exists
-            at the gateway; create another Subscription instead. Deleting this one
-            ends its token, unless its managementPolicies are [Observe]
+          message: 'billingCustomerId cannot be changed once the subscription exists
+            at the gateway; rename the Subscription: apply a copy with a new name,
+            the new value, the same Secrets and no external-name, and then delete
+            this one. The token stays if one of those Secrets has it'
           messageExpression: '''billingCustomerId cannot be changed from "'' + oldSelf.spec.forProvider.billingCustomerId
             + ''" to "'' + self.spec.forProvider.billingCustomerId + ''" once the
-            subscription exists at the gateway; create another Subscription instead.
-            Deleting this one ends its token, unless its managementPolicies are [Observe]'''
+            subscription exists at the gateway; rename the Subscription: apply a copy
+            with a new name, the new value, the same Secrets and no external-name,
+            and then delete this one. The token stays if one of those Secrets has
+            it'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingCustomerId)
             || !has(self.spec.forProvider.billingCustomerId) || self.spec.forProvider.billingCustomerId
             == oldSelf.spec.forProvider.billingCustomerId'
         - fieldPath: .spec.forProvider.billingSubscriptionId
-          message: billingSubscriptionId cannot be changed once the subscription exists
-            at the gateway; create another Subscription instead. Deleting this one
-            ends its token, unless its managementPolicies are [Observe]
+          message: 'billingSubscriptionId cannot be changed once the subscription
+            exists at the gateway; rename the Subscription: apply a copy with a new
+            name, the new value, the same Secrets and no external-name, and then delete
+            this one. The token stays if one of those Secrets has it'
           messageExpression: '''billingSubscriptionId cannot be changed from "'' +
             oldSelf.spec.forProvider.billingSubscriptionId + ''" to "'' + self.spec.forProvider.billingSubscriptionId
-            + ''" once the subscription exists at the gateway; create another Subscription
-            instead. Deleting this one ends its token, unless its managementPolicies
-            are [Observe]'''
+            + ''" once the subscription exists at the gateway; rename the Subscription:
+            apply a copy with a new name, the new value, the same Secrets and no external-name,
+            and then delete this one. The token stays if one of those Secrets has
+            it'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingSubscriptionId)
             || !has(self.spec.forProvider.billingSubscriptionId) || self.spec.forProvider.billingSubscriptionId

@@ -254,7 +254,7 @@ spec:
           `kubectl get gwsub -A --sort-by=.status.atProvider.nextRotationAt
           -o custom-columns=NAMESPACE:.metadata.namespace,NAME:.metadata.name,DUE:.status.atProvider.nextRotationAt
           | grep -v '<none>'`.
-          Read their Synced and Applied conditions. Gateways before 2026.10.0 need spec.replacementPolicy for a rotation.
+          Read their Synced and Applied conditions. On gateways before 2026.10.0, spec.replacementPolicy can forbid a rotation.
 
     - alert: ApiPlatformSubscriptionsExpiring
       expr: max(apiplatform_subscriptions_expiring{within="7d"}) > 0
