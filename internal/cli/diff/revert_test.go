@@ -147,7 +147,7 @@ func TestTokenAfterAnIgnoredToken(t *testing.T) {
 			w := newWorld(t, emulator.Legacy)
 			all := w.addCustomer()
 			if tc.created {
-				all = draftsOf(t, strings.NewReplacer(", annotations: {crossplane.io/external-name: %s}", "", "SECRET-by-hand", "SECRET-first").Replace(importedCustomer)+tc.more)
+				all = draftsOf(t, strings.NewReplacer(", annotations: {crossplane.io/external-name: %s}", "", "SECRET-by-hand", "SECRET-first").Replace(importedCustomer)+"  replacementPolicy: Never\n"+tc.more)
 			}
 			files := func() string { return all.manifests(func(*draft) bool { return true }) }
 			w.sync("", files())

@@ -340,3 +340,22 @@ func TestUnansweredCreateHoldsUpNoResumption(t *testing.T) {
 		})
 	}
 }
+
+// After a rollback, the former CRD's default gives each Subscription the policy Never.
+//
+// contract: S37
+func TestRotationUnderWayOutlastsNever(t *testing.T) {
+	for name, k := range tokenKinds() {
+		t.Run(name, func(t *testing.T) {
+			w := leakWorld(t, emulator.Legacy, k, overlap(time.Hour))
+			old := w.published()
+			k.rotate(w, otherToken)
+			w.propagate()
+			w.edit("s", never)
+			w.restart()
+			w.reconcileThrice("s")
+			w.wantWorking(true, old, w.published())
+			w.wantRotated(old)
+		})
+	}
+}
