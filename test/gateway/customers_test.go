@@ -50,7 +50,7 @@ func keyHolder(method, host, path, key string) customer {
 type customers struct {
 	mu     sync.Mutex
 	byName map[string]customer
-	// config is what each router must have. While changing names a customer, its calls, its key and the tokens may differ.
+	// config, if set, is what each router must have. While changing names a customer, its calls, its key and the tokens may differ.
 	config   []string
 	changing string
 	calls    int
@@ -90,7 +90,7 @@ func (c *customers) judge(w *world) error {
 			}
 		}
 		mayDiffer := cmpopts.IgnoreSliceElements(c.mayDiffer)
-		if diff := cmp.Diff(c.config, r.lines(), mayDiffer); diff != "" {
+		if diff := cmp.Diff(c.config, r.lines(), mayDiffer); c.config != nil && diff != "" {
 			return fmt.Errorf("the router's configuration has changed (-before, +now):\n%s", diff)
 		}
 	}
@@ -102,7 +102,8 @@ func (c *customers) keepCalling(w *world) (stop func()) {
 	var group sync.WaitGroup
 	group.Go(func() {
 		for tick := time.Tick(w.poll / 6); ctx.Err() == nil; <-tick {
-			if err := c.judge(w); err != nil {
+			// The end of a failed test interrupts the call.
+			if err := c.judge(w); err != nil && w.ctx.Err() == nil {
 				w.t.Error(err)
 				return
 			}

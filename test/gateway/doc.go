@@ -31,5 +31,7 @@ limitations under the License.
 //
 // The manifests and edits are those of test/life.
 //
+// TestDefaults plays ordinary commits side by side, such as a rename or a prune, and judges what the customers get.
+//
 // TestAdoption plays docs/adopt.md, which takes over all objects, so it skips a real gateway that has any.
 package gateway

@@ -102,15 +102,17 @@ func (w *world) addPlainPair(p *parent) []*consumer {
 	return []*consumer{w.addPlain(p, v1alpha1.OriginCreated), w.addPlain(p, v1alpha1.OriginImported)}
 }
 
-// addPlain adds a Subscription without a connection Secret or a replacementPolicy.
+// addPlain adds a Subscription without a connection Secret, whose subscription must not be replaced.
 func (w *world) addPlain(p *parent, origin v1alpha1.Origin, policies ...xpv2.ManagementAction) *consumer {
 	return w.addSubscription(p, func(cr *v1alpha1.Subscription) {
 		cr.SetManagementPolicies(policies)
-		if origin == v1alpha1.OriginImported {
-			existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: cr.Name, SubscriptionToken: gateway.Secret(w.firstToken(cr.Name))})
-			framework.Must(w.t, err)
-			meta.SetExternalName(cr, existing.ID)
+		if origin == v1alpha1.OriginCreated {
+			cr.Spec.ReplacementPolicy = v1alpha1.ReplaceNever
+			return
 		}
+		existing, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: cr.Name, SubscriptionToken: gateway.Secret(w.firstToken(cr.Name))})
+		framework.Must(w.t, err)
+		meta.SetExternalName(cr, existing.ID)
 	})
 }
 

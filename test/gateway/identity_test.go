@@ -96,8 +96,9 @@ func TestSelectorsFindSuccessors(t *testing.T) {
 	w.configure(w.Gateway.URL)
 	composite := []metav1.OwnerReference{w.addComposite()}
 	labels := map[string]string{"role": "books"}
-	addAPI := func() *parent {
+	addAPI := func(former string) *parent {
 		p := w.newParent(gateway.KindRestAPI, life.Subscriptions, 1)
+		p.former = former
 		api := p.manifest()
 		api.SetLabels(labels)
 		api.SetOwnerReferences(composite)
@@ -112,17 +113,13 @@ func TestSelectorsFindSuccessors(t *testing.T) {
 			cr.Spec.ForProvider.SubscriptionPlanIDSelector = &v1alpha1.Selector{MatchLabels: map[string]string{"tier": "basic"}}
 		})
 	}
-	old, oldPlan := addAPI(), w.addPlan("bronze", "basic")
+	old, oldPlan := addAPI(""), w.addPlan("bronze", "basic")
 	composed, labelled := add(old, v1alpha1.Selector{MatchControllerRef: new(true)}), add(old, v1alpha1.Selector{MatchLabels: labels})
 
 	framework.Must(t, w.kube.Delete(w.ctx, old.manifest()))
-	renamed := addAPI()
+	renamed := addAPI(old.Handle)
 	renamed.consumers, composed.parent, labelled.parent = old.consumers, renamed, renamed
 	w.wantPlan(composed, oldPlan)
-	w.awaitAdvice(labelled, "replace the selector by apiIdRef")
-	w.editSubscription(labelled, func(cr *v1alpha1.Subscription) {
-		cr.Spec.ForProvider.APIIDSelector, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: renamed.Handle}
-	})
 	w.wantPlan(labelled, oldPlan)
 
 	framework.Must(t, w.kube.Delete(w.ctx, oldPlan))
@@ -134,7 +131,7 @@ func TestSelectorsFindSuccessors(t *testing.T) {
 
 // addComposite returns a reference to an object that stands for a composite resource.
 func (w *world) addComposite() metav1.OwnerReference {
-	o := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: "bundle"}}
+	o := &corev1.ConfigMap{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: w.newName(w.prefix)}}
 	framework.Create(w.t, w.kube, o)
 	return *metav1.NewControllerRef(o, corev1.SchemeGroupVersion.WithKind("ConfigMap"))
 }

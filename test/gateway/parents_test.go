@@ -17,6 +17,7 @@ limitations under the License.
 package gateway
 
 import (
+	"cmp"
 	"fmt"
 	"net/http"
 
@@ -45,6 +46,8 @@ type parent struct {
 	revision int
 	// suffix ends the context and the header. awaits names a Secret that the spec needs.
 	suffix, awaits string
+	// former is the handle before a rename, which the context keeps.
+	former string
 	// The first consumer gets no changes, so that there always is a credential to call the routes with.
 	consumers []*consumer
 }
@@ -56,7 +59,7 @@ func (w *world) newParent(kind gateway.Kind, asksFor life.Kind, routes int) *par
 func pathOf(route int) string { return fmt.Sprint("/route-", route) }
 
 func (p *parent) invocation() v1alpha1.Invocation {
-	return v1alpha1.Invocation{Path: "/" + p.Handle + p.suffix, Header: p.asksFor.Header() + p.suffix}
+	return v1alpha1.Invocation{Path: "/" + cmp.Or(p.former, p.Handle) + p.suffix, Header: p.asksFor.Header() + p.suffix}
 }
 
 func (p *parent) call(route int, credential string) emulator.Call {

@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"net/http"
 	"os"
+	"sync"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -110,13 +112,34 @@ func (w *world) routers() []router {
 	return all
 }
 
-func (w *world) readRouters() (all []router, _ error) {
+func (w *world) readRouters() ([]router, error) {
 	if w.Emulator != nil {
 		return []router{{w.Emulator, caller(w.Router)}}, nil
 	}
 	if os.Getenv("GATEWAY_XDS") == "" {
 		return []router{{caller: realCaller()}}, nil
 	}
+	return w.readSnapshots()
+}
+
+// lastRead lets the stories that run side by side share a read, which starts a process and decodes all routes.
+var lastRead struct {
+	sync.Mutex
+
+	began   time.Time
+	routers []router
+}
+
+// readSnapshots returns the result of a read that began after the call.
+func (w *world) readSnapshots() (all []router, _ error) {
+	called := time.Now()
+	lastRead.Lock()
+	defer lastRead.Unlock()
+	if lastRead.began.After(called) {
+		return lastRead.routers, nil
+	}
+	<-time.After(time.Until(lastRead.began.Add(w.poll / 6)))
+	began := time.Now()
 	for _, replica := range xds.Replicas(os.Getenv("GATEWAY_XDS")) {
 		snapshots, err := xds.Read(w.ctx, replica)
 		if err != nil {
@@ -125,5 +148,6 @@ func (w *world) readRouters() (all []router, _ error) {
 		snapshots.Backend = backend()
 		all = append(all, router{snapshots, realCaller()})
 	}
+	lastRead.began, lastRead.routers = began, all
 	return all, nil
 }

@@ -17,6 +17,7 @@ limitations under the License.
 package gateway
 
 import (
+	"cmp"
 	"context"
 	secure "crypto/rand"
 	"fmt"
@@ -54,6 +55,9 @@ type consumer struct {
 	name   string
 	spec   life.Spec
 	parent *parent
+	// secret names the connection Secret, if that differs from name. adjust completes the manifest.
+	secret string
+	adjust func(resource.ModernManaged)
 	// own is the value in the user's Secret, and request the last value of the annotation rotate-token.
 	own, request      string
 	suspended, absent bool
@@ -179,9 +183,14 @@ func (c *consumer) manifest() resource.ModernManaged {
 	c.Invoke(o, c.parent.invocation())
 	o.SetNamespace(namespace)
 	o.SetName(c.name)
-	o.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: c.name})
+	o.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: c.secretName()})
+	if c.adjust != nil {
+		c.adjust(o)
+	}
 	return o
 }
+
+func (c *consumer) secretName() string { return cmp.Or(c.secret, c.name) }
 
 // get returns a consumer's resource, or nil.
 func (w *world) get(c *consumer) v1alpha1.Managed {
@@ -205,7 +214,7 @@ func (w *world) editConsumer(c *consumer, change func(resource.ModernManaged)) {
 // secretOf returns a consumer's connection Secret, which is empty if it does not exist.
 func (w *world) secretOf(c *consumer) *corev1.Secret {
 	s := &corev1.Secret{}
-	w.read(c.name, s)
+	w.read(c.secretName(), s)
 	return s
 }
 
