@@ -24,6 +24,7 @@ import (
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -220,7 +221,7 @@ func TestRestApiRefused(t *testing.T) {
 	}
 }
 
-// contract: R6
+// contract: R6, R18
 func TestRestApiDeletionIsTold(t *testing.T) {
 	in(t, emulator.Legacy, func(_ *testing.T, w *world) {
 		a := w.api("books")
@@ -228,6 +229,11 @@ func TestRestApiDeletionIsTold(t *testing.T) {
 		w.ready(a)
 		w.gw.AddSubscription(emulator.Subscription{APIHandle: "books"}, "some-token")
 		framework.Delete(w.t, w.kube, a)
+		w.says(a, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, gatewayv1alpha1.AnnotationDeleteCredentials)
+		if w.gw.LetThrough("books", "some-token") || len(w.gw.Subscriptions()) != 1 {
+			w.t.Errorf("want the calls to end, and the subscription to stay: %+v", w.gw.Subscriptions())
+		}
+		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Annotations[gatewayv1alpha1.AnnotationDeleteCredentials] = "true" })
 		framework.Gone(w.t, w.kube, patience, a)
 		framework.Eventually(w.t, patience, "an event names the deleted subscriptions", func() error {
 			if got := w.events(a); !slices.Contains(got, "DeletesSubscriptions") {

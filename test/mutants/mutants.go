@@ -762,6 +762,23 @@ var mutants = []mutant{
 		test: "TestUndeployTravelsAlone", testPkg: restAPI,
 	},
 
+	// A deletion destroys nothing that somebody still needs.
+	{
+		name: "deletion-destroys-credentials", promise: "R18",
+		pkg: lifecycle, fn: "external.checkCredentials", edit: returns("nil", "nil"),
+		test: "TestADeletionWaitsOnlyForIrreplaceableCredentials", testPkg: restAPI,
+	},
+	{
+		name: "waiting-deletion-serves-calls", promise: "R18",
+		pkg: lifecycle, fn: "external.takeOffline", edit: returns("nil"),
+		test: "TestADeletionWaitsOnlyForIrreplaceableCredentials", testPkg: restAPI,
+	},
+	{
+		name: "prune-deletes-renamed-object", promise: "A14",
+		pkg: lifecycle, fn: "scope.awaitSuccessor", edit: returns("nil"),
+		test: "TestLifecycle", testPkg: restAPI,
+	},
+
 	// A product's withdrawal needs only the provider.
 	{
 		name: "veto-spares-key", promise: "R10",

@@ -165,7 +165,9 @@ type GraphQLApiStatus struct {
 // A GraphQLApi is a GraphQL endpoint that a gateway serves. It needs gateway 2026.10.0. Callers can
 // have ApiKeys, but no Subscriptions. The API's handle, its unique name on the gateway, is the
 // crossplane.io/external-name annotation or, if that is unset, metadata.name. The handle
-// cannot be changed. Deleting a GraphQLApi also deletes the API's keys on the gateway.
+// cannot be changed. Deleting a GraphQLApi also deletes the API's keys on the gateway. If
+// nobody could create one of them again, the API is only undeployed and the deletion waits,
+// unless the annotation gateway.apiplatform.crossplane.io/delete-credentials is "true".
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status

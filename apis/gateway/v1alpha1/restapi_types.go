@@ -629,7 +629,9 @@ type RestApiStatus struct { //nolint:revive // Named as the gateway names it.
 // A RestApi is an HTTP API that a gateway serves. The API's handle, its unique
 // name on the gateway, is the crossplane.io/external-name annotation or, if that
 // is unset, metadata.name. The handle cannot be changed. Deleting a RestApi also
-// deletes the API's subscriptions and API keys on the gateway.
+// deletes the API's subscriptions and API keys on the gateway. If nobody could create
+// one of them again, the API is only undeployed and the deletion waits, unless the
+// annotation gateway.apiplatform.crossplane.io/delete-credentials is "true".
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status

@@ -195,6 +195,8 @@ func claimOf(r Result) string {
 func outcomeOf(mg managedResource, write Action) string {
 	if mg != nil {
 		switch applied := mg.GetCondition(v1alpha1.TypeApplied); {
+		case mg.GetDeletionTimestamp() != nil && strings.Contains(applied.Message, v1alpha1.AnnotationDeleteCredentials):
+			return string(Delete) // Its calls have ended, and only its credentials stay.
 		case mg.GetDeletionTimestamp() != nil:
 			return string(Refused)
 		case applied.Status != corev1.ConditionTrue && applied.Reason != v1alpha1.ReasonSuspended:

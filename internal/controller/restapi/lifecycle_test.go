@@ -70,7 +70,7 @@ func withContext(path string) func(restAPI) {
 	return func(mg restAPI) { mg.Spec.ForProvider.Context = path }
 }
 
-// contract: R1, R4, S11, S17, S30, S31, S32, S33, S34, S36, A8, A10, A11
+// contract: R1, R4, S11, S17, S30, S31, S32, S33, S34, S36, A8, A10, A11, A14
 func TestLifecycle(t *testing.T) { fixture.RunCommon(t) }
 
 // contract: R1, R2, S12, S30, S32, S33, S34, S36, A1, A5, A8, A11

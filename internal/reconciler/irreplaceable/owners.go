@@ -151,7 +151,8 @@ func (f Finder) hasKey(ctx context.Context, cr *v1alpha1.ApiKey, own []gateway.A
 		if err != nil {
 			return false, err
 		}
-		if slices.ContainsFunc(own, func(k gateway.APIKey) bool { return translate.EndsLikeAPIKey(value, &k) }) {
+		// A value that differs from the one that the provider has sent is an edit, which asks to end the old value.
+		if value != "" && sent || slices.ContainsFunc(own, func(k gateway.APIKey) bool { return translate.EndsLikeAPIKey(value, &k) }) {
 			return true, nil
 		}
 	}
