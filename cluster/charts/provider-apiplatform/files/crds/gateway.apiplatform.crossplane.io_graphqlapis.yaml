@@ -65,7 +65,10 @@ spec:
           needs gateway 2026.10.0. Callers can have ApiKeys, but no Subscriptions.
           The API's handle, its unique name on the gateway, is the crossplane.io/external-name
           annotation or, if that is unset, metadata.name. The handle cannot be changed.
-          Deleting a GraphQLApi also deletes the API's keys on the gateway.
+          Deleting a GraphQLApi also deletes the API's keys on the gateway. If nobody
+          could create one of them again, the API is only undeployed and the deletion
+          waits, unless the annotation gateway.apiplatform.crossplane.io/delete-credentials
+          is "true".
         properties:
           apiVersion:
             description: 'APIVersion defines the versioned schema of this representation

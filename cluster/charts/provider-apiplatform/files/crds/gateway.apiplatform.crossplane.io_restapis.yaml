@@ -68,6 +68,9 @@ spec:
           its unique name on the gateway, is the crossplane.io/external-name annotation
           or, if that is unset, metadata.name. The handle cannot be changed. Deleting
           a RestApi also deletes the API's subscriptions and API keys on the gateway.
+          If nobody could create one of them again, the API is only undeployed and
+          the deletion waits, unless the annotation gateway.apiplatform.crossplane.io/delete-credentials
+          is "true".
         properties:
           apiVersion:
             description: 'APIVersion defines the versioned schema of this representation
