@@ -153,7 +153,7 @@ func TestPublishedAfterRefusal(t *testing.T) {
 	w.h.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
 		if _, ok := o.(*corev1.Secret); ok && failures > 0 {
 			failures--
-			return kerrors.NewServiceUnavailable("busy")
+			return kerrors.NewBadRequest("a webhook refuses") // A passing failure would be repeated at once.
 		}
 		return c.Patch(ctx, o, p, opts...)
 	}})
