@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -129,6 +130,37 @@ func TestARenameKeepsTheSubscriptionThatGitNames(t *testing.T) {
 				w.wantCalls(true, token)
 			})
 		}
+	}
+}
+
+// contract: A14
+func TestASuccessorRotatesLikeItsPredecessor(t *testing.T) {
+	tokens := []string{"a-token-of-the-third-day", "a-token-of-the-fourth-day"}
+	for name, tc := range map[string]struct {
+		token  change
+		rotate func(w *world, m *scenario.Manager, round int)
+	}{
+		"Requested": {generated, func(w *world, _ *scenario.Manager, round int) {
+			w.edit("renamed", annotated(v1alpha1.AnnotationRotateToken, strconv.Itoa(round)))
+		}},
+		"Scheduled": {func(cr *v1alpha1.Subscription) { generated(cr); every(2 * time.Hour)(cr) }, func(_ *world, m *scenario.Manager, _ int) { m.Run(2 * time.Hour) }},
+		"Own":       {writesTo("conn"), func(w *world, _ *scenario.Manager, round int) { w.setToken("tok", tokens[round]) }},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, emulator.Legacy)
+			w.add(subscription("s", tc.token, application("app")))
+			m.RunOnePoll()
+			w.add(subscription("renamed", tc.token, application("app"), externalName(w.only().ID)))
+			w.prune(m, "s")
+			m.RunOnePoll()
+			for round := range tokens {
+				old := w.published()
+				tc.rotate(w, m, round)
+				m.RunOnePoll()
+				w.wantCalls(false, old)
+				w.wantCalls(true, w.published())
+			}
+		})
 	}
 }
 

@@ -68,11 +68,11 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		return nil, nil
 	}
 
-	handedOver, _, err := e.owners.HandedOver(ctx)
+	handedOver, err := e.owners.HandedOver(ctx)
 	if err != nil {
 		return nil, err
 	}
-	id = cmp.Or(handedOver, id)
+	id = cmp.Or(handedOver.ID, id)
 	switch exists, err := e.mayExist(ctx, id); {
 	case err != nil:
 		return nil, err
@@ -136,11 +136,14 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		in.Baseline.FormerIDs = []string{name}
 	}
 
-	if handedOver, rotation, err := e.owners.HandedOver(ctx); err != nil {
+	handedOver, err := e.owners.HandedOver(ctx)
+	if err != nil {
 		return nil, err
-	} else if handedOver == live.ID && rotation != nil {
+	}
+	in.Baseline.CreatedByPredecessor = handedOver.Created
+	if handedOver.ID == live.ID {
 		// During an overlap, callers use the tokens of both subscriptions.
-		e.CR.Status.Replacement = rotation
+		e.CR.Status.Replacement = cmp.Or(handedOver.Replacement, e.CR.Status.Replacement)
 	}
 
 	// The records of an earlier create say nothing about an imported subscription.

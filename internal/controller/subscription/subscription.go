@@ -384,7 +384,7 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 		e.SetMove(e.CR, was, at)
 		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID), at.Former(was)))
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDsFor(s.ID, meta.GetExternalName(e.CR))
-		b.SuspendedForLeak, b.TokenLostAt = was.SuspendedForLeak, was.TokenLostAt
+		b.SuspendedForLeak, b.TokenLostAt, b.CreatedByPredecessor = was.SuspendedForLeak, was.TokenLostAt, was.CreatedByPredecessor
 		if t == nil || c.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = e.CR.Status.AtProvider.HandledRotation

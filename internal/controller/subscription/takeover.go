@@ -172,7 +172,7 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	b := record.Baseline{Fields: in.Desired.Fields(), PlanChoice: in.Desired.Plan.Choice}
 	if was != nil {
 		b.LateInitialized, b.FormerIDs = was.LateInitialized, was.FormerIDsFor(v.Ours.ID, named)
-		b.SuspendedForLeak, b.TokenLostAt = was.SuspendedForLeak, was.TokenLostAt
+		b.SuspendedForLeak, b.TokenLostAt, b.CreatedByPredecessor = was.SuspendedForLeak, was.TokenLostAt, was.CreatedByPredecessor
 		e.SetMove(e.CR, was, e.Target.WithID(v.Ours.GatewayID))
 	}
 	in.Baseline, in.Attempt = e.records.WithLocation(b, v.Ours), nil

@@ -128,6 +128,9 @@ type Baseline struct {
 	// sets no status. It tells the provider to activate the subscription again once the leak has ended.
 	SuspendedForLeak bool `json:"suspendedForLeak,omitempty"`
 
+	// CreatedByPredecessor is true for the import of a subscription that the provider created under the resource's former name.
+	CreatedByPredecessor bool `json:"createdByPredecessor,omitempty"`
+
 	// TokenLostAt is when the provider generated a token for an imported subscription that the gateway had lost.
 	// The plugin's doctor reads it, because the event is gone after an hour.
 	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`

@@ -27,6 +27,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 )
 
 // Always reports whether any new token replaces the subscription, also a token that nobody has asked for.
@@ -45,7 +46,11 @@ func CreatedByProvider(cr *v1alpha1.Subscription) bool {
 	// Either record is enough, because a restore loses status, and kubectl replace loses the annotation. An import
 	// and an adoption remove the annotation, unless a restored connection Secret shows that the token is a predecessor's.
 	origin, sentToken := cr.Status.AtProvider.Origin, metav1.HasAnnotation(cr.ObjectMeta, v1alpha1.AnnotationTokenMemory)
-	return origin == v1alpha1.OriginCreated || sentToken && origin != v1alpha1.OriginImported
+	if origin == v1alpha1.OriginImported {
+		b, _ := record.ReadBaseline(cr)
+		return b != nil && b.CreatedByPredecessor
+	}
+	return origin == v1alpha1.OriginCreated || sentToken
 }
 
 // OnlyNeverForbids reports whether OnRequest would be true without spec.replacementPolicy.

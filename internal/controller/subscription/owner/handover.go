@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
@@ -129,14 +130,23 @@ func (j *Judge) Successor(ctx context.Context, b *record.Baseline) (*v1alpha1.Su
 	return slices.MinFunc(found, func(a, b *v1alpha1.Subscription) int { return strings.Compare(a.GetName(), b.GetName()) }), nil
 }
 
-// HandedOver returns the subscription that a deleted Subscription hands to this resource, or "", and the state of its
-// rotation. That subscription may have replaced the one in the external-name.
-func (j *Judge) HandedOver(ctx context.Context) (id string, rotation *v1alpha1.Replacement, _ error) {
+// A HandOver is what a deleted Subscription leaves to its successor.
+type HandOver struct {
+	// ID is the subscription, which may have replaced the one in the external-name.
+	ID string
+	// Replacement is the state of a rotation, or nil.
+	Replacement *v1alpha1.Replacement
+	// Created is true if the provider has created the subscription.
+	Created bool
+}
+
+// HandedOver returns what a deleted Subscription leaves to this resource, or the zero value.
+func (j *Judge) HandedOver(ctx context.Context) (HandOver, error) {
 	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+meta.GetExternalName(j.CR))
 	for i := range others {
 		if o := &others[i]; yieldsTo(o, j.CR) {
-			return identifyOwned(o).ID, kubestore.ReplacementOf(o), nil
+			return HandOver{ID: identifyOwned(o).ID, Replacement: kubestore.ReplacementOf(o), Created: replaceable.CreatedByProvider(o)}, nil
 		}
 	}
-	return "", nil, err
+	return HandOver{}, err
 }
