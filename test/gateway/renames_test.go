@@ -109,13 +109,17 @@ func (w *world) renameGenerated(k life.Kind) {
 // renameTwice expects that no call fails, and that the deletion of the last resource ends the credential.
 func (w *world) renameTwice(c *consumer, value string) {
 	stop := w.keepStatus("the customer", c.parent, value, http.StatusOK)
-	published := w.published(c)
+	published, externalName := w.published(c), meta.GetExternalName(w.get(c))
 	for range 2 {
 		old := c
 		c = w.renamed(old)
 		w.applyThenPrune(old.manifest(), c.manifest())
 	}
 	stop()
+	// A deletion and a create can fall between two polls of the router, and so refuse no call in this run.
+	if got := meta.GetExternalName(w.get(c)); got != externalName {
+		w.t.Errorf("the external name is %s, want %s: the credential was deleted and created again", got, externalName)
+	}
 	w.await(func() error {
 		if w.published(c) != published {
 			return fmt.Errorf("the connection Secret lacks its former value: %s", conditionsOf(w.get(c)))
