@@ -50,9 +50,18 @@ func demandOf(mg client.Object, veto selfservice.Veto) demand {
 }
 
 // desiredStateChanged accepts changes that a user can make: to the spec, the labels, any
-// annotation but the provider's own records, or the finalizers of a deleted resource.
+// annotation but the provider's own records, or the finalizers of a deleted resource. It also accepts a kubectl replace.
 func desiredStateChanged() predicate.Predicate {
-	return predicate.Or[client.Object](predicate.Funcs{UpdateFunc: isEdit}, predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: lostFinalizer})
+	return predicate.Or[client.Object](predicate.Funcs{UpdateFunc: isEdit}, predicate.LabelChangedPredicate{}, predicate.Funcs{UpdateFunc: lostFinalizer}, predicate.Funcs{UpdateFunc: wasReplaced})
+}
+
+// wasReplaced reports whether one update has dropped a resource's finalizers and its baseline, as kubectl replace
+// does. Until the finalizer is back, a deletion would leave a token working. A user who removes only the finalizer
+// wants just that, so the provider does not hurry to put it back.
+func wasReplaced(e event.UpdateEvent) bool {
+	was, is := e.ObjectOld, e.ObjectNew
+	lostBaseline := was.GetAnnotations()[v1alpha1.AnnotationBaseline] != "" && is.GetAnnotations()[v1alpha1.AnnotationBaseline] == ""
+	return lostBaseline && len(is.GetFinalizers()) < len(was.GetFinalizers())
 }
 
 // lostFinalizer reports whether a deleted resource has one finalizer less to wait for.
