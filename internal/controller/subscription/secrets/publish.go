@@ -218,9 +218,10 @@ func (k *Keeper) PublishApplied(ctx context.Context, b *record.Baseline, t token
 	}
 
 	details, generated := k.details(b.Fields[spec.FieldAPIID], b.ID), spec.GeneratesToken(k.CR)
-	if t.State == token.Changed && !t.Rotate && cached != nil {
-		// After a takeover, the Secret's token may be another subscription's. If the Secret named this ID, a
-		// rebuild would take its token as applied.
+	staysUnchecked := t.State == token.Unknown && !k.Policies.ShouldUpdate()
+	if (t.State == token.Changed && !t.Rotate || staysUnchecked) && cached != nil {
+		// After a takeover or a restore, the Secret's token may be another subscription's. If the Secret named this
+		// ID, a rebuild would take its token as applied.
 		delete(details, kubestore.KeySubscriptionID)
 	}
 	if !overlapping {

@@ -18,6 +18,7 @@ package update
 
 import (
 	"context"
+	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -48,20 +49,23 @@ func (u *Updater) reportUnverified(ctx context.Context, c Change) error {
 	neverSent := c.Token.State == token.Missing && u.tokens.LastApplied(c.Inputs, &c.Live) == nil
 	unsure := restored || neverSent || u.HistoryOf(&c.Live).Changed()
 	changed := c.Token.State == token.Changed
-	if u.Gateway.UpdatesOnlyStatus() {
-		// No update can have changed the token, so only a user's edit of a generated token counts.
-		unsure, changed = false, changed && spec.GeneratesToken(u.CR)
-	}
-	if connectionsecret.Name(u.CR) == "" || !unsure && !changed {
+	// No update can have changed the token on a legacy gateway. Apart from a user's edit of a generated token, only a
+	// restored Secret counts there, which has the token of a subscription that was replaced since.
+	legacy, former := u.Gateway.UpdatesOnlyStatus(), u.CR.Status.FormerIDs
+	onlyIfReplaced := legacy && !(changed && spec.GeneratesToken(u.CR))
+	if connectionsecret.Name(u.CR) == "" || !unsure && !changed || onlyIfReplaced && len(former) == 0 {
 		return nil
 	}
 	s, err := connectionsecret.Read(ctx, u.Kube, u.CR)
 	if s == nil || len(s.Data[kubestore.KeyToken]) == 0 {
 		return err
 	}
+	if onlyIfReplaced && !slices.Contains(former, string(s.Data[kubestore.KeySubscriptionID])) {
+		return nil
+	}
 	// If a rotation is merely waiting, the Secret still has the applied token. After a restore, it may not.
 	published := token.Token{Value: gateway.Secret(s.Data[kubestore.KeyToken]), Version: kubestore.VersionOf(s, kubestore.KeyToken)}
-	if unsure || !u.tokens.IsLastApplied(c.Inputs, &c.Live, published) {
+	if unsure && !legacy || !u.tokens.IsLastApplied(c.Inputs, &c.Live, published) {
 		u.Found.Unready = "the gateway may have another token than the connection Secret; add Create and Update to spec.managementPolicies, so that the provider can check the token"
 	}
 	return nil
