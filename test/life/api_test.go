@@ -44,14 +44,32 @@ var obstacles = map[string]func(*v1alpha1.RestApi){
 // addAPI adds an API that refuses calls without the kind's credential.
 func (w *world) addAPI(c *consumer) {
 	c.invocation = v1alpha1.Invocation{Path: "/" + c.api, Header: w.kind.Header()}
+	c.paths = []string{c.invocation.Path}
 	w.kind.Invoke(c.git, c.invocation)
-	w.Add(&v1alpha1.RestApi{ObjectMeta: w.selectable(c.api, c.secret)})
-	w.deployAPI(c)
+	w.applyAPIAgain(c)
+}
+
+// newAPI returns the manifest of a consumer's RestApi.
+func (w *world) newAPI(c *consumer) *v1alpha1.RestApi {
+	api := &v1alpha1.RestApi{ObjectMeta: w.selectable(c.apiName, c.role)}
+	if w.specifyAPI(api, c); c.apiName != c.api {
+		meta.SetExternalName(api, c.api)
+	}
+	return api
+}
+
+func (w *world) specifyAPI(api *v1alpha1.RestApi, c *consumer) {
+	api.SetManagementPolicies(manageAll)
+	api.Spec.ForProvider = v1alpha1.RestApiParameters{
+		DisplayName: c.api, Version: "v1.0", Context: c.invocation.Path, Policies: []v1alpha1.Policy{w.kind.Policy(c.invocation.Header)},
+		Operations: []v1alpha1.Operation{{Method: new(v1alpha1.HTTPMethod(http.MethodGet)), Path: new("/")}},
+	}
+	api.Spec.ForProvider.Upstream.Main.URL = new("http://backend.example.com")
 }
 
 func (w *world) apiOf(c *consumer) *v1alpha1.RestApi {
 	api := &v1alpha1.RestApi{}
-	framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: c.api}, api))
+	framework.Must(w.t, w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: team, Name: c.apiName}, api))
 	return api
 }
 
@@ -59,12 +77,7 @@ func (w *world) apiOf(c *consumer) *v1alpha1.RestApi {
 func (w *world) applyAPI(c *consumer, obstacle func(*v1alpha1.RestApi)) {
 	api := w.apiOf(c)
 	meta.RemoveAnnotations(api, meta.AnnotationKeyReconciliationPaused)
-	api.SetManagementPolicies(manageAll)
-	api.Spec.ForProvider = v1alpha1.RestApiParameters{
-		DisplayName: c.api, Version: "v1.0", Context: c.invocation.Path, Policies: []v1alpha1.Policy{w.kind.Policy(c.invocation.Header)},
-		Operations: []v1alpha1.Operation{{Method: new(v1alpha1.HTTPMethod(http.MethodGet)), Path: new("/")}},
-	}
-	api.Spec.ForProvider.Upstream.Main.URL = new("http://backend.example.com")
+	w.specifyAPI(api, c)
 	obstacle(api)
 	api.Generation++
 	framework.Must(w.t, w.Kube.Update(w.t.Context(), api))
@@ -88,6 +101,7 @@ func (w *world) deployAPI(c *consumer) {
 func (w *world) editAPI() bool {
 	c := w.drawConsumer()
 	c.invocation = v1alpha1.Invocation{Path: w.newName("/" + c.api), Header: w.newName("X-Credential")}
+	c.paths = append(c.paths, c.invocation.Path)
 	w.applyAPI(c, obstacles[rapid.SampledFrom(slices.Sorted(maps.Keys(obstacles))).Draw(w.t, "obstacle")])
 	w.commit(c, func(o object) { w.kind.Invoke(o, c.invocation) })
 	if w.apiOf(c).Status.AtProvider.Context == c.invocation.Path {

@@ -19,14 +19,23 @@ limitations under the License.
 // scheduler decides when a resource is reconciled.
 //
 // steps_test.go has the steps of users, gateway_test.go those of a gateway that fails or has other clients,
-// api_test.go the edits of the API, git_test.go a GitOps tool's syncs and reverts, during_test.go the edits during a
-// reconcile, team_test.go a team's withdrawal while Crossplane is stalled, and judge_test.go
-// and time_test.go the invariants. The lives in adopted_test.go begin with a credential that the resource does not
-// own. A fault that needs a combination of events belongs here, as a new step or invariant.
+// api_test.go the edits of the API, commits_test.go the prunes and renames, git_test.go a GitOps tool's syncs and
+// reverts, during_test.go the edits during a reconcile, and team_test.go a team's withdrawal while Crossplane is
+// stalled. The lives in adopted_test.go begin with a credential that the resource does not own. A fault that needs a
+// combination of events belongs here, as a new step or invariant.
 //
-// An invariant accepts any result that a resource reports, also a needless refusal. So twins_test.go plays each story
-// of stories_test.go twice, with one difference that should not matter, and expects the same result. forced_test.go
-// lists the exceptions, and spellings_test.go has the ways to name an API and a plan.
+// credentials_test.go has the callers' invariants, which also cover customers whom no resource manages:
+//
+//   - A credential that nobody asked to end can still be made to work.
+//   - A credential opens only the URL that it was issued for.
+//   - An ended credential returns only if somebody asked for that.
+//
+// So a step has to say what it asks for, by giveCause or askForReturn.
+//
+// The invariants in judge_test.go, rest_test.go and time_test.go accept any result that a resource reports, also a
+// needless refusal. So twins_test.go plays each story of stories_test.go twice, with one difference that should not
+// matter. It judges both by the invariants, and expects the same result. forced_test.go lists the exceptions, and
+// spellings_test.go has the ways to name an API and a plan.
 //
 // To try more lives, or other ones:
 //

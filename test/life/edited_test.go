@@ -76,7 +76,9 @@ func TestPlainLife(t *testing.T) {
 	spectest.Runs(t, 30)
 	rapid.Check(t, func(t *rapid.T) {
 		keys, imported := rapid.IntRange(0, 3).Draw(t, "kind") == 3, rapid.Bool().Draw(t, "imported")
-		w := newWorld(t, setup{Keys: keys, Legacy: true, Own: true, Unpublished: true, Imported: imported})
+		// Earlier releases have stored Never in a Subscription whose manifest has no replacementPolicy.
+		stored := rapid.SampledFrom([]v1alpha1.ReplacementPolicy{"", v1alpha1.ReplaceNever}).Draw(t, "replacement")
+		w := newWorld(t, setup{Keys: keys, Legacy: true, Own: true, Unpublished: true, Imported: imported, Replacement: stored})
 		c := w.consumers[0]
 		w.switchPolicies(manageAll)
 		all := map[string]func(*rapid.T){"": func(*rapid.T) {

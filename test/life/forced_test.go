@@ -72,7 +72,7 @@ var forcedDifferences = []forcedDifference{
 	},
 	{
 		// An import cannot tell whether its Secret has the gateway's token. Only a later edit of the Secret gets a check.
-		twins:   `^RebuildInOverlap/Legacy-(Default|ID|Unpublished)-Imported/Label`,
+		twins:   `^RebuildInOverlap/Legacy-(Default|ID|Unpublished|Never|NeverUnpublished)-Imported/Label`,
 		example: "RebuildInOverlap/Legacy-Default-Imported/Label2",
 		advice:  "ZeroDowntime",
 		follow: func(p played) {
@@ -80,27 +80,10 @@ var forcedDifferences = []forcedDifference{
 		},
 	},
 	{
-		// The legacy gateway has ignored the rotation, so the overlap begins only with the upgrade.
-		twins:   `^(EndOfOverlap/.*/Upgrade2|RebuildInOverlap/.*/Upgrade3)`,
-		example: "EndOfOverlap/InPlace-Default-Own/Upgrade2",
+		// By default a legacy gateway does not rotate an import, so the overlap begins only with the upgrade.
+		twins:   `^(EndOfOverlap/.*-Imported/Upgrade2|RebuildInOverlap/.*-Imported/Upgrade3)`,
+		example: "EndOfOverlap/InPlace-Default-Imported/Upgrade2",
 		follow:  func(p played) { p.wait() },
-	},
-	{
-		// The legacy gateway has ignored the rotation until its revert. No revert brings back a generated token that an
-		// in-place gateway has replaced.
-		twins:   `^Revert(Token|AndAllow)/InPlace-.*-Generated/Upgrade2`,
-		example: "RevertToken/InPlace-Default-Generated/Upgrade2",
-		follow:  func(p played) { p.rotate() },
-	},
-	{
-		// Labels alone may lead to somebody else's API.
-		twins:   `^RenameAPI/.*/APIByLabels`,
-		example: "RenameAPI/Legacy-Default-Generated/APIByLabels",
-		advice:  "replace the selector by apiIdRef",
-		follow: func(p played) {
-			p.API = byReference
-			p.commit(p.consumers[0], func(o object) { p.nameAPI(o, p.consumers[0]) })
-		},
 	},
 }
 

@@ -101,6 +101,16 @@ func (w *world) deleteOf(c *consumer) {
 		}
 	}
 	w.afterLoss()
+	w.noteLossAtGateway()
+}
+
+// noteLossAtGateway follows a loss of credentials that is not the provider's doing.
+func (w *world) noteLossAtGateway() {
+	w.dropLostCustomers()
+	for _, c := range w.consumers {
+		c.held = ""
+		w.forgetTraceless(c)
+	}
 }
 
 func (w *world) afterLoss() {
@@ -113,16 +123,22 @@ func (w *world) afterLoss() {
 func (w *world) wipe() bool {
 	w.afterLoss()
 	w.Gateway.Clear()
+	w.noteLossAtGateway()
 	w.deployPlans()
 	w.deployAPIs()
+	w.noteLostAPI()
+	return true
+}
+
+func (w *world) noteLostAPI() {
 	// The backup of the old database no longer fits the plans and APIs.
 	w.clusterBackup.beforeWipe, w.restoreGateway = true, w.Gateway.BackUpCredentials()
 	for _, c := range w.consumers {
+		w.forgetTraceless(c)
 		if w.hasForeignSecret(c) {
 			w.noteSecretsRestored(c) // The provider has not claimed the restored Secret yet.
 		}
 	}
-	return true
 }
 
 // upgradeGateway turns gateway 1.2.0 into 2026.10.0, under the same address and with its content.
@@ -141,6 +157,8 @@ func (w *world) restoreDatabase() bool {
 	w.restoreGateway()
 	w.deleteKeysOfOtherNames()
 	w.dropOldValues()
+	w.noteLossAtGateway()
+	w.askForReturn()
 	for _, c := range w.consumers {
 		if c.foundInactive = c.foundInactive || w.hasInactive(c); c.foundInactive {
 			c.good = nil
@@ -160,12 +178,7 @@ func (w *world) addRival() bool {
 	if w.Keys && len(w.Gateway.APIKeys()) > 4 {
 		return false // The quota of keys has to leave room for the consumer.
 	}
-	c, value := w.drawConsumer(), w.newStranger()
-	if w.Keys {
-		return w.Gateway.AddAPIKey("/rest-apis/"+c.api, w.newName(rival), value)
-	}
-	_, ok := w.Gateway.AddSubscription(emulator.Subscription{APIHandle: c.api, ApplicationID: rival}, value)
-	return ok
+	return w.addCustomer(w.drawConsumer(), w.Keys)
 }
 
 // addUnowned gives the consumer's own application a further subscription.
@@ -182,7 +195,7 @@ func (w *world) addUnownedTo(c *consumer) {
 	if w.down {
 		// If the consumer's subscription also goes meanwhile, the new one looks like its replacement, after a
 		// restore of etcd.
-		c.good = nil
+		c.giveCause()
 	}
 }
 
@@ -256,10 +269,18 @@ func (w *world) isStrangers(c *consumer, s emulator.Subscription) bool {
 // isTaken reports whether the gateway refuses to give a value to a consumer.
 func (w *world) isTaken(c *consumer, value string) bool {
 	if k, ok := w.Gateway.APIKeyWithValue(value); ok {
-		return !strings.HasSuffix(k.ExternalRefID, "/"+c.git.GetName())
+		return !w.ownsKey(c, k)
 	}
 	s, ok := w.holder(c, value)
 	return ok && !slices.Contains(w.kind.view(w.get(c)).ids, s.ID)
+}
+
+// ownsKey reports whether a key's record names a consumer's resource. A PUT erases that record, which a holder then has.
+func (w *world) ownsKey(c *consumer, k emulator.APIKey) bool {
+	return slices.ContainsFunc(w.Gateway.APIKeys(), func(o emulator.APIKey) bool {
+		holds := k.ExternalRefID == "" && strings.HasPrefix(o.ExternalRefID, "held:") && gateway.APIKeyFamily(o.Name) == gateway.APIKeyFamily(k.Name)
+		return o.Parent == k.Parent && (o.Name == k.Name || holds) && strings.HasSuffix(o.ExternalRefID, "/"+c.git.GetName())
+	})
 }
 
 // passesAsOurs is passes without the calls that a rival's subscription or key lets through. Those are not the
@@ -283,7 +304,7 @@ func (w *world) unowned(c *consumer) []emulator.Subscription {
 
 func (w *world) hasUnowned(c *consumer) bool {
 	return len(w.unowned(c)) > 0 || slices.ContainsFunc(w.Gateway.APIKeys(), func(k emulator.APIKey) bool {
-		return k.Parent == "/rest-apis/"+c.api && !strings.HasPrefix(k.Name, rival) && !strings.HasSuffix(k.ExternalRefID, "/"+c.git.GetName())
+		return k.Parent == "/rest-apis/"+c.api && !strings.HasPrefix(k.Name, rival) && !w.ownsKey(c, k)
 	})
 }
 

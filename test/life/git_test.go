@@ -21,6 +21,8 @@ import (
 	"fmt"
 	"reflect"
 	"slices"
+	"testing"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
@@ -58,6 +60,23 @@ func (w *world) replaceManifests() bool {
 		})
 	}
 	return true
+}
+
+// A kubectl replace that changes no spec must not leave the resource without its finalizer.
+func TestDeletionAfterReplace(t *testing.T) {
+	for name, s := range map[string]setup{"Token": {Own: true, Imported: true}, "Key": {Keys: true, Own: true, Imported: true}} {
+		s.Policies = "NoLateInitialize" // The provider leaves the spec as it is in Git.
+		liveOnce(t, name, s, func(w *world, c *consumer) {
+			w.replaceManifests()
+			w.Run(time.Second)
+			old := w.get(c)
+			w.consumers = nil
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), old))
+			if w.awaitGone(old); w.passes(c, w.values[0]) {
+				w.t.Fatal("the credential has outlived its resource")
+			}
+		})
+	}
 }
 
 // An undo reverts an edit, while the cluster has the resources that it had then.
@@ -118,6 +137,7 @@ func (w *world) revertEdit() bool {
 		return false
 	}
 	w.giveCause()
+	w.askForReturn()
 	w.undo.revert()
 	w.undo = nil
 	return true

@@ -45,10 +45,12 @@ func (w *world) judge() {
 	}
 	w.catchUpInTime()
 	w.countUnowned()
+	w.judgeCredentials()
 	w.checkExpected()
 	for _, c := range w.consumers {
 		w.wantTrueStates(c)
 		if w.deleteUnowned(c) {
+			w.dropLostCustomers()
 			w.catchUp()
 			w.countUnowned()
 			w.wantTrueStates(c)
@@ -117,7 +119,7 @@ func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 		return false
 	}
 	for _, k := range w.Gateway.APIKeys() {
-		if k.Parent == "/rest-apis/"+c.api && !strings.HasSuffix(k.ExternalRefID, "/"+o.GetName()) {
+		if k.Parent == "/rest-apis/"+c.api && !w.ownsKey(c, k) {
 			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
 			deleted = true
 		}
@@ -181,6 +183,10 @@ func (w *world) wantReadyToWork(c *consumer) {
 	c.hadValue[value] = c.hadValue[value] || w.gatewayHas(c, value) && !w.isTaken(c, value)
 	switch {
 	case c.foundInactive && v.keepsStatus:
+		saysSo := strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "status to ACTIVE")
+		if isReady(o) && !v.closed && asSubscription(o).Status.KeptStatus != "" && may(o, xpv2.ManagementActionUpdate) && !saysSo {
+			w.fail(c, "the resource keeps a withdrawal that its spec lacks, and Applied does not say so")
+		}
 	case !isReady(o) || v.closed && may(o, xpv2.ManagementActionUpdate):
 	case !v.active && may(o, xpv2.ManagementActionUpdate):
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
@@ -276,7 +282,7 @@ func (w *world) expectOthersSpared(c *consumer, reported string) {
 func (w *world) needsDeleteToTell(c *consumer) bool {
 	owned := w.kind.view(w.get(c)).ids
 	hasSibling := slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return s.APIHandle == c.api && !slices.Contains(owned, s.ID) })
-	return w.Legacy && w.Own && hasSibling
+	return !w.Keys && w.Legacy && w.Own && hasSibling
 }
 
 func (w *world) expectToPass(c *consumer, value, otherwise string) {

@@ -52,7 +52,12 @@ type view struct {
 	leaks []v1alpha1.Leak
 	// closed is true if the spec or a veto ends access, and active if status shows that the gateway grants it.
 	closed, active bool
-	// keepsStatus is true for an import whose spec has no status.
+	// deployed is true once the resource has had a subscription or key.
+	deployed bool
+	// omitsStatus is true for a Subscription whose spec has no status, and showsInactive if status shows a
+	// subscription that is not active.
+	omitsStatus, showsInactive bool
+	// keepsStatus is true if the spec has no status, and the resource has imported its subscription or found it withdrawn.
 	keepsStatus bool
 	// ids are the subscriptions that the resource has, and formerIDs those that it has replaced.
 	ids, formerIDs []string
@@ -75,22 +80,18 @@ func (subscriptions) byHand(g *emulator.Server, api, value string) string {
 	return s.ID
 }
 
-func (k subscriptions) expire(o object, at *metav1.Time) {
-	cr := asSubscription(o)
-	if cr.Spec.ExpiresAt = at; at == nil && cr.Spec.ForProvider.Status == nil {
-		k.Suspend(o, false) // The message of an expired import asks for this.
-	}
-}
+func (subscriptions) expire(o object, at *metav1.Time) { asSubscription(o).Spec.ExpiresAt = at }
 
 func (subscriptions) view(o object) view {
 	cr := asSubscription(o)
 	status := cr.Spec.ForProvider.Status
 	v := view{
-		leaks: cr.Status.Leaks, ids: []string{cr.Status.AtProvider.ID}, formerIDs: cr.Status.FormerIDs,
+		deployed: cr.Status.Deployed, leaks: cr.Status.Leaks, ids: []string{cr.Status.AtProvider.ID}, formerIDs: cr.Status.FormerIDs,
 		closed: status != nil && *status != v1alpha1.SubscriptionActive || cr.Spec.ExpiresAt != nil || isVetoed(cr.Status.Grant),
 		active: cr.Status.AtProvider.Status == string(v1alpha1.SubscriptionActive),
 	}
-	v.keepsStatus = status == nil && cr.Status.AtProvider.Origin == v1alpha1.OriginImported
+	v.omitsStatus, v.showsInactive = status == nil, cr.Status.AtProvider.Status != "" && !v.active
+	v.keepsStatus = status == nil && (cr.Status.AtProvider.Origin == v1alpha1.OriginImported || cr.Status.KeptStatus != "")
 	if r := cr.Status.Replacement; r != nil {
 		v.ids = append(v.ids, r.SecondID)
 	}
@@ -132,7 +133,10 @@ func (keys) clearStatus(o object)             { asKey(o).Status = v1alpha1.ApiKe
 
 func (keys) view(o object) view {
 	cr := asKey(o)
-	return view{leaks: cr.Status.Leaks, closed: cr.Spec.Suspended || cr.Spec.ForProvider.ExpiresAt != nil || isVetoed(cr.Status.Grant), active: cr.Status.AtProvider.CreationStamp != nil}
+	return view{
+		deployed: cr.Status.Deployed, leaks: cr.Status.Leaks, active: cr.Status.AtProvider.CreationStamp != nil,
+		closed: cr.Spec.Suspended || cr.Spec.ForProvider.ExpiresAt != nil || isVetoed(cr.Status.Grant),
+	}
 }
 
 const (

@@ -29,7 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
-// A spelling is the way in which a Subscription names its API or its plan.
+// A spelling is the way in which a resource names its API or its plan.
 type spelling string
 
 const (
@@ -61,13 +61,12 @@ func (s spelling) of(name, role string) (*v1alpha1.Reference, *v1alpha1.Selector
 	return nil, &v1alpha1.Selector{MatchLabels: map[string]string{roleLabel: role}, MatchControllerRef: new(s == byController)}
 }
 
-// spell gives a Subscription's manifest the setup's spellings.
+// spell gives a manifest the setup's spellings.
 func (w *world) spell(c *consumer) {
-	if w.Keys {
+	c.git.SetOwnerReferences(w.composite())
+	if w.nameAPI(c.git, c); w.Keys {
 		return
 	}
-	c.git.SetOwnerReferences(w.composite())
-	w.nameAPI(c.git, c)
 	w.namePlan(c.git, plans[0])
 	if w.ExternalRefID {
 		asSubscription(c.git).Spec.ForProvider.ExternalRefID = new(cmp.Or(meta.GetExternalName(c.git), "web-shop-to-"+c.api))
@@ -75,10 +74,16 @@ func (w *world) spell(c *consumer) {
 }
 
 func (w *world) nameAPI(o object, c *consumer) {
-	if p := &asSubscription(o).Spec.ForProvider; w.API != byValue {
-		p.APIID = nil
-		p.APIIDRef, p.APIIDSelector = w.API.of(c.api, c.secret)
+	if w.API == byValue {
+		return
 	}
+	ref, selector := w.API.of(c.apiName, c.role)
+	if w.Keys {
+		asKey(o).Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, IDRef: ref, IDSelector: selector}
+		return
+	}
+	p := &asSubscription(o).Spec.ForProvider
+	p.APIID, p.APIIDRef, p.APIIDSelector = nil, ref, selector
 }
 
 func (w *world) namePlan(o object, plan string) {

@@ -41,7 +41,7 @@ import (
 
 // steps are what users and outages do. A step that does not apply returns false, and changes nothing.
 var steps = map[string]func(*world) bool{
-	"rotate":                    (*world).rotate,
+	"rotate":                    (*world).rotateAndExpect,
 	"revert the Secret":         (*world).revertSecret,
 	"label the Secrets":         (*world).labelSecrets,
 	"change plan":               (*world).changePlan,
@@ -86,12 +86,24 @@ var steps = map[string]func(*world) bool{
 	"let Crossplane catch up":              (*world).catchUpWithTeam,
 	"delete and create again in an outage": (*world).recreateInOutage,
 
+	pruneAPI:          (*world).deleteAPIAndApplyAgain,
+	removeOneOfTwo:    (*world).removeOneOfTwoAPIs,
+	renameExportedAPI: (*world).renameAPIWithExternalName,
+	renameImport:      (*world).renameWithExternalName,
+	renameSecret:      (*world).renameConnectionSecret,
+	emergency:         (*world).revokeInEmergency,
+
 	"edit the API in vain":  (*world).editAPI,
 	"apply the API's edit":  (*world).deployAPIs,
 	"lose the API's status": (*world).loseAPIStatus,
 }
 
-func (w *world) flip(name string) bool { return rapid.Bool().Draw(w.t, name) }
+func (w *world) flip(name string) bool {
+	if w.answer != nil {
+		return *w.answer
+	}
+	return rapid.Bool().Draw(w.t, name)
+}
 
 func (w *world) drawConsumer() *consumer {
 	if w.chosen != nil {
@@ -115,6 +127,31 @@ func (w *world) rotate() bool {
 	return true
 }
 
+// rotateAndExpect expects a settled resource to rotate. A legacy gateway has to replace the subscription for that,
+// which the default allows only if the provider has created it.
+func (w *world) rotateAndExpect() bool {
+	c := w.consumers[0]
+	o, old := w.get(c), c.held
+	if w.rotate(); w.down || old == "" || !mayDelete(o) {
+		return true
+	}
+	if cr := asSubscription(o); cr != nil && w.Legacy {
+		switch policy, origin := cr.Spec.ReplacementPolicy, cr.Status.AtProvider.Origin; {
+		case policy == v1alpha1.ReplaceNever, policy == "" && origin == v1alpha1.OriginImported:
+			w.expectToPass(c, old, "a subscription was replaced without permission")
+			return true
+		case policy == "" && origin != v1alpha1.OriginCreated:
+			return true // After a restore, only the annotations show who has created the subscription.
+		}
+	}
+	w.expect = append(w.expect, func() {
+		if current := w.currentValue(c); current == old || !w.passes(c, current) || w.passes(c, old) != w.Overlap {
+			w.fail(c, "the rotation has not happened, or not with the overlap of the spec", old, current)
+		}
+	})
+	return true
+}
+
 func (w *world) revertSecret() bool {
 	if w.Own {
 		w.giveCause()
@@ -125,6 +162,9 @@ func (w *world) revertSecret() bool {
 
 func (w *world) setOwn(value string) {
 	w.editSecret(w.ownName(), value)
+	for _, c := range w.consumers {
+		delete(c.ended, value)
+	}
 }
 
 // nameAnotherSecret rotates a user's value by a new Secret, and keeps the former Secret.
@@ -160,20 +200,31 @@ func (w *world) changePlan() bool {
 
 func (w *world) suspend() bool {
 	c := w.drawConsumer()
-	c.good = nil
+	c.giveCause()
 	suspended := !w.kind.view(w.get(c)).closed
+	if !suspended {
+		clear(c.ended)
+	}
 	w.edit(func(o object) { w.kind.Suspend(o, suspended) }, c)
 	return true
 }
 
 func (w *world) expire() bool {
 	c := w.drawConsumer()
-	c.good = nil
+	c.giveCause()
 	var at *metav1.Time
-	if !w.kind.view(w.get(c)).closed {
+	if w.kind.view(w.get(c)).closed {
+		clear(c.ended)
+	} else {
 		at = new(metav1.NewTime(w.Now()))
 	}
-	w.edit(func(o object) { w.kind.expire(o, at) }, c)
+	// The message of an expired import asks for a status, which also ends an emergency revocation.
+	activates := at == nil && w.kind.view(c.git).omitsStatus
+	w.edit(func(o object) {
+		if w.kind.expire(o, at); activates {
+			w.kind.Suspend(o, false)
+		}
+	}, c)
 	return true
 }
 
@@ -183,7 +234,7 @@ func (w *world) report(value string) bool {
 	committed := w.down || w.flip("committed")
 	add := Report(value)
 	for _, c := range w.consumers {
-		if c.good = nil; !w.down {
+		if c.giveCause(); !w.down {
 			w.expectOthersSpared(c, value)
 		}
 		if w.patch(c, add); committed {
@@ -202,7 +253,7 @@ func (w *world) report(value string) bool {
 
 func (w *world) switchPolicies(policies xpv2.ManagementPolicies) bool {
 	c := w.drawConsumer()
-	c.good = nil // The old policies may have held back a change.
+	c.giveCause() // The old policies may have held back a change.
 	w.commit(c, func(o object) { o.SetManagementPolicies(policies) })
 	return true
 }
@@ -220,6 +271,8 @@ func (w *world) importAgain() bool {
 	c.git.SetManagementPolicies(w.drawPolicies())
 	w.Add(clone(c.git))
 	w.restart()
+	c.giveCause() // The connection Secret is gone.
+	w.forgetTraceless(c)
 	w.noteLostReports(c)
 	return true
 }
@@ -233,14 +286,29 @@ func (w *world) rename() bool {
 	}
 	c.git.SetName(w.newName(c.api))
 	meta.RemoveAnnotations(c.git, meta.AnnotationKeyExternalName)
-	c.good = nil
+	if c.good = nil; !w.Own && (w.Keys || w.published(c) == "" || w.isOfAccess(old)) {
+		// The new manifest asks for another key, or no longer names the imported subscription. And deleting the
+		// Subscription of an APIAccess is how a team ends its token.
+		c.held = ""
+	}
 	w.Add(clone(c.git))
 	framework.Must(w.t, w.Kube.Delete(w.t.Context(), old))
 	w.awaitGone(old)
+	w.afterRename(c, old)
+	return true
+}
+
+func (w *world) afterRename(c *consumer, old object) {
 	w.expectLeaksToStayEnded(c)
 	w.noteLostReports(c)
+	w.notePredecessor(c, old)
 	w.notePassedReports()
-	return true
+}
+
+// notePredecessor notes that a successor may keep the withdrawal of the resource that it replaces.
+func (w *world) notePredecessor(c *consumer, old object) {
+	v := w.kind.view(old)
+	c.foundInactive = c.foundInactive || v.closed || v.showsInactive && v.keepsStatus
 }
 
 // recreateInOutage deletes a resource and applies its manifest again, while the gateway refuses the provider's
@@ -274,12 +342,15 @@ func (w *world) recreateInOutage() bool {
 	if waits {
 		c.git.SetName(old.GetName())
 		w.Add(clone(c.git))
+		w.forgetTraceless(c)
 	}
 	if !waits || !w.Own {
 		// The report of a user's own value is lost with its resource, if there is no successor yet.
 		w.expectLeaksToStayEnded(c)
 	}
-	w.noteLostReports(c)
+	if w.noteLostReports(c); !waits {
+		w.notePredecessor(c, old)
+	}
 	w.notePassedReports()
 	return true
 }
@@ -290,7 +361,8 @@ func (w *world) notePassedReports() {
 		known, _ := leak.Parse(w.get(c).GetAnnotations()[v1alpha1.AnnotationLeaked])
 		for _, value := range w.values {
 			if !c.reported[value] && slices.Contains(known, leak.Fingerprint(value)) {
-				c.reported[value], c.good = true, nil
+				c.reported[value] = true
+				c.giveCause()
 			}
 		}
 	}
@@ -310,10 +382,9 @@ func (w *world) expectLeaksToStayEnded(c *consumer) {
 
 // awaitGone runs the provider until a deleted resource is gone, and then the garbage collector.
 func (w *world) awaitGone(old object) {
-	key := client.ObjectKeyFromObject(old)
-	for i := 0; w.Kube.Get(w.t.Context(), key, w.kind.Empty()) == nil; i++ {
+	for i := 0; w.exists(old); i++ {
 		if w.Run(round); i == 12 {
-			w.t.Fatalf("%s is not deleted", key)
+			w.t.Fatalf("%s is not deleted: %s", old.GetName(), w.describe(old))
 		}
 	}
 	w.collectGarbage(old)
@@ -370,6 +441,7 @@ func (w *world) upgrade() bool {
 // restoreSecrets puts back the Secrets of the backup, and leaves the resources as they are.
 func (w *world) restoreSecrets() bool {
 	w.giveCause()
+	w.askForReturn()
 	for _, s := range w.clusterBackup.secrets {
 		framework.Must(w.t, client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: team, Name: s.Name}})))
 		w.recreate(s.DeepCopy())
@@ -422,6 +494,8 @@ func (w *world) recreate(o client.Object) {
 func (w *world) restore() bool {
 	b := w.clusterBackup
 	withStatus, annotationsFirst := w.flip("with status"), w.flip("committed annotations first")
+	w.giveCause()
+	w.askForReturn()
 	w.loseCluster()
 	for _, s := range b.secrets {
 		w.recreate(s.DeepCopy())
@@ -433,8 +507,13 @@ func (w *world) restore() bool {
 			annotate(v1alpha1.AnnotationLeaked, committed)(o)
 		}
 		// The RestApi is not restored, and the manifests go on agreeing with it.
-		w.kind.Invoke(c.git, c.invocation)
-		w.kind.Invoke(o, c.invocation)
+		for _, manifest := range []object{c.git, o} {
+			w.kind.Invoke(manifest, c.invocation)
+			w.nameAPI(manifest, c)
+		}
+		if ref := o.GetWriteConnectionSecretToReference(); ref != nil {
+			c.secret = ref.Name
+		}
 		if !withStatus {
 			w.kind.clearStatus(o)
 		}
@@ -466,6 +545,10 @@ func (w *world) rebuildWith(withSecrets bool) bool {
 	}
 	w.applyGit()
 	for _, c := range w.consumers {
+		if !withSecrets && !w.Own && c.wasPublished {
+			c.giveCause() // The only copy of the generated value is lost.
+		}
+		w.forgetTraceless(c)
 		w.noteLostReports(c)
 	}
 	return true
@@ -522,9 +605,15 @@ func (w *world) noteSecretsRestored(c *consumer) {
 // giveCause notes that a user has asked for another value.
 func (w *world) giveCause() {
 	for _, c := range w.consumers {
-		c.good = nil
+		c.giveCause()
+		for _, value := range w.values {
+			c.dismissed[value] = true
+		}
 	}
 }
+
+// giveCause notes that a user has asked for something that may end the current value.
+func (c *consumer) giveCause() { c.good, c.held = nil, "" }
 
 // dropOldValues notes that the old value of an overlap may end.
 func (w *world) dropOldValues() {

@@ -59,12 +59,23 @@ var stories = map[string]story{
 	"RebuildInOverlap":     tell((*world).rotate, withSecrets, (*world).wait).with(withOverlap),
 	"BareRebuild":          tell(withoutSecrets),
 	"BareRebuildAndRevoke": tell(withoutSecrets, (*world).revoke),
+	"PruneAPI":             tell((*world).deleteAPIAndApplyAgain),
+	"RemoveOneOfTwoAPIs":   tell((*world).removeOneOfTwoAPIs).with(func(s *setup) { s.API = byController }),
+	"RenameExportedAPI":    tell((*world).renameAPIWithExternalName),
+	"RenameExported":       tell((*world).renameWithExternalName),
+	"RenameSecret":         tell((*world).renameConnectionSecret),
+	"EmergencyAndRename":   tell((*world).revokeInEmergency, (*world).rename),
+	"EmergencyAndRebuild":  tell((*world).revokeInEmergency, withSecrets),
 }
 
 func (w *world) revoke() bool {
 	w.giveCause()
-	w.edit(func(o object) { asSubscription(o).Spec.ForProvider.Status = new(v1alpha1.SubscriptionRevoked) }, w.consumers[0])
+	w.edit(setRevoked, w.consumers[0])
 	return true
+}
+
+func setRevoked(o object) {
+	asSubscription(o).Spec.ForProvider.Status = new(v1alpha1.SubscriptionRevoked)
 }
 
 // revertAndAllowReplacement is one commit that follows both halves of the advice of LegacyGateway.
@@ -81,12 +92,9 @@ func (w *world) allowDowntime() {
 // renameAPI deletes the RestApi and creates its successor, as Crossplane does for a renamed entry of a Composition.
 func (w *world) renameAPI() bool {
 	c := w.consumers[0]
-	w.giveCause()
-	framework.Must(w.t, w.Kube.Delete(w.t.Context(), w.apiOf(c)))
-	w.Run(round)
-	c.api = "renamed"
-	w.Add(&v1alpha1.RestApi{ObjectMeta: w.selectable(c.api, c.secret)})
-	w.deployAPI(c)
+	w.deleteAPI(c, false)
+	c.api, c.apiName = "renamed", "renamed"
+	w.applyAPIAgain(c)
 	w.commit(c, func(o object) { w.nameAPI(o, c) })
 	return true
 }

@@ -52,6 +52,10 @@ func (w *world) stalled(c *consumer) *stall {
 	return w.stall
 }
 
+func (w *world) isOfAccess(o object) bool {
+	return w.API != byController && metav1.GetControllerOf(o) != nil
+}
+
 func (w *world) withdrawByTeam() bool {
 	c, s := w.consumers[0], &stall{}
 	// A resource has only one controller, and the selector needs that of the API.
@@ -74,7 +78,7 @@ func (w *world) withdrawByTeam() bool {
 		s.access = w.Access(team, fmt.Sprintf(`metadata: {annotations: {%s: %q}}`, v1alpha1.AnnotationLeaked, leak.Fingerprint(s.leaked)))
 		s.catchUp, c.reported[s.leaked] = Report(s.leaked), true
 	}
-	c.good = nil
+	c.giveCause()
 	if metav1.GetControllerOf(w.get(c)) == nil {
 		// The withdrawal of an earlier resource must not reach this one.
 		w.stall = nil
@@ -85,6 +89,7 @@ func (w *world) withdrawByTeam() bool {
 			if !w.Keys && asSubscription(o).Spec.ForProvider.Status == nil {
 				// The function always sets a status. An import without one would stay suspended after the withdrawal.
 				w.kind.Suspend(o, false)
+				w.askForReturn()
 			}
 		})
 		if !w.down {

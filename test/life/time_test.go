@@ -29,10 +29,7 @@ const deadline = 2 * scenario.Poll
 // catchUpInTime is catchUp with the invariant of time: a withdrawn value that the provider ends at all has ended
 // within two polls. The other invariants say which values the provider has to end.
 func (w *world) catchUpInTime() {
-	for failed := -1; failed != w.failedWrites(); {
-		failed = w.failedWrites()
-		w.Run(deadline)
-	}
+	w.outlastFaults()
 	late := map[*consumer][]string{}
 	for _, c := range w.consumers {
 		closed := w.kind.view(w.get(c)).closed
@@ -55,6 +52,14 @@ func (w *world) catchUpInTime() {
 				w.fail(c, "a withdrawn value has passed for more than two polls", value)
 			}
 		}
+	}
+}
+
+// outlastFaults runs the provider until it has had the deadline without a failed write.
+func (w *world) outlastFaults() {
+	for failed := -1; failed != w.failedWrites(); {
+		failed = w.failedWrites()
+		w.Run(deadline)
 	}
 }
 

@@ -28,7 +28,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
@@ -78,6 +77,8 @@ func originals() map[string]setup {
 	all := map[string]setup{}
 	for name, s := range map[string]setup{
 		"Legacy-Default":             {Legacy: true},
+		"Legacy-Never":               {Legacy: true, Replacement: v1alpha1.ReplaceNever},
+		"Legacy-NeverUnpublished":    {Legacy: true, Replacement: v1alpha1.ReplaceNever, Unpublished: true},
 		"Legacy-ID":                  {Legacy: true, ExternalRefID: true},
 		"Legacy-Unpublished":         {Legacy: true, Unpublished: true},
 		"Legacy-Downtime":            {Legacy: true, Replacement: downtime},
@@ -133,14 +134,13 @@ func (p played) outcome() outcome {
 }
 
 func (s story) play(t *rapid.T, original setup, differs twin) played {
+	// Nearly every API has other subscribers, and each of them can cause a 409.
+	original.Customers = true
 	w := newWorld(t, differs.setupFor(original))
 	c, first := w.consumers[0], w.own()
 	if !w.Own {
 		first = w.published(c)
 	}
-	// Nearly every API has other subscribers, and each of them can cause a 409.
-	plan, _ := w.Gateway.Plan(plans[0])
-	w.Gateway.AddSubscription(emulator.Subscription{APIHandle: c.api, ApplicationID: rival, SubscriptionPlanID: plan.ID}, w.newStranger())
 	steps := s.steps
 	if differs.event != nil {
 		steps = slices.Insert(slices.Clone(steps), differs.after, differs.event)
@@ -148,6 +148,7 @@ func (s story) play(t *rapid.T, original setup, differs twin) played {
 	for _, step := range steps {
 		step(w)
 		w.catchUp()
+		w.judgeCredentials()
 	}
 	w.countUnowned()
 	return played{w, first}
@@ -161,13 +162,23 @@ var sample = []string{
 	"ReplaceAndRotate/InPlace-ID-Generated/Upgrade0",
 	"ChangePlan/Legacy-Downtime-Own/Label0",
 	"ChangePlan/Legacy-DowntimeExclusive-Imported/Label0",
-	"RevertAndAllow/Legacy-Default-Own/Restart1",
-	"RevertAndAllow/Legacy-Unpublished-Own/Restart1",
+	"RevertAndAllow/Legacy-Never-Own/Restart1",
+	"RevertAndAllow/Legacy-NeverUnpublished-Own/Restart1",
 	"RotateAndRevoke/Legacy-Default-Own/Restart0",
+	"RotateAndRevoke/Legacy-Never-Own/Restart0",
 	"RenameAPI/Legacy-Default-Generated/APIByController",
+	"RenameAPI/Legacy-Default-Generated/APIByLabels",
 	"ReplacePlan/Legacy-Default-Own/PlanByLabels",
 	"EndOfOverlap/InPlace-Default-Generated/Replace1",
-	"EndOfOverlap/InPlace-Default-Own/Upgrade1",
+	"EndOfOverlap/InPlace-Default-Own/Upgrade2",
+	"RevertToken/InPlace-Default-Generated/Upgrade2",
+	"PruneAPI/Legacy-Default-Imported/Restart0",
+	"RemoveOneOfTwoAPIs/Legacy-Default-Generated/APIByLabels",
+	"RenameExportedAPI/Legacy-Default-Own/APIByController",
+	"RenameExported/Legacy-Default-Imported/Restart0",
+	"RenameSecret/InPlace-Default-Generated/Upgrade1",
+	"EmergencyAndRename/Legacy-Default-Own/Restart1",
+	"EmergencyAndRebuild/InPlace-Default-Own/Upgrade1",
 }
 
 // TestTwins runs a short story twice, and expects the same outcome. An invariant of one life accepts any result that
@@ -219,8 +230,10 @@ func (c *comparison) compare(t *rapid.T, name string, other twin) (differs bool)
 		original.judge() // Twins can be equal, and both wrong.
 	}
 	played := c.play(t, c.original, other)
-	if differs = played.outcome() != *c.want; differs {
-		wantAdviceToClose(name, c.play(t, c.original, twin{}), played)
+	differs = played.outcome() != *c.want
+	// A judgement also acts on the world, so the advice gets both stories afresh.
+	if played.judge(); differs {
+		wantAdviceToClose(name, c.play(t, c.original, twin{}), c.play(t, c.original, other))
 	}
 	return differs
 }

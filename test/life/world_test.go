@@ -54,9 +54,9 @@ type setup struct {
 	Replacement              v1alpha1.ReplacementPolicy
 	// Imported is true if the gateway has the first value before the resource exists.
 	Imported bool
-	// ByReference is true if an ApiKey names its RestApi, and not the API's ID.
-	ByReference bool
-	// API and Plan say how a Subscription names them. ExternalRefID is true if a Subscription asks for an ID.
+	// Customers is true if each API has a subscription and a key that were made by hand.
+	Customers bool
+	// API and Plan say how a resource names them. ExternalRefID is true if a Subscription asks for an ID.
 	API, Plan     spelling
 	ExternalRefID bool
 	// Policies are those of an import. If there are none, the life draws them.
@@ -64,7 +64,7 @@ type setup struct {
 }
 
 func (s setup) spec(api string) Spec {
-	spec := Spec{ParentKind: v1alpha1.RestApiKind, Parent: api, ByReference: s.ByReference, Application: application, Plan: new(plans[0]), Replacement: s.Replacement}
+	spec := Spec{ParentKind: v1alpha1.RestApiKind, Parent: api, Application: application, Plan: new(plans[0]), Replacement: s.Replacement}
 	if s.Own {
 		spec.OwnSecret = ownSecret
 	}
@@ -83,23 +83,26 @@ func drawSetup(t *rapid.T) (s setup) {
 	}
 	if !s.Keys {
 		s.Exclusive = flip("exclusive")
-		s.Replacement = rapid.SampledFrom([]v1alpha1.ReplacementPolicy{v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime}).Draw(t, "replacement")
-		s.API = rapid.SampledFrom([]spelling{byValue, byReference, byLabels, byController}).Draw(t, "spelling of the API")
+		s.Replacement = rapid.SampledFrom([]v1alpha1.ReplacementPolicy{"", v1alpha1.ReplaceNever, v1alpha1.ReplaceZeroDowntime, v1alpha1.ReplaceAllowDowntime}).Draw(t, "replacement")
 		s.Plan = rapid.SampledFrom([]spelling{byValue, byReference, byLabels}).Draw(t, "spelling of the plan")
 		s.ExternalRefID = flip("externalRefId")
 	}
 	// The import of a key needs its value.
 	s.Imported = (s.Own || !s.Keys) && flip("imported")
-	s.ByReference = s.Keys && flip("by reference")
+	s.API = rapid.SampledFrom([]spelling{byValue, byReference, byLabels, byController}).Draw(t, "spelling of the API")
+	s.Customers = flip("customers")
 	return s
 }
 
 // A consumer is one resource, through all its names and clusters.
 type consumer struct {
-	// api names the RestApi and its API, and secret the connection Secret.
-	api, secret string
+	// api is the API's handle, apiName the name of its RestApi, and role that RestApi's label. secret names the
+	// connection Secret.
+	api, apiName, role, secret string
 	// invocation has the API's context and header in Git. The gateway may have earlier ones.
 	invocation v1alpha1.Invocation
+	// paths are the contexts that Git has had for the API.
+	paths []string
 	// git is the manifest that a rebuild applies.
 	git object
 
@@ -107,12 +110,18 @@ type consumer struct {
 	reported, removed map[string]bool
 	// hadValue has the values that the resource has published while its own subscription or key had them.
 	hadValue map[string]bool
-	// foundInactive is true if the resource may have found its subscription inactive. An import whose spec
-	// has no status leaves it so.
+	// foundInactive is true if the resource may have found its subscription, or its predecessor's, inactive. A spec
+	// without a status leaves it so.
 	foundInactive bool
 	// good are the current value, and then any old value of an overlap, that passed at the last judgement. It is
 	// empty once a user has given a cause to end them.
 	good []string
+	// held is the value that the callers used at the last judgement, also if no Secret has it. It is empty once
+	// somebody has asked to end it.
+	held string
+	// dismissed are the values for which a user has asked for a successor. ended are those that were withdrawn or
+	// replaced, until somebody asks for their return.
+	dismissed, ended map[string]bool
 	// wasPublished is true if the connection Secret had a value at the last judgement.
 	wasPublished bool
 	// predatesWipe has the values that were restored from a backup of before a wipe of the gateway.
@@ -145,6 +154,8 @@ type world struct {
 	overwrites []string
 	// strangers are the values of subscriptions and keys that other clients have made.
 	strangers []string
+	// customers are the strangers whom nobody has asked to lock out.
+	customers []customer
 	// ahead is how far the clock of the gateway's replica that takes the next write is ahead.
 	ahead atomic.Int64
 
@@ -158,6 +169,8 @@ type world struct {
 	undo *undo
 	// chosen is the consumer of all steps, or nil if each step draws one.
 	chosen *consumer
+	// answer is the result of all flips, or nil if each flip draws one.
+	answer *bool
 	// interrupted is true if a step was taken during the present reconcile.
 	interrupted bool
 
@@ -196,7 +209,11 @@ func newWorld(t *rapid.T, s setup) *world {
 		apis = append(apis, "south")
 	}
 	for i, api := range apis {
-		c := &consumer{api: api, secret: api, git: w.kind.Manifest(s.spec(api)), reported: map[string]bool{}, removed: map[string]bool{}, hadValue: map[string]bool{}, predatesWipe: map[string]bool{}}
+		c := &consumer{
+			api: api, apiName: api, role: api, secret: api, git: w.kind.Manifest(s.spec(api)),
+			reported: map[string]bool{}, removed: map[string]bool{}, hadValue: map[string]bool{}, predatesWipe: map[string]bool{},
+			dismissed: map[string]bool{}, ended: map[string]bool{},
+		}
 		w.addAPI(c)
 		c.git.SetNamespace(team)
 		c.git.SetName(api)
@@ -217,6 +234,12 @@ func newWorld(t *rapid.T, s setup) *world {
 	w.Advance(time.Minute)
 	w.applyGit()
 	w.judge()
+	for _, c := range w.consumers {
+		// The life's own kind comes last, because chooseTakenValue takes the latest stranger's value.
+		if s.Customers && !(w.addCustomer(c, !s.Keys) && w.addCustomer(c, s.Keys)) {
+			t.Fatal("the gateway refuses a customer")
+		}
+	}
 	w.backUp()
 	return w
 }
@@ -336,8 +359,17 @@ func (w *world) inSecrets(c *consumer) (values []string) {
 }
 
 // passes reports whether the router lets a call to a consumer's API through.
-func (w *world) passes(c *consumer, value string) bool {
-	return w.Gateway.CallWith(emulator.RestAPIs, c.api, value).Status == http.StatusOK
+func (w *world) passes(c *consumer, value string) bool { return w.passesAt(c.api, value) }
+
+func (w *world) passesAt(api, value string) bool {
+	return w.Gateway.CallWith(emulator.RestAPIs, api, value).Status == http.StatusOK
+}
+
+// exists reads a resource again, if the cluster still has it.
+func (w *world) exists(o object) bool {
+	err := w.Kube.Get(w.t.Context(), client.ObjectKeyFromObject(o), o)
+	framework.Must(w.t, client.IgnoreNotFound(err))
+	return err == nil
 }
 
 // lose removes a resource without its finalizer.
