@@ -442,8 +442,13 @@ func (e *external) publishValue(ctx context.Context, s step) (*corev1.Secret, er
 	}
 	// The first value, or an edited one, was stored before its time of issue was known. Add the time: expiresIn
 	// needs it after a restore, and overwrittenKey after the next edit.
-	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationTokenIssuedAt, issuedAt)
-	return secret, errors.Wrapf(e.Kube.Patch(ctx, secret, client.RawPatch(types.MergePatchType, patch)), "cannot annotate connection Secret %q", secret.Name)
+	return secret, e.annotateIssue(ctx, secret, s.record.IssuedAt)
+}
+
+// annotateIssue gives the connection Secret a time of issue, whichever value the Secret has by now.
+func (e *external) annotateIssue(ctx context.Context, secret *corev1.Secret, at time.Time) error {
+	patch := fmt.Appendf(nil, `{"metadata":{"annotations":{%q:%q}}}`, v1alpha1.AnnotationTokenIssuedAt, at.UTC().Format(time.RFC3339))
+	return errors.Wrapf(e.Kube.Patch(ctx, secret, client.RawPatch(types.MergePatchType, patch)), "cannot annotate connection Secret %q", secret.Name)
 }
 
 func (e *external) writeSecret(ctx context.Context, s step, name string, c connectionsecret.Change) (*corev1.Secret, error) {

@@ -133,6 +133,11 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 	}
 	if err = e.explain(ctx, s, e.deleteKeys(ctx, s)); err == nil && s.name != "" {
 		unknown, err = e.post(ctx, s, secret)
+		if replaced := s.keys.current(); err == nil && s.value.edited && replaced != nil && slices.Contains(s.remove, replaced.Name) {
+			// The Secret's time of issue is that of the deleted key. If the user has edited the value again meanwhile,
+			// the Secret would look restored, and get a generated value. publishValue repeats a failed write.
+			_ = e.annotateIssue(ctx, s.value.connection.DeepCopy(), s.record.IssuedAt)
+		}
 	}
 	if !s.createFollows {
 		_ = e.postPlaceholders(ctx, s) // If this fails, planRepair plans it again.
