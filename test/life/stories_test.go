@@ -30,11 +30,17 @@ type story struct {
 	steps []func(*world) bool
 	// needs changes a setup so that it suits the story. It may be nil.
 	needs func(*setup)
+	// patched is true if the first step edits the spec in the cluster alone.
+	patched bool
 }
 
 func tell(steps ...func(*world) bool) story { return story{steps: steps} }
 
 func (s story) with(needs func(*setup)) story { s.needs = needs; return s }
+
+func afterEmergency(step func(*world) bool) story {
+	return story{steps: []func(*world) bool{(*world).revokeInEmergency, step}, patched: true}
+}
 
 func withSecrets(w *world) bool    { return w.rebuildWith(true) }
 func withoutSecrets(w *world) bool { return w.rebuildWith(false) }
@@ -64,8 +70,8 @@ var stories = map[string]story{
 	"RenameExportedAPI":    tell((*world).renameAPIWithExternalName),
 	"RenameExported":       tell((*world).renameWithExternalName),
 	"RenameSecret":         tell((*world).renameConnectionSecret),
-	"EmergencyAndRename":   tell((*world).revokeInEmergency, (*world).rename),
-	"EmergencyAndRebuild":  tell((*world).revokeInEmergency, withSecrets),
+	"EmergencyAndRename":   afterEmergency((*world).rename),
+	"EmergencyAndRebuild":  afterEmergency(withSecrets),
 }
 
 func (w *world) revoke() bool {

@@ -199,6 +199,9 @@ func TestTwins(t *testing.T) {
 				pair.needs(&pair.original)
 			}
 			twins := twinsOf(pair.original, len(pair.steps))
+			if pair.patched {
+				delete(twins, "Replace1") // That kubectl replace changes the spec, and so matters.
+			}
 			for _, twinName := range slices.Sorted(maps.Keys(twins)) {
 				if name := storyName + "/" + setupName + "/" + twinName; unseen.Has(name) || nightly.On() {
 					unseen.Delete(name)
