@@ -48,8 +48,8 @@ import (
 // Until the successor's status shows the key, the deleted resource stays responsible for it. So the key ends if the
 // successor is deleted too, as with their namespace.
 
-// An heir is a successor with the value in its Secret.
-type heir struct {
+// A nextOwner is a successor with the value in its Secret.
+type nextOwner struct {
 	apiKey
 	value gateway.Secret
 }
@@ -67,14 +67,14 @@ func (e *external) planHandOver(ctx context.Context, s step) (_ step, waits bool
 		return s, false, errors.Wrap(err, "cannot list the other ApiKeys")
 	}
 	hasTaken := func(o v1alpha1.ApiKey) bool { return o.UID != e.cr.UID && o.Status.Deployed && idInStatus(&o) == s.id }
-	var next *heir
+	var next *nextOwner
 	taken := given != nil && slices.ContainsFunc(others.Items, hasTaken)
 	if !taken {
-		next = e.findHeir(ctx, s, *key, others.Items)
+		next = e.findSuccessor(ctx, s, *key, others.Items)
 	}
 	switch {
 	case given != nil && (taken || next != nil):
-		// The record tells the successor that the name is stale.
+		// The key's record has the flag Stale, so the repair of that name is now the successor's job.
 		at := &e.cr.Status.AtProvider
 		at.Stale = slices.DeleteFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return n.ID == key.Name })
 		return s, !taken, nil
@@ -89,9 +89,9 @@ func (e *external) planHandOver(ctx context.Context, s step) (_ step, waits bool
 		// The successor could not tell when an overlap ends.
 		s.remove = names(without(s.keys.all(), key))
 	default:
-		s.remove, s.heir = nil, next
+		s.remove, s.nextOwner = nil, next
 	}
-	if len(s.remove) > 0 || s.heir != nil {
+	if len(s.remove) > 0 || s.nextOwner != nil {
 		s.reason = writeplan.ResourceDeleted
 	}
 	return s, false, nil
@@ -106,9 +106,9 @@ func (e *external) givenAway(l location) *gateway.APIKey {
 	})
 }
 
-// findHeir returns the ApiKey that names the key and has its value, or nil. A failed read counts as no successor,
+// findSuccessor returns the ApiKey that names the key and has its value, or nil. A failed read counts as no successor,
 // because it must not hold up a deletion.
-func (e *external) findHeir(ctx context.Context, s step, key gateway.APIKey, others []v1alpha1.ApiKey) *heir {
+func (e *external) findSuccessor(ctx context.Context, s step, key gateway.APIKey, others []v1alpha1.ApiKey) *nextOwner {
 	ended := e.suspended() || withdrawal.IsEndedBySpec(e.cr, e.Now()) || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 || !worksAt(e.Now())(key)
 	if ended || !e.Policies.ShouldUpdate() {
 		return nil
@@ -127,7 +127,7 @@ func (e *external) findHeir(ctx context.Context, s step, key gateway.APIKey, oth
 		}
 		leaks, _ := leak.Record(e.cr.Status.Leaks).With(o.Annotations[v1alpha1.AnnotationLeaked])
 		if hasValue := value != "" && mayHave(key, value, []gateway.Secret{value}); hasValue && translate.EndsLikeAPIKey(value, &key) && !leaks.Has(value.Reveal()) {
-			return &heir{o, value}
+			return &nextOwner{o, value}
 		}
 	}
 	return nil
@@ -153,11 +153,11 @@ func ownValueOf(ctx context.Context, kube client.Reader, o apiKey) gateway.Secre
 	return gateway.Secret(text)
 }
 
-// sendHandOver gives the resource's key the record of its heir.
+// sendHandOver gives the resource's key the record of its successor.
 func (e *external) sendHandOver(ctx context.Context, s step) error {
-	key, owner := *s.keys.current(), translate.APIKeyOwner(e.OwnerOf(s.heir).String())
+	key, owner := *s.keys.current(), translate.APIKeyOwner(e.OwnerOf(s.nextOwner).String())
 	record := translate.APIKeyRecord{Owner: owner, IssuedAt: e.issuedAt(s, &key), Stale: staleEntry(e.cr, key.Name) != nil}
-	write := translate.APIKey(key.Name, e.cr.Spec.ForProvider, s.heir.value, record)
+	write := translate.APIKey(key.Name, e.cr.Spec.ForProvider, s.nextOwner.value, record)
 	write.ExpiresAt = key.ExpiresAt
 	err := e.explain(ctx, s, e.putRecord(ctx, s, key, write))
 	if !errors.As(err, new(*rules.Problem)) {
@@ -197,7 +197,7 @@ func (e *external) putRecord(ctx context.Context, s step, key gateway.APIKey, wr
 	return err
 }
 
-// awaitHeir is the result of a deletion whose key has the successor's record.
-func awaitHeir() error {
+// awaitSuccessor is the result of a deletion whose key has the successor's record.
+func awaitSuccessor() error {
 	return rules.WaitFor(2*time.Second, "waiting for the renamed ApiKey to take over the key; if this lasts, see its conditions, or delete it too, which ends the key")
 }

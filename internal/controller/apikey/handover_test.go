@@ -262,6 +262,28 @@ func TestARenamedGeneratedKeyStaysSuspended(t *testing.T) {
 	w.wantCalls(true, value)
 }
 
+// contract: A14
+func TestASuspendedOwnKeyStaysSoUnderAnotherName(t *testing.T) {
+	old, renamed := newKey(own), newKey(own, called("store"))
+	w, value := startSlow(t, old)
+	w.Edit(old, suspended(true))
+	w.Settle(old)
+	w.Add(renamed)
+	w.ReconcileTimes(3, renamed)
+	w.Advance(routerPoll)
+	w.wantCalls(false, value)
+
+	w.prune(old, renamed)
+	w.Settle(renamed)
+	w.Advance(routerPoll)
+	w.wantCalls(false, value)
+
+	w.Edit(renamed, suspended(false))
+	w.Settle(renamed)
+	w.Advance(routerPoll)
+	w.wantCalls(true, value)
+}
+
 // Deleting an access is how a team ends its key.
 //
 // contract: A14

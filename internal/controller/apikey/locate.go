@@ -28,7 +28,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -106,7 +105,8 @@ func (e *external) locate(ctx context.Context) (location, error) {
 			return l, nil
 		}
 		if l.action == manage {
-			return l, rules.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; restore them, or %s", l.id, remedy.Recreate(v1alpha1.ApiKeyKind))
+			return l, rules.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; "+
+				"restore them, or apply the change as a new ApiKey, and then delete this one. A generated key is replaced", l.id)
 		}
 		if err := e.awaitCreate(l); err != nil {
 			return l, err

@@ -70,8 +70,8 @@ type step struct {
 	sendsValueFirst bool
 	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey
-	// heir is set if the step of a deletion hands the key over.
-	heir *heir
+	// nextOwner is set if the step of a deletion hands the key over.
+	nextOwner *nextOwner
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
 }
@@ -225,7 +225,7 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 	switch lost := e.lostPost; {
 	case s.exists:
 	case waits:
-		return s, awaitHeir()
+		return s, awaitSuccessor()
 	case e.Now().Before(lost):
 		return s, rules.WaitFor(lost.Sub(e.Now()), "waiting for an earlier update: its response was lost, and it may still take effect")
 	case e.Now().Before(until):
@@ -401,6 +401,9 @@ func (e *external) prepareCreate(ctx context.Context, s step) error {
 		return parentMissing(s.id.Parent)
 	case e.Contests.RecreationPaused(e.Now()):
 		return rules.Contested(conditions.RepeatedlyDeleted())
+	}
+	if err := e.refuseSuspendedValue(ctx); err != nil {
+		return err
 	}
 	record.WriteAttempt(e.cr, record.Attempt{RequestedID: s.id.Name, APIID: s.id.Parent.Path(), Endpoint: e.Target.Endpoint, AbsentBefore: true, Outcome: record.Pending})
 	return nil

@@ -36,8 +36,8 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 	if key := s.keys.current(); key != nil {
 		p.ID = key.Name
 	}
-	if s.heir != nil {
-		p.Key.PassesTo = s.heir.Name
+	if s.nextOwner != nil {
+		p.Key.PassesTo = s.nextOwner.Name
 	}
 	creates := !s.exists && s.name != "" && e.Policies.ShouldCreate()
 	switch {

@@ -19,6 +19,7 @@ package apikey
 import (
 	"cmp"
 	"context"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -32,14 +33,26 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
-// handOver gives the successors of a deleted ApiKey its leaks and its suspension, and only then its connection Secret.
-func handOver(ctx context.Context, kube client.Client, cr apiKey) error {
+// prepareSuccessors gives the successors of a deleted ApiKey its leaks and its suspension, and only then its connection Secret.
+func prepareSuccessors(ctx context.Context, kube client.Client, cr apiKey) error {
 	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.ApiKeyList{}, leaksFor); err != nil {
 		return err
+	}
+	if cr.Spec.Suspended {
+		sharers, err := sharingValue(ctx, kube, cr)
+		if err != nil {
+			return err
+		}
+		for i := range sharers {
+			if err := passSuspension(ctx, kube, cr, &sharers[i]); err != nil {
+				return err
+			}
+		}
 	}
 	if !cr.Status.Deployed {
 		return nil
@@ -61,18 +74,60 @@ func handOver(ctx context.Context, kube client.Client, cr apiKey) error {
 
 // leaksFor returns all leaks for an ApiKey that may send the deleted one's value.
 func leaksFor(deleted, o apiKey, all leak.Record) leak.Record {
-	x, y := deleted.Spec.ForProvider.APIKeySecretRef, o.Spec.ForProvider.APIKeySecretRef
-	sameSource := x != nil && y != nil && x.Name == y.Name && cmp.Or(x.Key, keyValue) == cmp.Or(y.Key, keyValue)
-	if sameSource || namesKeyOf(deleted, o) {
+	if sameSource(deleted, o) || namesKeyOf(deleted, o) {
 		return all
 	}
 	return nil
 }
 
+// sameSource reports whether two ApiKeys of a namespace take a user's value from the same entry of a Secret.
+func sameSource(a, b apiKey) bool {
+	x, y := a.Spec.ForProvider.APIKeySecretRef, b.Spec.ForProvider.APIKeySecretRef
+	return x != nil && y != nil && x.Name == y.Name && cmp.Or(x.Key, keyValue) == cmp.Or(y.Key, keyValue)
+}
+
+// indexSource finds ApiKeys by the Secret entry that has their user's value.
+const indexSource = "apikey.source"
+
+func sourceKeys(cr apiKey) []string {
+	if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
+		return []string{cr.Namespace + "/" + ref.Name + "/" + cmp.Or(ref.Key, keyValue)}
+	}
+	return nil
+}
+
+// sharingValue returns the other ApiKeys that would send an ApiKey's own value to its gateway, sorted by name.
+func sharingValue(ctx context.Context, kube client.Reader, cr apiKey) ([]v1alpha1.ApiKey, error) {
+	l := &v1alpha1.ApiKeyList{}
+	for _, key := range sourceKeys(cr) {
+		if err := kube.List(ctx, l, client.MatchingFields{indexSource: key}); err != nil {
+			return nil, errors.Wrap(err, "cannot list the ApiKeys with the same value")
+		}
+	}
+	slices.SortFunc(l.Items, func(a, b v1alpha1.ApiKey) int { return cmp.Compare(a.Name, b.Name) })
+	return slices.DeleteFunc(l.Items, func(o v1alpha1.ApiKey) bool { return !successor.IsNeighbour(&o, cr) }), nil
+}
+
+// refuseSuspendedValue keeps a new ApiKey from sending the value of a suspended ApiKey. A suspension deletes the key,
+// so the gateway would report no conflict.
+func (e *external) refuseSuspendedValue(ctx context.Context) error {
+	if e.cr.Status.Deployed || e.cr.Status.AtProvider.ID != "" {
+		return nil
+	}
+	others, err := sharingValue(ctx, e.Kube, e.cr)
+	if i := slices.IndexFunc(others, func(o v1alpha1.ApiKey) bool { return o.Spec.Suspended }); i >= 0 {
+		scheduling.KeepPolling(ctx)
+		return rules.Problemf(v1alpha1.ReasonConflict, "ApiKey %q takes its key from the same Secret and is suspended, so this ApiKey does not let that key pass again; "+
+			"if you have renamed that ApiKey, delete it, which suspends this one. Otherwise supply another key", others[i].Name)
+	}
+	return err
+}
+
 // passSuspension suspends the successor of a suspended ApiKey. An emergency suspension is not in Git, so the successor
 // would create the key again. A composed successor is left to its composite, which could not undo the patch.
 func passSuspension(ctx context.Context, kube client.Client, cr, o apiKey) error {
-	if !cr.Spec.Suspended || !namesKeyOf(cr, o) || o.Spec.Suspended || metav1.GetControllerOf(o) != nil {
+	isNew := !meta.WasDeleted(o) && !o.Status.Deployed && o.Status.AtProvider.ID == ""
+	if !cr.Spec.Suspended || !namesKeyOf(cr, o) && !(isNew && sameSource(cr, o)) || o.Spec.Suspended || metav1.GetControllerOf(o) != nil {
 		return nil
 	}
 	if ours, theirs := ownValueOf(ctx, kube, cr), ownValueOf(ctx, kube, o); ours != "" && theirs != "" && ours != theirs {
@@ -104,7 +159,7 @@ func passSecret(ctx context.Context, kube client.Client, cr, o apiKey) error {
 // namesKeyOf reports whether an ApiKey that owns no key yet names a deleted ApiKey's key, and may have its value.
 func namesKeyOf(deleted, o apiKey) bool {
 	waits := !meta.WasDeleted(o) && !o.Status.Deployed && (o.Spec.ForProvider.APIKeySecretRef != nil || mayGetSecret(deleted, o))
-	return waits && o.Namespace == deleted.Namespace && keyNameOf(o) == keyNameOf(deleted) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
+	return waits && successor.IsNeighbour(o, deleted) && keyNameOf(o) == keyNameOf(deleted)
 }
 
 // mayGetSecret reports whether an ApiKey names the connection Secret of a deleted ApiKey. A composed Secret stays in its

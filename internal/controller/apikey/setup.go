@@ -130,7 +130,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 		},
 		Close:         c.closeExcluded,
-		BeforeRemoval: handOver,
+		BeforeRemoval: prepareSuccessors,
 		Secrets: func(cr apiKey) []string {
 			names := []string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
@@ -156,6 +156,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		},
 	}
 	rules.AddIndex(k, indexNames, func(cr apiKey) []string { return []string{cr.Namespace + "/" + keyNameOf(cr)} })
+	rules.AddIndex(k, indexSource, sourceKeys)
 	for _, r := range parentReferences {
 		rules.AddReferences(k, kube, r)
 	}

@@ -324,7 +324,7 @@ func (e *external) announce(s step) {
 
 // Delete takes the next step of a deletion.
 func (e *external) Delete(ctx context.Context, _ apiKey) (managed.ExternalDelete, error) {
-	if e.next.heir != nil {
+	if e.next.nextOwner != nil {
 		return managed.ExternalDelete{}, e.sendHandOver(ctx, e.next)
 	}
 	_, err := e.send(ctx, e.next)

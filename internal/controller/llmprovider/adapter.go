@@ -122,16 +122,16 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	if err != nil || len(users) == 0 {
 		return nil, err
 	}
-	wait := lifecycle.InUse
 	if len(translate.ProviderUsers(observed.Metadata.Name, slices.DeleteFunc(proxies, a.isEnded(ctx)))) == 0 {
 		// Those proxies can wait for days, and need no provider meanwhile. The provider's own callers must not pass until then.
-		wait = lifecycle.Offline
+		err = fmt.Errorf("the LLM provider is undeployed, and its deletion waits for that of its LLM proxies: %s; see the conditions of their LlmProxies", strings.Join(users, ", "))
+		return nil, scheduling.RetryAfter(lifecycle.Offline(err), a.Options.PollInterval)
 	}
 	err = fmt.Errorf("the LLM provider is in use by LLM proxies at the gateway: %s; delete them or give them another provider, "+
 		"or keep the LLM provider: create an LlmProvider with another metadata.name and the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
 		strings.Join(users, ", "), observed.Metadata.Name)
 	// Poll, because no watch event reports the deletion of a proxy that has no managed resource.
-	return nil, scheduling.RetryAfter(wait(err), a.Options.PollInterval)
+	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
 }
 
 // isEnded returns the test of whether an LLM proxy is undeployed, and its LlmProxy deleted.

@@ -232,7 +232,7 @@ func TestTheAdviceForAnImmutableFieldKeepsTheToken(t *testing.T) {
 				published := w.published()
 				w.edit("s", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = new("next") })
 				m.RunOnePoll()
-				wantMessage(t, w.stored("s"), "rename the Subscription", "the same Secrets", "The token stays")
+				wantMessage(t, w.stored("s"), "rename the Subscription", "the same Secrets", "keeps the token")
 
 				w.renameUnder(m, "s", "renamed", time.Minute)
 				m.RunOnePoll()

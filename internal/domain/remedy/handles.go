@@ -103,7 +103,7 @@ func KeptAPI(api metav1.Object, handle string) string {
 // create again.
 func IrreplaceableCredentials(kind gateway.Kind, mg metav1.Object, handle string) string {
 	return fmt.Sprintf("the provider undeploys it meanwhile. To bring it back with its callers, set spec.managementPolicies of %[1]s %[2]q to [Observe], "+
-		"and then apply the manifest again. After a rename, give the new %[1]s the annotation crossplane.io/external-name: %[3]s instead. "+
+		"and then apply the manifest again. After a rename, give the new %[1]s the same provider config and the annotation crossplane.io/external-name: %[3]s instead. "+
 		"To delete it and end those tokens and keys for good, run %[4]s", kind, mg.GetName(), handle, deleteCredentials(strings.ToLower(string(kind))+"."+v1alpha1.Group, mg))
 }
 
@@ -146,7 +146,7 @@ func Recreate(kind string) string {
 	switch k := gateway.Kind(kind); {
 	case k == gateway.KindAPIKey:
 		// An orphaned key would go on working, out of reach of a suspension.
-		return rename(kind) + "Only your own key stays"
+		return rename(kind) + "A generated key is replaced"
 	case k.HasKeys():
 		return another + observe
 	}

@@ -66,9 +66,9 @@ func (r Reader) PlanClosed() string {
 // Subscription give the same advice. keepsToken is false for another API or application, which gets no generated token
 // from the old one.
 func (r Reader) RevertSubscription(keepsToken bool) string {
-	effect := "The token stays if one of those Secrets has it"
+	effect := "That keeps the token. But if no Secret has it, as after an import, it ends for good"
 	if !keepsToken {
-		effect = "Only your own token stays"
+		effect = "That ends the token, unless you supply it yourself"
 	}
 	return r.choose("set it back, or "+rename(v1alpha1.SubscriptionKind)+effect, "revert the edit, or create a second APIAccess, which gets its own token")
 }

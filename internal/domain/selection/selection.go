@@ -78,9 +78,9 @@ func (i Issued) Refusal(w Words, handle string) string {
 	}
 	difference := "has another context or other hosts"
 	if i.Address == "" {
-		difference = "no record shows to have the same context and hosts"
+		difference = "may have another URL, since the provider has no record of the former context and hosts"
 	}
 	return fmt.Sprintf("the %[1]s was issued for %[2]s, and spec.forProvider.%[3]s now leads to API %[4]q, which %[5]s, so the %[1]s does not move there; "+
-		"if it should, replace the selector by %[6]s with the name of that API's resource, which keeps the %[1]s; "+
-		"otherwise bring the former API back, or delete this %[7]s and its connection Secret", w.Credential, former, w.Selector, handle, difference, w.Reference, w.Kind)
+		"if it should, replace the selector by %[6]s with the name of that API's resource, which keeps the %[1]s. "+
+		"Otherwise bring the former API back, or delete this %[7]s and its connection Secret", w.Credential, former, w.Selector, handle, difference, w.Reference, w.Kind)
 }

@@ -93,7 +93,11 @@ func (e *external[M, O, D]) withdrawalFailed(mg M, w *Withdrawal[O], err error) 
 	}
 	remedy := "correct the other problem, so that the whole spec can be applied, or delete the resource with the annotation " +
 		v1alpha1.AnnotationDeleteCredentials + `: "true", which also deletes any keys and subscriptions`
-	if meta.WasDeleted(mg) {
+	switch {
+	case e.offline:
+		// This deletion never finishes by itself.
+		remedy = "to end the calls, which still pass, set the annotation " + v1alpha1.AnnotationDeleteCredentials + `: "true", which deletes the keys and subscriptions too`
+	case meta.WasDeleted(mg):
 		remedy = "let the deletion finish"
 	}
 	return fmt.Errorf("the gateway refuses its own copy of the %s in an update that only ends %s, and its log has the cause; %s", e.def.Noun, w.Ends, remedy)
