@@ -1036,12 +1036,14 @@ spec:
           message: 'externalRefId cannot be changed once the subscription exists at
             the gateway; rename the Subscription: apply a copy with a new name, the
             new value, the same Secrets and no external-name, and then delete this
-            one. The token stays if one of those Secrets has it'
+            one. That keeps the token. But if no Secret has it, as after an import,
+            it ends for good'
           messageExpression: '''externalRefId cannot be changed from "'' + oldSelf.spec.forProvider.externalRefId
             + ''" to "'' + self.spec.forProvider.externalRefId + ''" once the subscription
             exists at the gateway; rename the Subscription: apply a copy with a new
             name, the new value, the same Secrets and no external-name, and then delete
-            this one. The token stays if one of those Secrets has it'''
+            this one. That keeps the token. But if no Secret has it, as after an import,
+            it ends for good'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId)
             || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId
@@ -1049,13 +1051,13 @@ spec:
         - fieldPath: .spec.forProvider.apiId
           message: 'apiId cannot be changed once the subscription exists at the gateway;
             rename the Subscription: apply a copy with a new name, the new value,
-            the same Secrets and no external-name, and then delete this one. Only
-            your own token stays'
+            the same Secrets and no external-name, and then delete this one. That
+            ends the token, unless you supply it yourself'
           messageExpression: '''apiId cannot be changed from "'' + oldSelf.spec.forProvider.apiId
             + ''" to "'' + self.spec.forProvider.apiId + ''" once the subscription
             exists at the gateway; rename the Subscription: apply a copy with a new
             name, the new value, the same Secrets and no external-name, and then delete
-            this one. Only your own token stays'''
+            this one. That ends the token, unless you supply it yourself'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId)
             || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId ==
@@ -1064,12 +1066,12 @@ spec:
           message: 'applicationId cannot be changed once the subscription exists at
             the gateway; rename the Subscription: apply a copy with a new name, the
             new value, the same Secrets and no external-name, and then delete this
-            one. Only your own token stays'
+            one. That ends the token, unless you supply it yourself'
           messageExpression: '''applicationId cannot be changed from "'' + oldSelf.spec.forProvider.applicationId
             + ''" to "'' + self.spec.forProvider.applicationId + ''" once the subscription
             exists at the gateway; rename the Subscription: apply a copy with a new
             name, the new value, the same Secrets and no external-name, and then delete
-            this one. Only your own token stays'''
+            this one. That ends the token, unless you supply it yourself'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.applicationId)
             || !has(self.spec.forProvider.applicationId) || self.spec.forProvider.applicationId
@@ -1078,13 +1080,14 @@ spec:
           message: 'billingCustomerId cannot be changed once the subscription exists
             at the gateway; rename the Subscription: apply a copy with a new name,
             the new value, the same Secrets and no external-name, and then delete
-            this one. The token stays if one of those Secrets has it'
+            this one. That keeps the token. But if no Secret has it, as after an import,
+            it ends for good'
           messageExpression: '''billingCustomerId cannot be changed from "'' + oldSelf.spec.forProvider.billingCustomerId
             + ''" to "'' + self.spec.forProvider.billingCustomerId + ''" once the
             subscription exists at the gateway; rename the Subscription: apply a copy
             with a new name, the new value, the same Secrets and no external-name,
-            and then delete this one. The token stays if one of those Secrets has
-            it'''
+            and then delete this one. That keeps the token. But if no Secret has it,
+            as after an import, it ends for good'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingCustomerId)
             || !has(self.spec.forProvider.billingCustomerId) || self.spec.forProvider.billingCustomerId
@@ -1093,13 +1096,14 @@ spec:
           message: 'billingSubscriptionId cannot be changed once the subscription
             exists at the gateway; rename the Subscription: apply a copy with a new
             name, the new value, the same Secrets and no external-name, and then delete
-            this one. The token stays if one of those Secrets has it'
+            this one. That keeps the token. But if no Secret has it, as after an import,
+            it ends for good'
           messageExpression: '''billingSubscriptionId cannot be changed from "'' +
             oldSelf.spec.forProvider.billingSubscriptionId + ''" to "'' + self.spec.forProvider.billingSubscriptionId
             + ''" once the subscription exists at the gateway; rename the Subscription:
             apply a copy with a new name, the new value, the same Secrets and no external-name,
-            and then delete this one. The token stays if one of those Secrets has
-            it'''
+            and then delete this one. That keeps the token. But if no Secret has it,
+            as after an import, it ends for good'''
           reason: FieldValueForbidden
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingSubscriptionId)
             || !has(self.spec.forProvider.billingSubscriptionId) || self.spec.forProvider.billingSubscriptionId
