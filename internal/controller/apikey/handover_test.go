@@ -263,6 +263,25 @@ func TestARenamedGeneratedKeyStaysSuspended(t *testing.T) {
 }
 
 // contract: A14
+func TestARenameOfResourceAndSecretKeepsAGeneratedKey(t *testing.T) {
+	old, renamed := newKey(), newKey(called("store"), externalName("shop"))
+	w, value := startSlow(t, old)
+	stop := w.callAtEachRequest(value)
+	w.Add(renamed)
+	w.ReconcileTimes(1, renamed)
+	w.prune(old, renamed)
+	w.collectSecret(renamed)
+	w.Settle(renamed)
+	w.Advance(routerWait)
+	w.Settle(renamed)
+	stop()
+	if string(w.secret("store").Data["apiKey"]) != value {
+		t.Error("the new Secret has another value")
+	}
+	w.wantCalls(true, value)
+}
+
+// contract: A14
 func TestASuspendedOwnKeyStaysSoUnderAnotherName(t *testing.T) {
 	old, renamed := newKey(own), newKey(own, called("store"))
 	w, value := startSlow(t, old)

@@ -85,6 +85,9 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 		}
 	}
 	unmoved := e.moveSecret(ctx)
+	if err := e.inheritSecretName(ctx); err != nil {
+		return managed.ExternalObservation{}, err
+	}
 	err := e.planNext(ctx)
 	if err == nil && e.found.applied && e.next.reason == "" {
 		// The key works from the old Secret, so a failed move counts only if it holds nothing up.
@@ -433,7 +436,8 @@ func (e *external) keyMissing(id gateway.APIKeyID) *rules.Problem {
 
 func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {
 	e.clearStatus()
-	return rules.Problemf(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; choose another name with the annotation crossplane.io/external-name, or delete that key. "+
+	return rules.Problemf(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; if you have renamed an ApiKey, delete the old one, which hands the key over. "+
+		"Otherwise choose another name with the annotation crossplane.io/external-name, or delete that key. "+
 		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id, e.nameHolder(id, keys))
 }
 

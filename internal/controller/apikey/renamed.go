@@ -162,11 +162,30 @@ func namesKeyOf(deleted, o apiKey) bool {
 	return waits && successor.IsNeighbour(o, deleted) && keyNameOf(o) == keyNameOf(deleted)
 }
 
-// mayGetSecret reports whether an ApiKey names the connection Secret of a deleted ApiKey. A composed Secret stays in its
+// inheritSecretName has a successor begin with the connection Secret of the deleted ApiKey whose key it names. If the
+// Secret was renamed too, the generated value then moves to the new Secret as after an edit.
+func (e *external) inheritSecretName(ctx context.Context) error {
+	if e.cr.Spec.ForProvider.APIKeySecretRef != nil || meta.WasDeleted(e.cr) || len(e.cr.Status.FormerConnectionSecrets) > 0 {
+		return nil
+	}
+	others := &v1alpha1.ApiKeyList{}
+	err := e.Kube.List(ctx, others, client.MatchingFields{indexNames: e.cr.Namespace + "/" + keyNameOf(e.cr)})
+	for i := range others.Items {
+		o := &others.Items[i]
+		hasOtherKey := e.cr.Status.AtProvider.ID != "" && idInStatus(e.cr) != idInStatus(o)
+		if meta.WasDeleted(o) && o.Status.Deployed && successor.IsNeighbour(o, e.cr) && !hasOtherKey && mayGetSecret(o, e.cr) {
+			e.cr.Status.ConnectionSecretName = connectionsecret.Name(o)
+		}
+	}
+	return errors.Wrap(err, "cannot list the ApiKeys with the same key name")
+}
+
+// mayGetSecret reports whether an ApiKey may get the connection Secret of a deleted ApiKey. A composed Secret stays in its
 // composite, because deleting an access is how a team ends its key.
 func mayGetSecret(deleted, o apiKey) bool {
-	name := connectionsecret.Name(deleted)
-	return name != "" && connectionsecret.Name(o) == name && (metav1.GetControllerOf(deleted) == nil || meta.HaveSameController(deleted, o))
+	name, theirs := connectionsecret.Name(deleted), connectionsecret.Name(o)
+	bothGenerate := deleted.Spec.ForProvider.APIKeySecretRef == nil && o.Spec.ForProvider.APIKeySecretRef == nil
+	return name != "" && (theirs == name || theirs != "" && bothGenerate) && (metav1.GetControllerOf(deleted) == nil || meta.HaveSameController(deleted, o))
 }
 
 func keyNameOf(cr apiKey) string { return cmp.Or(meta.GetExternalName(cr), cr.Name) }

@@ -24,6 +24,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -134,6 +135,56 @@ func TestARenameKeepsTheSubscriptionThatGitNames(t *testing.T) {
 }
 
 // contract: A14
+func TestARenameOfResourceAndSecretKeepsTheToken(t *testing.T) {
+	for gname, g := range generations() {
+		for name, token := range map[string]change{"Generated": generated, "Own": writesTo("conn")} {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w, m := scheduledWorld(t, g)
+				w.add(subscription("s", token, application("app")))
+				m.RunOnePoll()
+				published := w.published()
+				w.add(subscription("renamed", token, application("app"), writesTo("next"), externalName(w.only().ID)))
+				m.RunOnePoll()
+				wantMessage(t, w.stored("renamed"), `Subscription "s" owns`, "delete it, which hands")
+
+				w.prune(m, "s")
+				m.Run(5 * time.Second)
+				if s := w.secret("next"); s == nil || string(s.Data[keyToken]) != published {
+					t.Fatal("the new Secret lacks the token")
+				}
+				m.RunOnePoll()
+				wantApplied(t, w.stored("renamed"))
+				wantTokenCondition(t, w.stored("renamed"), corev1.ConditionTrue)
+				w.wantCalls(true, published)
+			})
+		}
+	}
+}
+
+// contract: A14
+func TestARenameThatKeepsItsExternalNameByMistake(t *testing.T) {
+	billedTo := func(id string) change {
+		return func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = &id }
+	}
+	w, m := scheduledWorld(t, emulator.Legacy)
+	w.add(subscription("s", generated, billedTo("first")))
+	m.RunOnePoll()
+	published := w.published()
+	w.add(subscription("renamed", generated, billedTo("next"), externalName(w.only().ID)))
+	w.remove("s")
+	m.RunOnePoll()
+	w.wantCalls(true, published)
+	wantMessage(t, w.stored("renamed"), "remove the annotation crossplane.io/external-name")
+
+	w.edit("renamed", func(cr *v1alpha1.Subscription) { cr.Annotations = nil })
+	m.RunOnePoll()
+	w.wantGone("s")
+	if w.wantCalls(true, published); w.only().BillingCustomerID != "next" {
+		t.Errorf("the gateway has %+v", w.only())
+	}
+}
+
+// contract: A14
 func TestASuccessorRotatesLikeItsPredecessor(t *testing.T) {
 	tokens := []string{"a-token-of-the-third-day", "a-token-of-the-fourth-day"}
 	for name, tc := range map[string]struct {
@@ -219,6 +270,18 @@ func TestADeletionEndsATokenThatNobodyTakesOver(t *testing.T) {
 			w.wantCalls(false, otherToken)
 		})
 	}
+}
+
+// contract: A14
+func TestTheTokenOfAnAccessHasNoSuccessor(t *testing.T) {
+	w, m := scheduledWorld(t, emulator.Legacy)
+	w.add(subscription("s", generated))
+	m.RunOnePoll()
+	published := w.published()
+	w.add(subscription("renamed", generated, writesTo("next"), externalName(w.only().ID)))
+	w.edit("s", ofAccess("first"))
+	w.prune(m, "s")
+	w.wantCalls(false, published)
 }
 
 // contract: A14

@@ -143,13 +143,17 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	in.Baseline.CreatedByPredecessor = handedOver.Created
 	if handedOver.ID == live.ID {
 		// During an overlap, callers use the tokens of both subscriptions.
-		e.CR.Status.Replacement = cmp.Or(handedOver.Replacement, e.CR.Status.Replacement)
+		e.replacer.Continue(handedOver.Replacement)
 	}
 
 	// The records of an earlier create say nothing about an imported subscription.
 	tokenMemory := e.tokens.Ledger.NotSent()
 	if err := e.records.StoreImport(ctx, in.Baseline, v1alpha1.AnnotationCreateAttempt, tokenMemory); err != nil {
 		return nil, err
+	}
+
+	if handedOver.Created {
+		e.tokens.Ledger.Inherited(handedOver.Token)
 	}
 
 	// Differences are written in this reconcile, so a plan's name needs a fresh read.
@@ -182,7 +186,8 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 	if err != nil {
 		return nil, e.NoteMissingAPI(in.Desired, err)
 	}
-	if live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours; live != nil {
+	live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours
+	if live != nil {
 		lost, err := e.owners.Loses(ctx, in, owner.Imported, live)
 		if err != nil {
 			return nil, err
@@ -194,7 +199,7 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 	kubestore.ClearOwned(e.CR)
 	// The gateway's cache follows only the subscriptions that resources own.
 	scheduling.KeepPolling(ctx)
-	return nil, owner.ImportRefused(in.Desired.APIID, id)
+	return nil, cmp.Or(e.owners.RefuseRename(ctx, id, live != nil), owner.ImportRefused(in.Desired.APIID, id))
 }
 
 // listForImport lists the subscriptions on an API. For an observe-only resource that found its

@@ -77,6 +77,9 @@ func (e *external) observeNew(ctx context.Context, in spec.Inputs) (o *observati
 	if o = e.observeStrays(ctx); o != nil {
 		return o, nil
 	}
+	if err := e.inheritSecretName(ctx); err != nil {
+		return nil, err
+	}
 	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err
 	}

@@ -59,6 +59,16 @@ func (e *external) refuseRenameOnClosedPlan(ctx context.Context, in spec.Inputs)
 	return p
 }
 
+// inheritSecretName has a successor begin with the connection Secret of the Subscription that hands its subscription
+// over. If the Secret was renamed too, the token then moves to the new Secret as after an edit.
+func (e *external) inheritSecretName(ctx context.Context) error {
+	h, err := e.owners.HandedOver(ctx)
+	if h.Secret != "" && connectionsecret.NameInSpec(e.CR) != "" {
+		e.CR.Status.ConnectionSecretName = h.Secret
+	}
+	return err
+}
+
 // handOver prepares the successors of a deleted Subscription. They learn of its leaks and its revocation before one of
 // them gets its connection Secret, so that none can bring an ended token back.
 func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {

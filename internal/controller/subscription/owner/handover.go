@@ -29,9 +29,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -77,6 +79,9 @@ func WatchHandOvers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Read
 func succeeds(next, deleted *v1alpha1.Subscription) bool {
 	// While another finalizer keeps the deleted resource, that resource goes on managing its subscription.
 	leaves := meta.WasDeleted(deleted) && len(deleted.GetFinalizers()) <= 1
+	// Deleting an access is how a team ends its token.
+	_, _, ofAccess := grant.AccessOf(deleted)
+	leaves = leaves && (!ofAccess || meta.HaveSameController(deleted, next))
 	manages := !meta.WasDeleted(next) && !meta.IsPaused(next) && managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldUpdate()
 	if !leaves || !manages || !successor.IsNeighbour(next, deleted) {
 		return false
@@ -138,6 +143,10 @@ type HandOver struct {
 	Replacement *v1alpha1.Replacement
 	// Created is true if the provider has created the subscription.
 	Created bool
+	// Token is the version of the Secret whose token the gateway has, or nil.
+	Token *v1alpha1.TokenVersion
+	// Secret is the name of the connection Secret that has that token, or "".
+	Secret string
 }
 
 // HandedOver returns what a deleted Subscription leaves to this resource, or the zero value.
@@ -145,8 +154,29 @@ func (j *Judge) HandedOver(ctx context.Context) (HandOver, error) {
 	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+meta.GetExternalName(j.CR))
 	for i := range others {
 		if o := &others[i]; yieldsTo(o, j.CR) {
-			return HandOver{ID: identifyOwned(o).ID, Replacement: kubestore.ReplacementOf(o), Created: replaceable.CreatedByProvider(o)}, nil
+			h := HandOver{ID: identifyOwned(o).ID, Replacement: kubestore.ReplacementOf(o), Created: replaceable.CreatedByProvider(o), Token: o.Status.AtProvider.Token}
+			if h.Token != nil {
+				h.Secret = o.Status.ConnectionSecretName
+			}
+			return h, nil
 		}
 	}
 	return HandOver{}, err
+}
+
+// RefuseRename returns the problem of an import whose subscription another Subscription of the namespace owns, or nil.
+// fits is true if the subscription matches this resource's spec.
+func (j *Judge) RefuseRename(ctx context.Context, id string, fits bool) *rules.Problem {
+	holder := j.neighbour(ctx, IndexID, id, func(o *v1alpha1.Subscription) bool {
+		return o.Status.AtProvider.ID == id && successor.IsNeighbour(o, j.CR)
+	})
+	switch {
+	case holder == "" || !j.Policies.ShouldUpdate():
+		return nil
+	case fits:
+		return rules.Problemf(v1alpha1.ReasonImmutableField, "Subscription %q owns subscription %q, which the annotation crossplane.io/external-name names; "+
+			"if you have renamed that Subscription, delete it, which hands the subscription over. Otherwise correct or remove the annotation", holder, id)
+	}
+	return rules.Problemf(v1alpha1.ReasonImmutableField, "subscription %q of Subscription %q has another API, applicationId, externalRefId or billing ID than spec.forProvider, and cannot change those; "+
+		"restore those values to keep the subscription, or remove the annotation crossplane.io/external-name to get a new one", id, holder)
 }

@@ -64,8 +64,9 @@ import (
 //
 // A takeover starts with four empty stores, after NotSent and OtherSubscription. If a restored connection Secret names
 // the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. A generated
-// token on a legacy gateway is Inherited without a resource version, so that it gets a token check. Nothing is
-// inherited by an import, or if the token is younger than an in-place subscription's last update. If nothing is
+// token on a legacy gateway is Inherited without a resource version, so that it gets a token check. An import
+// inherits only from a deleted Subscription that has created the subscription, and hands it over. Nothing is
+// inherited if the token is younger than an in-place subscription's last update. If nothing is
 // inherited, SentByProvider stays false, and only a token check or an update leads to Accepted.
 type Ledger struct {
 	cr     *v1alpha1.Subscription
