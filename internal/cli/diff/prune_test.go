@@ -118,8 +118,13 @@ func (w *world) sync(base, files string) map[string]Action {
 	}
 	for _, o := range pruned {
 		// Kubernetes collects the connection Secret of a resource that is gone.
-		if name := textAt(o.Object, "spec", "writeConnectionSecretToRef", "name"); name != "" && w.get(o.GetKind(), o.GetName()) == nil {
-			framework.Must(w.t, client.IgnoreNotFound(w.Kube.Delete(w.t.Context(), &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}})))
+		s := &corev1.Secret{}
+		name := textAt(o.Object, "spec", "writeConnectionSecretToRef", "name")
+		if name == "" || w.get(o.GetKind(), o.GetName()) != nil || w.Kube.Get(w.t.Context(), client.ObjectKey{Namespace: "default", Name: name}, s) != nil {
+			continue
+		}
+		if owner := metav1.GetControllerOf(s); owner == nil || owner.Name == o.GetName() {
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), s))
 		}
 	}
 	writes := map[string]Action{}

@@ -154,13 +154,15 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if it.write = Delete; it.handle == "" {
 		return nil
 	}
+	d.successors[it] = d.successorOf(it)
+	d.passConnectionSecret(ctx, it)
 	if key := it.plan.Key; key != nil && key.PassesTo != "" {
 		// The successor is compared with a gateway that lacks the key, which shows the same problems.
 		it.write = Unchanged
 		it.note(fmt.Sprintf("it is pruned, and its object passes to %s %s/%s", it.Kind, it.Namespace, key.PassesTo))
 		return d.hide(ctx, it)
 	}
-	if d.successors[it] = d.successorOf(it); d.successors[it] != nil && d.stored == nil {
+	if d.successors[it] != nil && d.stored == nil {
 		// Without the resource's records, the successor's controller cannot be asked about the handover.
 		it.write = Unchanged
 		it.note(fmt.Sprintf("it is pruned, and its object passes to %s %s/%s", it.Kind, it.Namespace, d.successors[it].GetName()))

@@ -22,11 +22,14 @@ import (
 	"reflect"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/irreplaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -65,6 +68,28 @@ func (d *deletions) successorOf(it *item) managedResource {
 		}
 	}
 	return nil
+}
+
+// passConnectionSecret gives a pruned resource's connection Secret to its successor, or to the resource of its kind
+// that names that Secret. That resource gets the Secret with the deletion, or writes it anew, and so is not refused.
+func (d *deletions) passConnectionSecret(ctx context.Context, it *item) {
+	name, heir := connectionsecret.Name(it.mg), d.successors[it]
+	if name == "" {
+		return
+	}
+	for _, next := range d.items {
+		if heir == nil && next.Kind == it.Kind && next.Namespace == it.Namespace && connectionsecret.NameInSpec(next.mg) == name {
+			heir = next.mg
+		}
+	}
+	if heir == nil {
+		return
+	}
+	// The comparison of that resource reports a failed read.
+	if s, _ := connectionsecret.Read(ctx, d.overlay, it.mg); s != nil && metav1.IsControlledBy(s, it.mg) {
+		s.OwnerReferences = []metav1.OwnerReference{*metav1.NewControllerRef(heir, v1alpha1.SchemeGroupVersion.WithKind(it.Kind))}
+		d.overlay.put(s)
+	}
 }
 
 // callersOf returns the subscriptions and keys that an artifact's deletion waits for, and that are not deleted themselves.

@@ -17,9 +17,11 @@ limitations under the License.
 package diff
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -60,5 +62,43 @@ func TestDiffPredictsTheHandOverOfAKey(t *testing.T) {
 	w.sync(base+key("old"), base+key("next"))
 	if after, ok := w.Gateway.APIKeyWithValue(value); !ok || !after.CreatedAt.Equal(before.CreatedAt) || !*w.get("ApiKey", "next").CommonStatus().Deployed {
 		t.Errorf("the key was %+v, and is %+v", before, after)
+	}
+}
+
+// contract: G4, A14
+func TestDiffPredictsARenameThatKeepsAGeneratedCredential(t *testing.T) {
+	const (
+		token = `{kind: Subscription, metadata: {name: %s}, spec: {writeConnectionSecretToRef: {name: %s}, forProvider: {apiIdRef: {name: books}, applicationId: home}}}`
+		key   = `{kind: ApiKey, metadata: {name: %s}, spec: {writeConnectionSecretToRef: {name: %s}, forProvider: {parent: {kind: RestApi, idRef: {name: books}}}}}`
+	)
+	for name, tc := range map[string]struct {
+		kind, manifest, secret string
+		byExternalName         bool
+		want                   map[string]Action
+	}{
+		"Token":                    {"Subscription", token, "conn", false, map[string]Action{"Subscription/old": Delete, "Subscription/next": Create}},
+		"Token/ExternalName":       {"Subscription", token, "conn", true, map[string]Action{"Subscription/old": Unchanged}},
+		"Token/ExternalNameSecret": {"Subscription", token, "conn-2", true, map[string]Action{"Subscription/old": Unchanged}},
+		"Key":                      {"ApiKey", key, "conn", false, map[string]Action{"ApiKey/old": Delete, "ApiKey/next": Create}},
+		"Key/ExternalName":         {"ApiKey", key, "conn", true, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Update}},
+		"Key/ExternalNameSecret":   {"ApiKey", key, "conn-2", true, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Update}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			t.Parallel()
+			w, base := startPrunable(t)
+			before, next := base+documents([]string{fmt.Sprintf(tc.manifest, "old", "conn")}), "next"
+			w.apply(before)
+			w.settle()
+			if tc.byExternalName {
+				next += ", annotations: {crossplane.io/external-name: " + meta.GetExternalName(w.get(tc.kind, "old")) + "}"
+			}
+			after := base + documents([]string{fmt.Sprintf(tc.manifest, next, tc.secret)})
+			w.wantPrediction(before, after, tc.want)
+			w.sync(before, after)
+			w.settle() // The garbage collector has taken the Secret that did not pass.
+			if w.get(tc.kind, "old") != nil || !*w.get(tc.kind, "next").CommonStatus().Deployed {
+				t.Error("the provider has not finished the rename")
+			}
+		})
 	}
 }
