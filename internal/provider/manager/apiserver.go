@@ -21,6 +21,8 @@ import (
 	"net"
 	"net/http"
 	"net/url"
+	"slices"
+	"strconv"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -52,18 +54,33 @@ func reconnectWatches(log logr.Logger) transport.WrapperFunc {
 		return roundTripper(func(r *http.Request) (*http.Response, error) {
 			for {
 				rsp, err := next.RoundTrip(r)
-				if network := new(net.OpError); !errors.As(err, &network) || r.URL.Query().Get("watch") != "true" {
+				if !isOutage(rsp, err) || r.URL.Query().Get("watch") != "true" {
 					return rsp, err
+				}
+				wait := reconnectInterval
+				if err == nil {
+					// Kubernetes sends Retry-After in seconds. Without the header, seconds is 0.
+					seconds, _ := strconv.Atoi(rsp.Header.Get("Retry-After"))
+					wait, err = max(wait, time.Duration(seconds)*time.Second), errors.Errorf("the response is %s", rsp.Status)
+					_ = rsp.Body.Close()
 				}
 				reminder.Do(func() { log.Info("Waiting for the API server", "error", err.Error()) })
 				select {
 				case <-r.Context().Done():
 					return nil, err
-				case <-time.After(reconnectInterval):
+				case <-time.After(wait):
 				}
 			}
 		})
 	}
+}
+
+// isOutage reports whether the API server is unreachable or overloaded. A load balancer answers in its place with 502 to 504.
+func isOutage(rsp *http.Response, err error) bool {
+	if err != nil {
+		return errors.As(err, new(*net.OpError))
+	}
+	return slices.Contains([]int{http.StatusTooManyRequests, http.StatusBadGateway, http.StatusServiceUnavailable, http.StatusGatewayTimeout}, rsp.StatusCode)
 }
 
 // restartIfOutage turns an error of the start into a RestartError if the API server failed again

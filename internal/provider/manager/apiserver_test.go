@@ -71,6 +71,41 @@ func TestReconnectWatches(t *testing.T) {
 }
 
 // contract: A16
+func TestReconnectWatchesBehindALoadBalancer(t *testing.T) {
+	for name, tc := range map[string]struct {
+		url, retryAfter string
+		code, wantCode  int
+		wantAfter       time.Duration
+	}{
+		"Unavailable": {"/api/v1/secrets?watch=true", "", http.StatusServiceUnavailable, http.StatusOK, 40 * time.Second},
+		"BadGateway":  {"/api/v1/secrets?watch=true", "", http.StatusBadGateway, http.StatusOK, 40 * time.Second},
+		"RetryAfter":  {"/api/v1/secrets?watch=true", "7", http.StatusTooManyRequests, http.StatusOK, 42 * time.Second},
+		"Forbidden":   {"/api/v1/secrets?watch=true", "", http.StatusForbidden, http.StatusForbidden, 0},
+		"Read":        {"/api/v1/secrets", "", http.StatusServiceUnavailable, http.StatusServiceUnavailable, 0},
+	} {
+		t.Run(name, func(t *testing.T) {
+			synctest.Test(t, func(t *testing.T) {
+				began := time.Now()
+				rsp, err := reconnectWatches(logr.Discard())(roundTripper(func(*http.Request) (*http.Response, error) {
+					w := httptest.NewRecorder()
+					if time.Since(began) < 40*time.Second {
+						w.Header().Set("Retry-After", tc.retryAfter)
+						w.WriteHeader(tc.code)
+					}
+					return w.Result(), nil
+				})).RoundTrip(httptest.NewRequestWithContext(t.Context(), http.MethodGet, tc.url, http.NoBody))
+				if err != nil {
+					t.Fatal(err)
+				}
+				if _ = rsp.Body.Close(); rsp.StatusCode != tc.wantCode || time.Since(began) != tc.wantAfter {
+					t.Errorf("got %d after %s, want %d after %s", rsp.StatusCode, time.Since(began), tc.wantCode, tc.wantAfter)
+				}
+			})
+		})
+	}
+}
+
+// contract: A16
 func TestRestartIfOutage(t *testing.T) {
 	for name, tc := range map[string]struct {
 		err  error
