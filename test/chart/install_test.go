@@ -619,12 +619,40 @@ func TestWatchedNamespaces(t *testing.T) {
 				ResourceAttributes: &authorizationv1.ResourceAttributes{Namespace: ns, Verb: r.Verb, Group: r.Group, Resource: resource, Subresource: subresource},
 			}}
 			framework.Create(t, shared.kube, review)
+			// A deleted namespace loses its RoleBinding before the provider has removed its finalizers.
+			own := strings.HasSuffix(r.Group, "apiplatform.crossplane.io") && resource != "providerconfigusages"
+			everywhere := own && (r.Verb == "patch" && subresource == "" || r.Group != "apiplatform.crossplane.io" && subresource == "status")
 			// Leader election has events of its own.
-			if review.Status.Allowed != want && (ns != namespace || resource != "events") {
+			if review.Status.Allowed != (want || everywhere) && (ns != namespace || resource != "events") {
 				t.Errorf("it may %s in %s: %t", r, ns, review.Status.Allowed)
 			}
 		}
 	}
+}
+
+// Kubernetes deletes the provider's RoleBindings together with the namespace's resources.
+func TestDeletedWatchedNamespace(t *testing.T) {
+	const doomed = "watched-deleted"
+	gw := gateway(t, false)
+	namespaceOf(t, namespace, nil)
+	namespaceOf(t, doomed, nil)
+	install(t, shared.chart, "--set", "provider.watchNamespaces={"+doomed+"}", "--set", "provider.secretNamespaces={"+namespace+","+doomed+"}")
+	p := start(t)
+	site := examples(t, gw, "quickstart/1*.yaml")
+	own := teamOf(doomed, append(examples(t, gw, "quickstart/[234]*.yaml", "apikey/generated.yaml"), consumers(t, doomed, "shop").objects()...)...)
+	framework.Create(t, shared.kube, asObjects(slices.Concat(site, own.objects()))...)
+	shows(t, xpv2.TypeReady, corev1.ConditionTrue, "", own["Subscription shop"], own["ApiKey shop"])
+	shop := published(t, doomed, "shop")
+	shop.pass(t, gw, true)
+	mayUse(t, "kube-system", false)
+
+	ns := &corev1.Namespace{ObjectMeta: metav1.ObjectMeta{Name: doomed}}
+	framework.DeleteIfExists(t, shared.kube, ns)
+	shop.pass(t, gw, false)
+	framework.Gone(t, shared.kube, patience, ns)
+	framework.DeleteIfExists(t, shared.kube, asObjects(site)...)
+	framework.Gone(t, shared.kube, patience, asObjects(site)...)
+	p.stop()
 }
 
 // CRDs that somebody applied before, of an earlier version, are taken over if that is

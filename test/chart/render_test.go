@@ -185,7 +185,7 @@ func TestObjects(t *testing.T) {
 	}{
 		"Default": {reason: "What needs the Prometheus operator, or knowledge of the network, is not there unasked.", want: standard},
 		"Everything": {
-			reason: "All that can be turned on. In watched namespaces alone may it write.",
+			reason: "All that can be turned on. In watched namespaces alone may it create objects.",
 			values: everything,
 			want: with(
 				"ServiceAccount other",

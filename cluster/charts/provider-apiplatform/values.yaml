@@ -41,7 +41,7 @@ provider:
   pollStateMetric: ""
   # Limit on background reconciles per second, across all kinds. Requests to the Kubernetes API server are limited to five times this rate.
   maxReconcileRate: 100
-  # Namespaces whose managed resources are reconciled; empty means all. The namespaces must exist. The provider can write only in these namespaces, but still reads all namespaces. To limit its access to Secrets, set `secretNamespaces`.
+  # Namespaces whose managed resources are reconciled; empty means all. The namespaces must exist. The provider can write Secrets and create objects only in these namespaces. It still reads all namespaces, and may patch its own kinds there, so that a deleted namespace can go. To limit its access to Secrets, set `secretNamespaces`.
   watchNamespaces: []
   # Namespaces whose Secrets and ConfigMaps the provider may use; empty means all. The chart then grants a Role in each, and no ClusterRole for them. Include the namespace of the gateways' credentials. See docs/security.md#limit-access-to-secrets.
   secretNamespaces: []

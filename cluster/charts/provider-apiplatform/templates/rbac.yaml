@@ -27,6 +27,19 @@ rules:
 - apiGroups: [apiplatform.crossplane.io]
   resources: [clusterproviderconfigs/status]
   verbs: [update]
+{{- if .Values.provider.watchNamespaces }}
+# Kubernetes deletes a namespace's RoleBindings together with its resources. Without these
+# rules the provider could not remove its finalizers then, or say why a deletion waits.
+- apiGroups: [apiplatform.crossplane.io]
+  resources: [providerconfigs]
+  verbs: [patch]
+- apiGroups: [gateway.apiplatform.crossplane.io]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $) }}
+  verbs: [patch]
+- apiGroups: [gateway.apiplatform.crossplane.io]
+  resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "subresource" "status") }}
+  verbs: [update, patch]
+{{- end }}
 {{- if not .Values.provider.secretNamespaces }}
 # Tokens, credentials and CA certificates. The provider watches only metadata, and reads
 # the content only if a managed resource or a provider config refers to it.
