@@ -216,6 +216,9 @@ schema:
                     Reported while the gateway may still accept the value. Suspended while the gateway
                     has the value, and refuses it. Removed once the gateway no longer has it.
                   type: string
+                apiOpen:
+                  description: True if the value has ended, but the API checks no credential, so that its callers still get in.
+                  type: boolean
           url:
             description: >-
               Base URL at which consumers call the gateway or, for a model, the access's proxy. Set only if the provider config

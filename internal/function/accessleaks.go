@@ -47,9 +47,13 @@ func (c accessFacts) passLeaks(v *decision, granted *resource) {
 	shown := make([]any, len(all))
 	for i, l := range all {
 		if j := slices.IndexFunc(observed, func(o v1alpha1.Leak) bool { return o.SHA256 == l.SHA256 }); j >= 0 {
-			l.State = observed[j].State
+			l.State, l.APIOpen = observed[j].State, observed[j].APIOpen
 		}
-		shown[i] = map[string]any{"sha256": l.SHA256, "state": string(l.State)}
+		entry := map[string]any{"sha256": l.SHA256, "state": string(l.State)}
+		if l.APIOpen {
+			entry["apiOpen"] = true
+		}
+		shown[i] = entry
 	}
 	v.Status["leaks"] = shown
 	for _, name := range []string{nameSubscription, nameKey} {

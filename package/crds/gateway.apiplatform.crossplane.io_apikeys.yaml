@@ -588,6 +588,11 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  unprotectedApi:
+                    description: True if the key is suspended or expired, but its
+                      parent does not ask callers for a key. Known only for a parent
+                      that idRef or idSelector names.
+                    type: boolean
                   valueChecksum:
                     description: A 16-bit checksum of your own value, too short to
                       help in guessing it. Under expiresIn, it tells a new value from
@@ -713,6 +718,10 @@ spec:
                   description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
                     has reported.
                   properties:
+                    apiOpen:
+                      description: True if the value has ended, but the API checks
+                        no credential, so that its callers still get in.
+                      type: boolean
                     confirmed:
                       description: True if the gateway has shown that none of this
                         resource's own subscriptions or keys has the value. Without
@@ -752,6 +761,11 @@ spec:
                       - Suspended
                       - Removed
                       type: string
+                    untraced:
+                      description: True while a token that the user supplied may be
+                        that of another subscription to the API. The leak then stays
+                        Reported, also after the Secret has got a new token.
+                      type: boolean
                   required:
                   - sha256
                   - state

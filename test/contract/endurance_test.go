@@ -95,11 +95,11 @@ func TestVanishesAgainAndAgain(t *testing.T) {
 	})
 }
 
-// An update that reduces access waits at most a minute for a pending plan. An update that grants
+// An update that reduces access waits two seconds at most for a pending plan. An update that grants
 // access waits until the plan exists.
 //
 // contract: S23, S24, S25
-func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
+func TestRevocationHardlyWaitsForAPlan(t *testing.T) {
 	in(t, emulator.InPlace, func(t *testing.T, w *world) {
 		clock := &steppedClock{}
 		w.reconfigure(func(o *manager.Options) { o.Clock = clock })
@@ -122,14 +122,6 @@ func TestRevocationWaitsAMinuteForAPlan(t *testing.T) {
 			})
 		}
 		ask(gatewayv1alpha1.SubscriptionRevoked)
-		w.refused(s, gatewayv1alpha1.ReasonPlanPending)
-		w.poked(s)
-		w.polled(externalName(other), 3)
-		if n := w.gw.Count(put); n != 0 {
-			t.Errorf("want both in one, got %d PUTs", n)
-		}
-		clock.step(61 * time.Second)
-		w.poked(s)
 		w.revoked(s)
 		w.refused(s, gatewayv1alpha1.ReasonPlanPending)
 		w.tells(s, "StatusApplied")

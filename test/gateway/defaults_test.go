@@ -37,9 +37,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
-// With default settings, an ordinary commit must not lose a credential, open another API with it, or revive it.
+// With default settings, an ordinary commit must not lose a credential, open another API with it, or revive it. And a
+// credential that status or the plugin calls ended must be refused.
 //
-// contract: S25, R18, A14
+// contract: S25, S44, S50, R18, A14
 func TestDefaults(t *testing.T) {
 	o := optionsFromEnvironment(t)
 	generations := nightly.AllOr(map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace}, "Legacy")
@@ -55,6 +56,9 @@ func TestDefaults(t *testing.T) {
 				"RevokedAndRenamed":        (*world).renameRevoked,
 				"RotatedOnRequest":         (*world).rotateOnRequest,
 				"RotatedOwnToken":          (*world).rotateOwnToken,
+				"RevokedBesideUnowned":     (*world).revokeBesideUnowned,
+				"RevokedBesidePendingPlan": func(w *world) { w.withdrawBesidePendingPlan(false) },
+				"LeakBesidePendingPlan":    func(w *world) { w.withdrawBesidePendingPlan(true) },
 			}
 			for name, story := range map[string]func(*world, life.Kind){
 				"SelectorAfterRemoval":        (*world).removeSelectedAPI,
@@ -69,12 +73,17 @@ func TestDefaults(t *testing.T) {
 				"RenamedSecret":               (*world).renameSecret,
 				"RotatedTwice":                (*world).requestTwice,
 				"EditedSecretKeepsTheOverlap": (*world).editConnectionSecret,
+				"LeakAtOpenAPI":               (*world).leakAtOpenAPI,
 			} {
 				stories[name+"OfToken"] = func(w *world) { story(w, life.Subscriptions) }
 				stories[name+"OfKey"] = func(w *world) { story(w, life.Keys) }
 			}
 			if generation == emulator.Legacy {
 				stories["NotReplacedUnasked"], stories["NotReplacedUnderNever"] = (*world).replaceNothingUnasked, (*world).rotateUnderNever
+				stories["LeakAfterWrongImport"] = (*world).leakAfterWrongImport
+				for _, text := range []string{"REDACTED", "scrubbed-by-hand"} {
+					stories["LeakBehind-"+text] = func(w *world) { w.leakBehindOverwrittenSecret(text) }
+				}
 			}
 			if nightly.On() {
 				stories["RotatedOnSchedule"] = (*world).rotateOnSchedule // The shortest schedule is a minute.

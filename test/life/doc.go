@@ -21,7 +21,8 @@ limitations under the License.
 // steps_test.go has the steps of users, gateway_test.go those of a gateway that fails or has other clients,
 // api_test.go the edits of the API, commits_test.go the prunes and renames, git_test.go a GitOps tool's syncs and
 // reverts, during_test.go the edits during a reconcile, and team_test.go a team's withdrawal while Crossplane is
-// stalled. The lives in adopted_test.go begin with a credential that the resource does not own. A fault that needs a
+// stalled. The lives in adopted_test.go begin with a credential that the resource does not own. Those in
+// incidents_test.go judge what the commands leaked and whose say, also after a wrong import. A fault that needs a
 // combination of events belongs here, as a new step or invariant.
 //
 // credentials_test.go has the callers' invariants, which also cover customers whom no resource manages:

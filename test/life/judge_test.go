@@ -223,11 +223,16 @@ func (w *world) wantOpenWithdrawalsShown(c *consumer) {
 	if withdrawn && value != "" && w.passes(c, value) && !w.isTaken(c, value) && (pending == "" || w.KStatus(o).Status == kstatus.CurrentStatus) {
 		w.fail(c, "a withdrawn value passes, and the resource does not show that", value)
 	}
-	// Only a user can end a former subscription that is back. wantNamedAccessPending asks for the alert until then.
-	namesUnowned := slices.ContainsFunc(w.unowned(c), func(s emulator.Subscription) bool {
-		return s.ID == meta.GetExternalName(o) && s.Status == gateway.SubscriptionActive
-	})
-	if pending != "" && isReady(o) && mayDelete(o) && isInSync(o) && !namesUnowned {
+	// Only a user can end a subscription of the application that the resource has never owned.
+	others := slices.DeleteFunc(w.unowned(c), func(s emulator.Subscription) bool { return s.Status != gateway.SubscriptionActive })
+	if v := w.kind.view(o); v.closed && *mg.CommonStatus().Deployed {
+		for _, s := range others {
+			if pending == "" || slices.Contains(v.formerIDs, s.ID) && mayDelete(o) {
+				w.fail(c, "access has ended, and the application has the active subscription "+s.ID+"; pending is: "+pending)
+			}
+		}
+	}
+	if pending != "" && isReady(o) && mayDelete(o) && isInSync(o) && len(others) == 0 {
 		w.fail(c, "the resource is in sync, and still raises the alert: "+pending)
 	}
 }

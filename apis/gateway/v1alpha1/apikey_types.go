@@ -246,6 +246,10 @@ type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it
 	// value gets a new name under spec.rotation, or if the former name is stale.
 	// +optional
 	CurrentID string `json:"currentId,omitempty"`
+	// True if the key is suspended or expired, but its parent does not ask callers for a
+	// key. Known only for a parent that idRef or idSelector names.
+	// +optional
+	UnprotectedAPI bool `json:"unprotectedApi,omitempty"`
 	// Kind of the parent.
 	// +optional
 	ParentKind string `json:"parentKind,omitempty"`

@@ -65,6 +65,15 @@ type Leak struct {
 	// +optional
 	Located bool `json:"located,omitempty"`
 
+	// True while a token that the user supplied may be that of another subscription to the API.
+	// The leak then stays Reported, also after the Secret has got a new token.
+	// +optional
+	Untraced bool `json:"untraced,omitempty"`
+
+	// True if the value has ended, but the API checks no credential, so that its callers still get in.
+	// +optional
+	APIOpen bool `json:"apiOpen,omitempty"`
+
 	// True if the leak was Removed once, and had to be checked again. A gateway that the resource
 	// has left since then does not have the value.
 	// +optional

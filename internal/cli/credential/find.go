@@ -38,6 +38,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 )
@@ -107,7 +108,11 @@ func Find(ctx context.Context, reader client.Reader, namespace string, p Pasted)
 	r, found := Result{Matches: []Match{}, NotSearched: notSearched}, Recognize(p, holders)
 	for _, h := range holders {
 		for _, v := range h.Holds(found) {
-			r.Matches = append(r.Matches, Match{Owner: h.Owner, Value: v})
+			m := Match{Owner: h.Owner, Value: v}
+			if h.mayLack(v) || h.hasOpenAPI() {
+				m.State = string(grant.Unknown)
+			}
+			r.Matches = append(r.Matches, m)
 		}
 	}
 	return r, nil

@@ -23,6 +23,7 @@ import (
 	"slices"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
@@ -241,6 +242,30 @@ func (o Owner) values(secrets map[client.ObjectKey]secret) (values []Value) {
 	add(own, secrets[client.ObjectKey{Namespace: o.Namespace, Name: o.OwnSecret}])
 	add(o.requested, secrets[client.ObjectKey{Namespace: o.Namespace, Name: o.requested.Secret}])
 	return values
+}
+
+// mayLack reports whether nothing proves that a value is the owner's at the gateway. The owner's state then says nothing
+// of that value, which may be another subscription's, as after an import of the wrong ID.
+func (o Owner) mayLack(v Value) bool {
+	s, ok := o.Object.(*v1alpha1.Subscription)
+	switch {
+	case v.Role == Leaked:
+		return v.Leak == v1alpha1.LeakReported
+	case !ok || o.OwnSecret == "":
+		return false
+	}
+	// Only an in-place gateway shows an externalRefId. It takes a token in an update, and a legacy gateway only in a create.
+	wasSent := s.Annotations[v1alpha1.AnnotationTokenMemory] != "" || s.Status.AtProvider.ExternalRefID != ""
+	isPublished := v.Secret == o.ConnectionSecret
+	return !wasSent || !isPublished && (v.Role == Staged || s.GetCondition(v1alpha1.TypeTokenInForce).Status != corev1.ConditionTrue)
+}
+
+// hasOpenAPI reports whether the provider has found that calls pass although a value of the owner has ended.
+func (o Owner) hasOpenAPI() bool {
+	s, isToken := o.Object.(*v1alpha1.Subscription)
+	k, isKey := o.Object.(*v1alpha1.ApiKey)
+	return isToken && s.Status.AtProvider.UnprotectedAPI || isKey && k.Status.AtProvider.UnprotectedAPI ||
+		slices.ContainsFunc(o.Leaks, func(l v1alpha1.Leak) bool { return l.APIOpen })
 }
 
 // LeakState returns the state that status has for a fingerprint, or "".

@@ -282,7 +282,7 @@ func TestWithCluster(t *testing.T) {
 	}{
 		"HiddenSecretDoesNotMatter": {subscription("s", "", "token"), 0, ""},
 		"HiddenSecretMatters":       {subscription("s", "", "new-token"), 2, "cannot be compared"},
-		"OwnedByAnotherResource":    {subscription("t", s.ID, "token"), 1, "Subscription \"s\" owns subscription"},
+		"OwnedByAnotherResource":    {subscription("t", s.ID, "token"), 1, "has no unowned subscription"},
 		"OtherGateway": {
 			subscription("s", "", "token") + resourceYAML("RestApi", "a", "", "providerConfigRef: {kind: ClusterProviderConfig, name: other}, "+apiSpec("a", "")),
 			2, "leads to another gateway",

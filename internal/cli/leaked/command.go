@@ -59,7 +59,7 @@ Standard input may be up to 64 KiB of the text in which the value was found, suc
 
 A second run changes nothing: KIND/NAME alone ends no further value once the resource has had a leak, unless you pass --again.
 
-The exit code is 1 if no owner is found or a warning leaves a doubt, and 2 if the gateway may still accept a reported value.
+The exit code is 1 if no owner is found or a warning leaves a doubt, and 2 if the gateway may still accept a reported value, or its API checks none.
 
 Examples:
 
@@ -186,6 +186,13 @@ func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Clie
 		if !r.isEnded() {
 			env.Log.Errorf("%s: the gateway may still accept the value: %s", r.owner, r.obstacle())
 			for _, line := range r.advice(c.Again) {
+				env.Log.Infof("%s", line)
+			}
+			failed = true
+		} else if r.isAPIOpen() {
+			env.Log.Errorf("%s: the value is ended, but its API is open, so calls pass with or without that value; "+
+				"add the policy subscription-validation for tokens, or api-key-auth for keys, to the API", r.owner)
+			for _, line := range slices.Concat(r.nextSteps(), r.reminder()) {
 				env.Log.Infof("%s", line)
 			}
 			failed = true

@@ -46,7 +46,9 @@ type world struct {
 
 	// answer is the state that the provider gives a leak. It is empty while the provider is down.
 	answer v1alpha1.LeakState
-	role   credentialtest.Role
+	// apiOpen is the provider's finding on the API of an ended leak.
+	apiOpen bool
+	role    credentialtest.Role
 	// beforePatch and afterPatch are other clients. Each runs once.
 	beforePatch, afterPatch func()
 	// patches are the kind, the name and the annotation of each patch.
@@ -84,6 +86,7 @@ func (w *world) run(t *testing.T, stdin string, args ...string) clitest.Result {
 		for i, l := range record {
 			if l.State != v1alpha1.LeakRemoved {
 				leak.Set(&record[i], w.answer)
+				record[i].APIOpen = w.apiOpen
 			}
 		}
 		leaks, _ := json.Marshal(record)
@@ -188,6 +191,21 @@ func TestLeaked(t *testing.T) {
 				w.annotatePartner(t, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"})
 			},
 			want: want{2, "it is paused", current},
+		},
+		"PausedByPolicies": {
+			stdin: "s3cret-current",
+			given: func(t *testing.T, w *world) {
+				t.Helper()
+				s := &v1alpha1.Subscription{}
+				s.Namespace, s.Name, w.answer = "default", "partner", ""
+				framework.Must(t, w.Patch(t.Context(), s, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"managementPolicies":[]}}`))))
+			},
+			want: want{2, "it is paused, because spec.managementPolicies is empty", current},
+		},
+		"OpenAPI": {stdin: "s3cret-current", given: func(_ *testing.T, w *world) { w.apiOpen = true }, want: want{2, "the value is ended, but its API is open", current}},
+		"OpenAPIOfATeam": {
+			stdin: "s3cret-jukebox", args: "-n shop", given: func(_ *testing.T, w *world) { w.role, w.apiOpen = credentialtest.Team("shop"), true },
+			want: want{2, "its API is open", []string{"APIAccess jukebox " + jukebox}},
 		},
 		"TwoAtOnce": {
 			reason: "Another person's report stays.", stdin: "s3cret-current",

@@ -49,6 +49,7 @@ func (w *world) addReader(t *testing.T, namespace, name, secret, key string) {
 	t.Helper()
 	s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name}}
 	s.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: secret, Key: key}
+	s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
 	framework.Must(t, w.Create(t.Context(), s))
 }
 

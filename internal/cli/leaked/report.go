@@ -107,6 +107,11 @@ func (r *report) isEnded() bool {
 	})
 }
 
+// isAPIOpen reports whether the provider has ended a reported value, and found that its API checks no credential.
+func (r *report) isAPIOpen() bool {
+	return slices.ContainsFunc(r.owner.Leaks, func(l v1alpha1.Leak) bool { return l.APIOpen && slices.Contains(r.fingerprints, l.SHA256) })
+}
+
 // isUndelivered reports whether neither the owner nor its access has taken the annotation.
 func (r *report) isUndelivered() bool {
 	return r.err != nil && (r.owner.Access == nil || r.accessErr != nil)
@@ -120,7 +125,13 @@ func (r *report) isRecorded() bool {
 
 func (r *report) isWorthWaiting() bool {
 	refused := r.isUndelivered() && (kerrors.IsForbidden(r.err) || kerrors.IsNotFound(r.err))
-	return !r.isEnded() && !refused && !meta.IsPaused(r.owner.Object) && r.idleRounds < maxIdleRounds
+	return !r.isEnded() && !refused && !meta.IsPaused(r.owner.Object) && !hasNoPolicies(r.owner.Object) && r.idleRounds < maxIdleRounds
+}
+
+// hasNoPolicies reports whether an empty spec.managementPolicies pauses a resource. The API server fills in an absent field.
+func hasNoPolicies(object client.Object) bool {
+	mg, ok := object.(v1alpha1.Managed)
+	return ok && len(mg.GetManagementPolicies()) == 0
 }
 
 func lacksUpdate(object client.Object) bool { return lacks(object, xpv2.ManagementActionUpdate) }
@@ -141,6 +152,8 @@ func (r *report) obstacle() string {
 		return fmt.Sprintf("cannot annotate it: %v", r.err)
 	case meta.IsPaused(r.owner.Object):
 		return "it is paused; remove its annotation " + meta.AnnotationKeyReconciliationPaused
+	case hasNoPolicies(cmp.Or(r.composed, r.owner.Object)):
+		return `it is paused, because spec.managementPolicies is empty; set that field to ["*"]`
 	case !r.isRecorded() && (r.err != nil || r.owner.Kind == credential.AccessKind.Kind):
 		return "the report has not reached the provider; check that the provider, Crossplane and the function run, and are as new as this plugin"
 	case !r.isRecorded():
@@ -232,7 +245,7 @@ type incident struct {
 
 // outcome returns the lines that describe a report's ended values.
 func (in incident) outcome(r *report) []string {
-	if len(r.fingerprints) == 0 || !r.isEnded() {
+	if len(r.fingerprints) == 0 || !r.isEnded() || r.isAPIOpen() {
 		return nil
 	}
 	lines := append([]string{fmt.Sprintf("%s: %s", r.owner, in.verdict(r))}, r.nextSteps()...)
@@ -284,7 +297,7 @@ func (r *report) whyNoSuccessor() string {
 // verdict calls a value ended only if every resource with that value refuses it.
 func (in incident) verdict(r *report) string {
 	open := slices.IndexFunc(in.reports, func(other *report) bool {
-		return len(common(r.fingerprints, other.fingerprints)) > 0 && (!other.isEnded() || len(other.allGaps()) > 0)
+		return len(common(r.fingerprints, other.fingerprints)) > 0 && (!other.isEnded() || other.isAPIOpen() || len(other.allGaps()) > 0)
 	})
 	switch {
 	case len(r.allGaps()) > 0:

@@ -75,7 +75,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 
 var leakStates = map[v1alpha1.LeakState]string{
 	v1alpha1.LeakReported:  "reported, but the gateway may still accept the value",
-	v1alpha1.LeakSuspended: "the gateway refuses the value",
+	v1alpha1.LeakSuspended: "the gateway has the value, and has suspended it",
 	v1alpha1.LeakRemoved:   "the gateway does not have the value for this resource",
 }
 

@@ -41,6 +41,7 @@ func TestWhose(t *testing.T) {
   Value:   current, in key token of Secret jukebox
 `}},
 		"Previous":  {stdin: "s3cret-previous", want: clitest.Result{Stdout: "previous, in key previousToken"}},
+		"Unproven":  {stdin: "s3cret-edited", want: clitest.Result{Stdout: "State:   UNKNOWN\n  Value:   staged"}},
 		"Key":       {stdin: "s3cret-key", want: clitest.Result{Stdout: "ApiKey default/key\n  API:     books\n  State:   ACTIVE"}},
 		"Ended":     {stdin: "s3cret-ended", want: clitest.Result{Stdout: "Value:   leaked\n  Leak:    the gateway does not have"}},
 		"Team":      {stdin: "s3cret-jukebox", team: "shop", args: []string{"-n", "shop"}, want: clitest.Result{Stdout: "APIAccess shop/jukebox\n  Product: platform/music\n  API:     v1", Stderr: "Not searched"}},

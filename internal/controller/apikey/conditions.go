@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -77,6 +78,7 @@ func (e *external) finish(ctx context.Context, err error) error {
 	} else if f.driftKnown || f.disowned {
 		conditions.Drop(&e.cr.Status.ConditionedStatus, v1alpha1.TypeDrifted)
 	}
+	e.cr.Status.AtProvider.UnprotectedAPI = e.parentIgnoresKeys && withdrawal.IsEndedBySpec(e.cr, e.Now())
 	e.setValueHeld(f)
 	e.setStaleAtRouter(f.stale)
 	e.setAppliedAndReady(f)

@@ -157,6 +157,9 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 			f.leaks[i].State, e.found.leakElsewhere = v1alpha1.LeakReported, cmp.Or(e.found.leakElsewhere, why)
 		}
 	}
+	if len(f.keys) == 0 {
+		e.NoteOpenAPI(ctx, l.id.Parent, e.cr.Status.Leaks, f.leaks)
+	}
 	if err := e.closeLeaks(ctx, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err
 	}

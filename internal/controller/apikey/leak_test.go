@@ -428,3 +428,28 @@ func TestRevertToLeakedValueWithoutConnectionSecret(t *testing.T) {
 	w.wantCalls(true, second)
 	w.wantCalls(false, first)
 }
+
+// contract: Y13
+func TestLeakAtAnOpenAPIIsMarked(t *testing.T) {
+	for name, open := range map[string]bool{"Open": true, "Protected": false} {
+		t.Run(name, func(t *testing.T) {
+			k := newKey()
+			w := startWith(t, scenario.Options{Unrecorded: true}, k)
+			w.Settle(k)
+			if open {
+				_, api := w.Gateway.Do(http.MethodGet, "/rest-apis/books", nil)
+				spec, _ := api["spec"].(map[string]any)
+				delete(spec, "policies")
+				w.Gateway.Do(http.MethodPut, "/rest-apis/books", api)
+			}
+			w.Advance(time.Minute)
+			w.Edit(k, leaked(w.published()))
+			w.ReconcileTimes(3, k)
+			w.Advance(time.Minute)
+			w.Settle(k)
+			if w.wantLeaks(k, v1alpha1.LeakRemoved); w.Get(k).Status.Leaks[0].APIOpen != open {
+				t.Errorf("the leak is %+v", w.Get(k).Status.Leaks[0])
+			}
+		})
+	}
+}

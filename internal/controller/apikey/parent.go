@@ -104,6 +104,7 @@ func (e *external) resolveParent(ctx context.Context, l location) (resolvedParen
 	default:
 		p.address, p.refusal = e.judgeChoice(issued, at)
 		if p.Handle = at.ID; !translate.AsksForKey(mg) {
+			e.parentIgnoresKeys = true
 			p.note = fmt.Sprintf("%s %q does not ask callers for a key; add the policy api-key-auth to its spec", spec.Kind, mg.GetName())
 		}
 	}

@@ -104,6 +104,8 @@ type external struct {
 	reportedTokenLost bool
 	// deletesLeak is true once this reconcile has found a key with a leaked value.
 	deletesLeak bool
+	// parentIgnoresKeys is true if the resource of the parent asks for no key.
+	parentIgnoresKeys bool
 }
 
 // Setup adds a controller for ApiKeys.

@@ -145,7 +145,7 @@ func TestARenameOfResourceAndSecretKeepsTheToken(t *testing.T) {
 				published := w.published()
 				w.add(subscription("renamed", token, application("app"), writesTo("next"), externalName(w.only().ID)))
 				m.RunOnePoll()
-				wantMessage(t, w.stored("renamed"), `Subscription "s" owns`, "delete it, which hands")
+				wantMessage(t, w.stored("renamed"), "delete the old one, which hands")
 
 				w.prune(m, "s")
 				m.Run(5 * time.Second)

@@ -186,8 +186,7 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 	if err != nil {
 		return nil, e.NoteMissingAPI(in.Desired, err)
 	}
-	live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours
-	if live != nil {
+	if live := owner.Decide(in.Desired, listed, nil, owner.Named(id)).Ours; live != nil {
 		lost, err := e.owners.Loses(ctx, in, owner.Imported, live)
 		if err != nil {
 			return nil, err
@@ -199,7 +198,7 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 	kubestore.ClearOwned(e.CR)
 	// The gateway's cache follows only the subscriptions that resources own.
 	scheduling.KeepPolling(ctx)
-	return nil, cmp.Or(e.owners.RefuseRename(ctx, id, live != nil), owner.ImportRefused(in.Desired.APIID, id))
+	return nil, owner.ImportRefused(in.Desired.APIID, id)
 }
 
 // listForImport lists the subscriptions on an API. For an observe-only resource that found its

@@ -119,6 +119,9 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if o := e.observeStrays(ctx); o != nil {
 		return o, nil
 	}
+	if o := e.observeFormer(ctx, in, nil); o != nil {
+		return o, nil
+	}
 	keepToken, o, err := e.checkRecreate(ctx, in)
 	if o != nil && o.create == nil {
 		e.leaks.ObserveAbsent(ctx, in)
@@ -174,6 +177,9 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 	given := in
 	if in, o, err = e.observeToken(ctx, given, live); o != nil || err != nil {
 		return o, err
+	}
+	if o = e.observeFormer(ctx, given, live); o != nil {
+		return o, nil
 	}
 	scheduled, err := e.tokens.ScheduleRotation(ctx, in, live)
 	if err != nil {

@@ -47,7 +47,7 @@ type observation struct {
 	remove  *deletion
 	// check has Update ask the gateway about a token, and then decide.
 	check *tokenCheck
-	// strays has Update delete subscriptions that the resource made and does not own.
+	// strays has Update end subscriptions that the resource made and does not own.
 	strays *strays
 
 	// resend is set after an unanswered write, also beside one of those fields.
@@ -124,6 +124,8 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		update.Change{Inputs: o.check.in, Live: *o.check.Owned, Token: *o.check.ofSpec}.Describe(&p, writeplan.Step{Action: writeplan.Update}, true)
 	case o.check != nil:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{"the provider first asks the gateway which token it has, and may then replace the token"}})
+	case o.strays != nil && len(o.strays.former.ids) > 0:
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{"a replaced subscription is back at the gateway, and gets the status " + o.strays.former.status + " too"}})
 	case o.strays != nil && !o.strays.revived:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
 	case o.strays != nil:

@@ -261,12 +261,12 @@ func TestPendingPlan(t *testing.T) {
 	})
 	t.Run("LessAccess", func(t *testing.T) {
 		w := pending(t, status(v1alpha1.SubscriptionInactive))
-		for _, d := range []time.Duration{0, 30 * time.Second, 29 * time.Second} {
+		for _, d := range []time.Duration{0, time.Second, 900 * time.Millisecond} {
 			w.wait(d)
 			cr, err := w.reconcile("s")
 			wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
 			if !scheduling.IsRetryAfter(err) {
-				t.Errorf("it waits for something else than the end of the minute: %v", err)
+				t.Errorf("it waits for something else than the end of the two seconds: %v", err)
 			}
 			if got := w.only().Status; got != "ACTIVE" {
 				t.Fatalf("the status went out alone although the plan may come any moment")
@@ -276,7 +276,7 @@ func TestPendingPlan(t *testing.T) {
 		cr, err := w.reconcile("s")
 		wantRefused(t, cr, err, v1alpha1.ReasonPlanPending)
 		if got := w.only().Status; got != "INACTIVE" {
-			t.Errorf("after a minute the status is still %s", got)
+			t.Errorf("after two seconds the status is still %s", got)
 		}
 	})
 	t.Run("LessAccessWhileRestarted", func(t *testing.T) {
@@ -291,11 +291,11 @@ func TestPendingPlan(t *testing.T) {
 					}
 				})
 			}
-			w.wait(25 * time.Second)
+			w.wait(800 * time.Millisecond)
 			w.restart()
 		}
 		if got := w.only().Status; got != "REVOKED" {
-			t.Errorf("a process that ends every half minute leaves it %s", got)
+			t.Errorf("a process that ends every second leaves it %s", got)
 		}
 	})
 	t.Run("MoreAccess", func(t *testing.T) {

@@ -53,6 +53,8 @@ type strays struct {
 	// leftovers are the IDs from failed token checks. revived is true if replaced subscriptions are back.
 	leftovers []string
 	revived   bool
+	// former are replaced subscriptions that are back, and that a withdrawal has to reach.
+	former formerWithdrawal
 }
 
 // observeToken is the phase that suspends a subscription whose token has leaked, and that asks the gateway
@@ -191,7 +193,7 @@ func (e *external) observeStrays(ctx context.Context) *observation {
 }
 
 func (e *external) deleteStrays(ctx context.Context, s strays) error {
-	err := cmp.Or(e.leaks.DeleteRevived(ctx), e.DeleteAll(ctx, s.leftovers))
+	err := cmp.Or(e.withdrawFormer(ctx, s.former), e.leaks.DeleteRevived(ctx), e.DeleteAll(ctx, s.leftovers))
 	if err == nil {
 		scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
 	}

@@ -22,12 +22,11 @@ limitations under the License.
 package replaceable
 
 import (
-	"fmt"
-
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/shell"
 )
 
 // Always reports whether any new token replaces the subscription, also a token that nobody has asked for.
@@ -64,5 +63,6 @@ func Advice(cr *v1alpha1.Subscription) string {
 		return "set spec.replacementPolicy to ZeroDowntime"
 	}
 	// Earlier releases stored Never as a default. No manifest has that value, so applying a manifest cannot remove it.
-	return fmt.Sprintf(`remove replacementPolicy: Never from the Subscription (if no manifest has it: kubectl patch gwsub %s -n %s --type merge -p '{"spec":{"replacementPolicy":null}}')`, cr.Name, cr.Namespace)
+	patch := shell.Command(`kubectl patch gwsub %s -n %s --type merge -p '{"spec":{"replacementPolicy":null}}'`, cr.Name, cr.Namespace)
+	return "remove replacementPolicy: Never from the Subscription (if no manifest has it: " + patch + ")"
 }

@@ -101,6 +101,12 @@ func (g Guard) Policies() (names []string) {
 // ChecksAll reports whether the guard has a policy without a condition.
 func (g Guard) ChecksAll() bool { return g.hasCondition(always) }
 
+// ChecksNothing reports whether an artifact serves calls, and no operation has an unconditional guard.
+func ChecksNothing(spec gateway.AnySpec) bool {
+	served := slices.DeleteFunc(spec.Served(), func(o gateway.ServedOperation) bool { return o.Denied })
+	return isDeployed(spec) && len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return GuardOf(o).ChecksAll() })
+}
+
 // IsOpen reports whether some operation has no unconditional guard. An agent's card is meant to be public.
 func IsOpen(spec gateway.AnySpec) bool {
 	return isDeployed(spec) && slices.ContainsFunc(spec.Served(), func(o gateway.ServedOperation) bool {

@@ -40,9 +40,10 @@ var variables = strings.Join([]string{
 // unfilled is what tools write if they have no value. Words such as "none" and "changeme" are not listed, because
 // people type them on purpose.
 var unfilled = strings.Join([]string{
-	`<[A-Za-z][\w .-]*>`, // Go's <no value> and <nil>, and a key of argocd-vault-plugin
-	`%!\w\(<nil>\)`,      // printf in a Go template
-	`null|undefined`,     // jq, yq and JavaScript
+	`<[A-Za-z][\w .-]*>`,    // Go's <no value> and <nil>, and a key of argocd-vault-plugin
+	`%!\w\(<nil>\)`,         // printf in a Go template
+	`null|undefined`,        // jq, yq and JavaScript
+	`REDACTED|\[REDACTED\]`, // tools that hide secrets, such as kubectl config view
 }, "|")
 
 var (

@@ -18,6 +18,7 @@ package withdrawal
 
 import (
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -49,10 +50,16 @@ func tokenState(s *v1alpha1.Subscription) grant.State {
 		return grant.Inactive
 	case at.Status == active && !at.Missing, second != nil && second.SecondStatus == active:
 		return grant.Active
-	case answered && check == nil && closed && secondClosed && !namesUnowned, neverHadObject(s):
+	case answered && check == nil && closed && secondClosed && !namesUnowned && !hasOtherWayIn(s), neverHadObject(s):
 		return grant.Inactive
 	}
 	return grant.Unknown
+}
+
+// hasOtherWayIn reports whether the application has an active subscription to the API that no resource owns. Callers
+// without an application have nothing to do with each other, and a deletion ends only what the resource owns.
+func hasOtherWayIn(s *v1alpha1.Subscription) bool {
+	return len(s.Status.UnownedIDs) > 0 && strings.TrimSpace(s.Status.AtProvider.ApplicationID) != "" && !meta.WasDeleted(s)
 }
 
 func isClosed(status string) bool { return status != "" && status != active }

@@ -23,6 +23,7 @@ package withdrawal
 import (
 	"cmp"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -94,7 +95,11 @@ func (veto Veto) Judge(mg v1alpha1.Managed, now time.Time) Verdict {
 	switch mg := mg.(type) {
 	case *v1alpha1.Subscription:
 		v := Verdict{End: cmp.Or(deletion(mg), vetoed(veto, mg.Status.Grant), tokenEnd(mg, now)), State: tokenState(mg)}
-		return v.withPending(mg, "token", mg.Status.Leaks, veto)
+		if v = v.withPending(mg, "token", mg.Status.Leaks, veto); v.Pending != "" && v.State == grant.Unknown && hasOtherWayIn(mg) {
+			v.Pending += "; the application has an ACTIVE subscription that no resource owns (" + strings.Join(mg.Status.UnownedIDs, ", ") + "), " +
+				"so import and revoke that subscription, or delete it at the gateway"
+		}
+		return v
 	case *v1alpha1.ApiKey:
 		v := Verdict{End: cmp.Or(deletion(mg), vetoed(veto, mg.Status.Grant), keyEnd(mg, now)), State: keyState(mg, now)}
 		return v.withPending(mg, "key", mg.Status.Leaks, veto)

@@ -24,6 +24,7 @@ import (
 	"context"
 	"maps"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -38,6 +39,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Name returns the name of a resource's connection Secret, or "". After a new name in the spec, that is the old name
@@ -144,7 +146,7 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 		c.apply(fresh)
 		applyMetadata(fresh, Metadata(mg))
 		applyAddress(fresh, mg)
-		return fresh, unwritable(kube.Create(ctx, fresh), Name(mg))
+		return fresh, unwritable(ctx, kube.Create(ctx, fresh), Name(mg))
 	}
 	s, restored := was.DeepCopy(), metav1.GetControllerOf(was) == nil
 	if restored {
@@ -161,7 +163,7 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 	} else {
 		noteAPISeen(s, c.APISeenAt)
 	}
-	return s, unwritable(kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{})), Name(mg))
+	return s, unwritable(ctx, kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{})), Name(mg))
 }
 
 // Give makes a resource the controller of a connection Secret.
@@ -187,7 +189,15 @@ func (c Change) apply(s *corev1.Secret) {
 }
 
 // unwritable turns a lasting refusal to write a connection Secret into a problem.
-func unwritable(err error, name string) error {
+func unwritable(ctx context.Context, err error, name string) error {
+	if kerrors.IsForbidden(err) {
+		// No event announces that a quota or an admission policy allows the Secret.
+		scheduling.RetryAtEachPoll(ctx)
+	}
+	// The API server's ResourceQuota plugin sets no reason or cause of its own.
+	if kerrors.IsForbidden(err) && strings.Contains(err.Error(), "exceeded quota") {
+		return rules.Problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; raise the namespace's ResourceQuota, or delete a Secret that nobody needs", name, err)
+	}
 	if kerrors.IsInvalid(err) || kerrors.IsForbidden(err) {
 		return rules.Problemf(v1alpha1.ReasonRefused, "connection Secret %q cannot be written: %v; correct spec.connectionSecretMetadata, allow the provider to write the Secret. "+
 			"If it is immutable, pause this object with the annotation crossplane.io/paused while you replace the Secret with a mutable copy", name, err)

@@ -149,9 +149,9 @@ func (m Mover) copy(ctx context.Context, from, over *corev1.Secret) (*corev1.Sec
 	}
 	applyMetadata(s, Metadata(m.Resource))
 	if over == nil {
-		return s, unwritable(m.Kube.Create(ctx, s), s.Name)
+		return s, unwritable(ctx, m.Kube.Create(ctx, s), s.Name)
 	}
-	return s, unwritable(m.Kube.Patch(ctx, s, client.MergeFromWithOptions(over, client.MergeFromWithOptimisticLock{})), s.Name)
+	return s, unwritable(ctx, m.Kube.Patch(ctx, s, client.MergeFromWithOptions(over, client.MergeFromWithOptimisticLock{})), s.Name)
 }
 
 // ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and forgets

@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -83,11 +82,8 @@ func (c *Connector[T]) prepare(ctx context.Context, mg T) {
 }
 
 func (c *Connector[T]) connect(ctx context.Context, mg T) (managed.TypedExternalClient[T], managed.ManagementPoliciesChecker, error) {
-	if !meta.WasDeleted(mg) && !c.options.NoUsages {
-		// The cache may not yet show the usage that an earlier reconcile created.
-		if err := c.usage.Track(ctx, mg); err != nil && !kerrors.IsAlreadyExists(err) {
-			return nil, nil, usageFailed(err)
-		}
+	if err := c.trackUsage(ctx, mg); err != nil {
+		return nil, nil, err
 	}
 	env, err := c.Environment(ctx, mg)
 	if err != nil {

@@ -258,6 +258,10 @@ spec:
                   latest 100 are kept.
                 items:
                   properties:
+                    apiOpen:
+                      description: True if the value has ended, but the API checks
+                        no credential, so that its callers still get in.
+                      type: boolean
                     sha256:
                       description: SHA-256 of the value, in hex.
                       type: string

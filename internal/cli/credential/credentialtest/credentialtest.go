@@ -57,6 +57,7 @@ func Cluster() client.WithWatch {
 	own.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: "mine"}
 
 	key := &v1alpha1.ApiKey{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: "key", UID: "key"}}
+	key.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
 	key.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "key"}
 	key.Status.AtProvider = v1alpha1.ApiKeyObservation{ParentID: "books", CreationStamp: ptr.To(metav1.NowMicro())}
 
@@ -80,6 +81,7 @@ func Cluster() client.WithWatch {
 func subscription(namespace, name string) *v1alpha1.Subscription {
 	s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: name, UID: types.UID(name)}}
 	s.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: name}
+	s.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionAll}
 	s.Status.AtProvider = v1alpha1.SubscriptionObservation{APIID: "books", SubscriptionPlanName: "Bronze", Status: "ACTIVE"}
 	return s
 }

@@ -68,17 +68,22 @@ type Guard struct {
 
 	// unproven says why a leak stays open although no subscription of the resource has the token.
 	unproven string
+	// stored is status.leaks as it was when the API was last read, or else when the reconcile began.
+	stored leak.Record
 }
 
 // A Memory carries the findings about open leaks to the next reconcile.
 type Memory struct {
 	// unmatched is true while a newly reported leak has matched none of the resource's tokens.
 	unmatched bool
+	// untraced has the tokens of the untraced leaks, by fingerprint. Only the gateway's answer about such a token ends
+	// its leak, and that answer may be possible only once the user has replaced the token in its Secret.
+	untraced map[string]gateway.Secret
 }
 
 // NewGuard returns the guard for one reconcile.
 func NewGuard(env *remote.Env, owners *owner.Judge, tokens *secrets.Keeper, m *Memory) *Guard {
-	return &Guard{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, memory: m}
+	return &Guard{Env: env, records: kubestore.Writer{Env: env}, owners: owners, tokens: tokens, memory: m, stored: slices.Clone(env.CR.Status.Leaks)}
 }
 
 // A State is the result of Observe. The zero value changes nothing.

@@ -98,6 +98,8 @@ func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
 // while another subscription may have its token, as after a rebuild or a migration.
 func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alpha1.LeakState) {
 	listed, atFormer := false, ""
+	g.markUntraced(f)
+	defer g.noteOpenAPI(ctx, in)
 	for i, l := range f.Leaks {
 		state := own
 		if l.Confirmed {
@@ -116,22 +118,34 @@ func (g *Guard) setOpen(ctx context.Context, in spec.Inputs, f facts, own v1alph
 			f.Leaks[i].State = v1alpha1.LeakReported
 			continue
 		}
-		strangersLack := l.Located || f.holdersOf(l).Strangers == verdict.Lacks
-		if state == v1alpha1.LeakReported || strangersLack {
+		if state == v1alpha1.LeakReported || g.strangersHave(f, l) == verdict.Lacks {
 			continue
 		}
 		if !listed {
 			listed = true
 			g.unproven = g.describeUnowned(ctx, in)
 		}
-		if g.unproven == "" && !f.Generated && f.Spec.Is(l) {
-			g.unproven = g.describeOthers(ctx, in, f)
+		if g.unproven == "" && l.Untraced {
+			g.unproven = g.describeOthers(ctx, in, f, l)
 		}
 		if g.unproven != "" {
 			f.Leaks[i].State = v1alpha1.LeakReported
 		}
 	}
 	g.unproven = cmp.Or(g.unproven, atFormer)
+	g.forgetTraced(f.Leaks)
+}
+
+func (g *Guard) noteOpenAPI(ctx context.Context, in spec.Inputs) {
+	if g.found.Closing {
+		return // A suspension waits for no read.
+	}
+	api := in.Desired.APIID
+	if in.Baseline != nil {
+		api = in.Baseline.Fields[spec.FieldAPIID]
+	}
+	g.NoteOpenAPI(ctx, remote.APIParent(api), g.stored, g.CR.Status.Leaks)
+	g.stored = slices.Clone(g.CR.Status.Leaks)
 }
 
 const listFailed = "the gateway did not list the API's subscriptions; the provider retries; if this lasts, read the gateway's log"
@@ -151,21 +165,6 @@ func (g *Guard) describeActive(unowned []gateway.Subscription) string {
 		return ""
 	}
 	return g.owners.DescribeUnowned(active)
-}
-
-// describeOthers returns a warning if another active subscription to the API may have a user's leaked token, or "".
-// A user's token can be older than the resource, and be in use under another application.
-func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, f facts) string {
-	others, err := g.owners.ListOthers(ctx, in)
-	switch {
-	case err != nil:
-		return listFailed
-	case !slices.ContainsFunc(others, func(s gateway.Subscription) bool { return isActive(&s) }):
-		return ""
-	case f.Spec.Strangers == verdict.Ask && f.MayAsk:
-		g.found.Ask = cmp.Or(g.found.Ask, f.Spec.Value)
-	}
-	return "another subscription to the API may have it; before you change the token's Secret, delete that subscription, or report the leak on the Subscription that manages it"
 }
 
 // NoteUnowned has Explain name the unowned subscriptions that are active, if a leak is open.

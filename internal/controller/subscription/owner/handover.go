@@ -33,7 +33,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -162,21 +161,4 @@ func (j *Judge) HandedOver(ctx context.Context) (HandOver, error) {
 		}
 	}
 	return HandOver{}, err
-}
-
-// RefuseRename returns the problem of an import whose subscription another Subscription of the namespace owns, or nil.
-// fits is true if the subscription matches this resource's spec.
-func (j *Judge) RefuseRename(ctx context.Context, id string, fits bool) *rules.Problem {
-	holder := j.neighbour(ctx, IndexID, id, func(o *v1alpha1.Subscription) bool {
-		return o.Status.AtProvider.ID == id && successor.IsNeighbour(o, j.CR)
-	})
-	switch {
-	case holder == "" || !j.Policies.ShouldUpdate():
-		return nil
-	case fits:
-		return rules.Problemf(v1alpha1.ReasonImmutableField, "Subscription %q owns subscription %q, which the annotation crossplane.io/external-name names; "+
-			"if you have renamed that Subscription, delete it, which hands the subscription over. Otherwise correct or remove the annotation", holder, id)
-	}
-	return rules.Problemf(v1alpha1.ReasonImmutableField, "subscription %q of Subscription %q has another API, applicationId, externalRefId or billing ID than spec.forProvider, and cannot change those; "+
-		"restore those values to keep the subscription, or remove the annotation crossplane.io/external-name to get a new one", id, holder)
 }

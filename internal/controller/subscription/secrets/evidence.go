@@ -20,6 +20,7 @@ import (
 	"context"
 	"slices"
 
+	"github.com/google/uuid"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -116,8 +117,16 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		}
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
-	v.Overwritten = spec.GeneratesToken(k.CR) && !replaceable.Always(k.CR) && secretIsProof && v.Spec.Owned == verdict.Lacks
+	v.Overwritten = spec.GeneratesToken(k.CR) && !replaceable.Always(k.CR) && k.describesOwned(secret, seen.Owned) && v.Spec.Owned == verdict.Lacks
 	return v, nil
+}
+
+// describesOwned reports whether the connection Secret should have the token of a legacy gateway's owned subscription.
+// After a restore, the Secret can have the ID and the good token of another subscription. Such an ID is a UUID, unlike
+// the text of a user who has overwritten every key.
+func (k *Keeper) describesOwned(secret *corev1.Secret, owned *gateway.Subscription) bool {
+	id := string(secret.Data[kubestore.KeySubscriptionID])
+	return k.Gateway.UpdatesOnlyStatus() && owned != nil && secret.Name != "" && (id == owned.ID || uuid.Validate(id) != nil)
 }
 
 // histories says whether an update may have outdated the record of each subscription's token.

@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 )
@@ -107,6 +108,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		Refusal:           in.Refusal,
 		Accepted:          accepted,
 		PlanPendingFor:    u.memory.plans.pendingFor(u.Previous, d.Plan, now),
+		Urgent:            len(leak.Record(u.CR.Status.Leaks).Open()) > 0 || spec.Expired(u.CR, now) || u.Veto.Cause != "",
 		ResentRecently:    u.memory.updates.resentRecently(now),
 		UpdatesOnlyStatus: u.Gateway.UpdatesOnlyStatus(),
 		KeepsBeingUndone:  u.Contests.FieldsPaused(u.CR.GetGeneration(), spec.Differs(d, *live), now),

@@ -48,6 +48,8 @@ type updateFacts struct {
 	Accepted time.Time
 
 	PlanPendingFor time.Duration
+	// Urgent is true if a leak, an expiry or a product ends access. Only a revocation can come in the same commit as a plan.
+	Urgent bool
 
 	// ResentRecently is true if a full update followed an external write within flapping.Pause, and no
 	// update by the provider explains a new updatedAt.
@@ -86,7 +88,7 @@ type decision struct {
 }
 
 // planPatience is how long a revocation waits for a pending plan, so that one request has both.
-const planPatience = 60 * time.Second
+const planPatience = 2 * time.Second
 
 // decideUpdate decides which request to send. A problem that blocks plan and token never blocks
 // the status: access is revoked first, and the problem is reported afterwards.
@@ -113,7 +115,7 @@ func decideUpdate(f updateFacts) decision {
 		return decision{Problem: f.Renamed}
 	case blocker != nil:
 		return statusOnly(blocker)
-	case d.Plan.Pending && d.Revokes() && f.PlanPendingFor >= planPatience:
+	case d.Plan.Pending && d.Revokes() && (f.Urgent || f.PlanPendingFor >= planPatience):
 		return statusOnly(d.Plan.Problem)
 	case d.Plan.Pending:
 		return decision{Problem: d.Plan.Problem, Waiting: true}

@@ -99,7 +99,7 @@ func TestDecideUpdate(t *testing.T) {
 
 		"Pending":         {reason: "A plan that will be there is waited for.", change: func(c *updateFacts) { c.Desired.Plan = spec.Plan{Problem: pending, Pending: true} }, want: decision{Problem: pending, Waiting: true}},
 		"PendingLess":     {reason: "Also if access is taken away.", change: waitsFor(pending, "REVOKED", planPatience-time.Nanosecond), want: decision{Problem: pending, Waiting: true}},
-		"PendingLessLong": {reason: "But for a minute at most.", change: waitsFor(pending, "REVOKED", planPatience), want: decision{Action: actionStatus, Problem: pending}},
+		"PendingLessLong": {reason: "But for two seconds at most.", change: waitsFor(pending, "REVOKED", planPatience), want: decision{Action: actionStatus, Problem: pending}},
 		"PendingInactive": {reason: "That is so for both ways to take it away.", change: waitsFor(pending, "INACTIVE", time.Hour), want: decision{Action: actionStatus, Problem: pending}},
 		"PendingLessDone": {reason: "What was taken away already is not sent again.", change: func(c *updateFacts) {
 			waitsFor(pending, "REVOKED", time.Hour)(c)

@@ -871,6 +871,10 @@ spec:
                   description: A Leak is a token or key that the annotation gateway.apiplatform.crossplane.io/leaked
                     has reported.
                   properties:
+                    apiOpen:
+                      description: True if the value has ended, but the API checks
+                        no credential, so that its callers still get in.
+                      type: boolean
                     confirmed:
                       description: True if the gateway has shown that none of this
                         resource's own subscriptions or keys has the value. Without
@@ -910,6 +914,11 @@ spec:
                       - Suspended
                       - Removed
                       type: string
+                    untraced:
+                      description: True while a token that the user supplied may be
+                        that of another subscription to the API. The leak then stays
+                        Reported, also after the Secret has got a new token.
+                      type: boolean
                   required:
                   - sha256
                   - state
