@@ -145,8 +145,10 @@ func table(t *testing.T) map[string]commit {
 			history: after(defaultConfig(t)), atGateway: addAPI("hello"), content: defaultConfig(t).with(example(t, "restapi/simple.yaml")), fails: "hello",
 		},
 		"Wrong-token-on-legacy": {
-			history: after(books), legacy: true, content: books.replace(t, "token-of-a-partner", "another-token"), fails: "the-partner", calls: isRefused,
+			history: after(books), legacy: true, fails: "the-partner", calls: isRefused,
+			content: books.replace(t, "token-of-a-partner", "another-token").patch(t, "the-partner", `spec: {replacementPolicy: Never}`),
 		},
+		"Rotate-token-on-legacy": {history: after(books), legacy: true, content: books.replace(t, "token-of-a-partner", "another-token")},
 		"Wrong-key-header": {
 			history: after(models), content: models.patch(t, "the-vendor", otherHeader), gate: "refused", fails: "the-proxy", calls: map[string]string{"the-team": refused},
 		},
