@@ -116,6 +116,10 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
 	e.leaks.Reopen()
 	e.leaks.FindRevived(ctx, in)
+	if !e.Policies.ShouldCreate() {
+		// No create will lead to observeExisting. Otherwise the list stays, because a takeover rules out the IDs in it.
+		e.owners.ReportUnowned(kubestore.InStatus(e.CR))
+	}
 	if o := e.observeStrays(ctx); o != nil {
 		return o, nil
 	}
