@@ -22,7 +22,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 var tooDeep = fmt.Sprintf("the document is nested deeper than the limit of %d levels", MaxDepth)

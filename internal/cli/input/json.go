@@ -23,7 +23,7 @@ import (
 	"regexp"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // startsAsJSON tells JSON from YAML's flow style. JSON has its own parser because the YAML library
@@ -81,10 +81,13 @@ func (p *jsonParser) value(depth int) (*yaml.Node, error) {
 	case string:
 		n.Tag, n.Value, n.Style = "!!str", t, yaml.DoubleQuotedStyle
 	case json.Number:
-		// The YAML library decodes a number only under the tag that it would give it. As in a YAML
-		// file, a number beyond the range of float64 is text.
-		n.Value = t.String()
-		n.Tag = n.ShortTag()
+		// As in a YAML file, a number beyond the range of float64 is text.
+		n.Tag, n.Value = "!!float", t.String()
+		if _, err := t.Int64(); err == nil {
+			n.Tag = "!!int"
+		} else if _, err := t.Float64(); err != nil {
+			n.Tag = "!!str"
+		}
 	case bool:
 		n.Tag, n.Value = "!!bool", "false"
 		if t {

@@ -17,16 +17,15 @@ limitations under the License.
 package input
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
 	"iter"
-	"regexp"
-	"strconv"
 	"strings"
 	"unicode"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // Parse yields the objects in a text with LF line ends. file is the text's name in messages.
@@ -149,31 +148,18 @@ func shift(n *yaml.Node, lines int) {
 	}
 }
 
-var (
-	yamlError     = regexp.MustCompile(`(?s)^yaml: (?:line (\d+): )?(.*)$`)
-	unknownAnchor = regexp.MustCompile(`^unknown anchor '(.*)' referenced$`)
-	// The library counts lines from 0 in these errors, and from 1 in the others.
-	countedFromZero = regexp.MustCompile(`^did not find expected (key|node content|'-' indicator|',' or|<document start>)`)
-)
-
 // explain returns the line in part and the cause of an error of the YAML library.
 func explain(part string, err error) (line int, cause string) {
 	line, cause = 1, err.Error()
-	if m := yamlError.FindStringSubmatch(cause); m != nil {
-		cause = m[2]
-		if n, err := strconv.Atoi(m[1]); err == nil {
-			line = n
-			if countedFromZero.MatchString(cause) {
-				line++
-			}
-		}
+	if load, ok := errors.AsType[*yaml.LoadError](err); ok {
+		line, cause = max(cmp.Or(load.ContextMark.Line, load.Mark.Line), 1), load.Message
 	}
 	lineAt := func(offset int) int { return 1 + strings.Count(part[:max(offset, 0)], "\n") }
 	content := strings.TrimLeft(part, " \t\n")
-	switch anchor := unknownAnchor.FindStringSubmatch(cause); {
-	case anchor != nil:
+	switch {
+	case strings.HasPrefix(cause, "unknown anchor"):
 		// The name is not quoted, because it may be a password that starts with *.
-		return lineAt(strings.Index(part, "*"+anchor[1])), "an alias has no anchor in this document; put a value that starts with * in quotes"
+		return line, "an alias has no anchor in this document; put a value that starts with * in quotes"
 	case strings.HasPrefix(cause, "exceeded max depth"):
 		return line, tooDeep
 	case strings.HasPrefix(cause, "control characters"):

@@ -21,7 +21,7 @@ import (
 	"io"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // Parts reads the files of a document that is split into several. The files share the limits of

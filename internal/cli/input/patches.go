@@ -21,7 +21,7 @@ import (
 	"regexp"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 )
 
 // An aliasMeter measures the YAML that only kustomize parses, such as an inline patch. kustomize

@@ -137,3 +137,24 @@ func TestLimitsHoldAcrossFiles(t *testing.T) {
 		}
 	}
 }
+
+// YAML 1.2 allows the escape, and tools that turn JSON into YAML keep it.
+func TestEscapedSlash(t *testing.T) {
+	const escaped = `"^[0-9]{2}\/[0-9]{2}$"`
+	folder := t.TempDir()
+	for name, text := range map[string]string{
+		"openapi.yaml": head + "x-pattern: " + escaped + "\npaths:\n  \"\\/cards\": {$ref: cards.yaml}\n",
+		"cards.yaml":   "get: {x-pattern: " + escaped + "}\n",
+		"api.yaml":     petsAPI + "---\nkind: Other\npattern: " + escaped + "\n",
+	} {
+		if err := os.WriteFile(filepath.Join(folder, name), []byte(text), 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	for _, args := range [][]string{nil, {"--into", filepath.Join(folder, "api.yaml"), "--dry-run"}} {
+		r := clitest.Run[Command](t, clitest.Options{}, append(args, "-f", filepath.Join(folder, "openapi.yaml"))...)
+		if r.Code != 0 || !strings.Contains(r.Stdout, "path: /cards") {
+			t.Errorf("with %q: %+v", args, r)
+		}
+	}
+}
