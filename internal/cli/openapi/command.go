@@ -39,6 +39,8 @@ import (
 	"slices"
 	"strings"
 
+	"k8s.io/utils/ptr"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/atomicfile"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -49,32 +51,32 @@ import (
 
 // Command is kubectl apiplatform openapi.
 type Command struct {
-	Filename    string `help:"OpenAPI document in YAML or JSON, or - for standard input." placeholder:"FILE" required:"" short:"f" type:"path"`
-	Name        string `help:"Name of the RestApi. Default: from the display name, or with --into the file's only RestApi." placeholder:"NAME"`
-	DisplayName string `help:"Display name, which with the version must be unique at a gateway. Default: from the title." placeholder:"TEXT" xor:"display"`
-	APIVersion  string `help:"Version of the API, such as v2 or 1.0.1. Default: from the document's version." name:"api-version" placeholder:"VERSION" xor:"version"`
-	Upstream    string `help:"URL of the backend, with its base path. Default: the document's server." placeholder:"URL" xor:"upstream"`
-	ContextPath string `help:"Path under which the gateway serves the API. Default: a slash and the name." placeholder:"PATH" xor:"context"`
-	Auth        string `default:"none" enum:"none,subscription,api-key" help:"What callers must present: none, subscription or api-key."`
-	Into        string `help:"Replace the operations of the RestApi in this YAML file, and keep everything else." placeholder:"FILE" type:"path" xor:"upstream,context,display,version"`
-	DryRun      bool   `help:"With --into, print the result and leave the file as it is."`
+	Filename    string  `help:"OpenAPI document in YAML or JSON, or - for standard input." placeholder:"FILE" required:"" short:"f" type:"path"`
+	Name        string  `help:"Name of the RestApi. Default: from the display name, or with --into the file's only RestApi." placeholder:"NAME"`
+	DisplayName string  `help:"Display name, which with the version must be unique at a gateway. Default: from the title." placeholder:"TEXT" xor:"display"`
+	APIVersion  string  `help:"Version of the API, such as v2 or 1.0.1. Default: from the document's version." name:"api-version" placeholder:"VERSION" xor:"version"`
+	Upstream    string  `help:"URL of the backend, with its base path. Default: the document's production endpoint, or its server." placeholder:"URL" xor:"upstream"`
+	ContextPath string  `help:"Path under which the gateway serves the API. Default: x-wso2-basePath, or a slash and the name." placeholder:"PATH" xor:"context"`
+	Auth        *string `enum:"none,subscription,api-key" help:"What callers must present: none, subscription or api-key. Required if the document demands credentials."`
+	Into        string  `help:"Replace the operations of the RestApi in this YAML file, and keep everything else." placeholder:"FILE" type:"path" xor:"upstream,context,display,version"`
+	DryRun      bool    `help:"With --into, print the result and leave the file as it is."`
 }
 
 // Help is shown by --help.
 func (*Command) Help() string {
-	return `Reads OpenAPI 2.0, 3.0, 3.1 or 3.2. A relative $ref may lead to a file in or below the document's folder; other files and URLs are never read. The gateway does not enforce the document's security schemes, so without --auth the API is open to everybody.
+	return `Reads OpenAPI 2.0, 3.0, 3.1 or 3.2. A relative $ref may lead to a file in or below the document's folder; other files and URLs are never read. The gateway does not enforce the document's security schemes, so a document that demands credentials needs --auth.
 
 Examples:
 
 	kubectl apiplatform openapi -f petstore.json --auth subscription > petstore.yaml
-	kubectl apiplatform openapi -f petstore.json --upstream http://pets.shop:8080/v2 --context-path /pets
+	kubectl apiplatform openapi -f petstore.json --auth none --upstream http://pets.shop:8080/v2 --context-path /pets
 	kubectl apiplatform openapi -f v2/openapi.yaml --name pets-v2 --display-name Pets --api-version v2
 	kubectl apiplatform openapi -f petstore.json --into petstore.yaml`
 }
 
 // Run converts the document.
 func (c *Command) Run(ctx context.Context, env *command.Env) error {
-	if c.Into != "" && c.Auth != authNone {
+	if c.Into != "" && ptr.Deref(c.Auth, authNone) != authNone {
 		return errors.New("--into keeps the manifest's policies; leave out --auth, and edit the policies in the file")
 	}
 	if c.Into == input.Stdin {
@@ -95,6 +97,9 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	switch {
 	case len(d.operations) == 0:
 		return d.root.errorf("the document has no operation that the gateway can serve")
+	case c.Into == "" && c.Auth == nil && d.secured():
+		return d.root.errorf("the document demands credentials, but the gateway does not enforce its security schemes; " +
+			"pass --auth subscription, --auth api-key or --auth none, which opens the API to everybody")
 	case c.Into == "":
 		err = c.print(ctx, env, d)
 	case len(d.errors) > 0:
@@ -148,6 +153,11 @@ func (c *Command) edit(ctx context.Context, env *command.Env, d *document) error
 	e, err := replaceOperations(ctx, c.Into, text, c.Name, d.operations)
 	if err != nil {
 		return err
+	}
+	added := e.api.Spec.ForProvider.Operations[e.kept:]
+	if exposed := protectedByDocument(e.api, d, withoutAuthentication(e.api, added)); c.Auth == nil && len(exposed) > 0 {
+		return exposed[0].at.errorf("%s is unchanged, because %d new operations need credentials in the document, but would be open at the gateway: %s; "+
+			"give the API an authentication policy, or pass --auth none and give each of them one before you apply the file", c.Into, len(exposed), listOperations(exposed))
 	}
 	if c.DryRun {
 		_, err = fmt.Fprint(env.Stdout, e.text)

@@ -90,8 +90,19 @@ spec:
 func TestOpenAPIIsLoud(t *testing.T) {
 	const open = "OPEN TO EVERYBODY: no policy authenticates callers of 3 of 3 operations, such as GET /pets. The gateway does not enforce"
 	document := pets + "security: [{oauth: []}]\n"
-	if r := run(t, document); r.Code != 0 || !strings.Contains(r.Stderr, open) || !strings.Contains(r.Stdout, "# "+open) {
-		t.Errorf("without a policy: %+v", r)
+	for name, demanding := range map[string]string{"the document": document, "one operation": pets + "  /staff: {get: {security: [{oauth: []}]}}\n"} {
+		r := run(t, demanding)
+		if r.Code != 2 || r.Stdout != "" || !strings.Contains(r.Stderr, "--auth subscription, --auth api-key or --auth none") {
+			t.Errorf("without --auth, while %s demands credentials: %+v", name, r)
+		}
+	}
+	for _, security := range []string{"", "security: []\n", "security: [{}, {oauth: []}]\n"} {
+		if r := run(t, pets+security); r.Code != 0 || !strings.Contains(r.Stdout, "# OPEN TO EVERYBODY") {
+			t.Errorf("without --auth, and with %q: %+v", security, r)
+		}
+	}
+	if r := run(t, document, "--auth", "none"); r.Code != 0 || !strings.Contains(r.Stderr, open) || !strings.Contains(r.Stdout, "# "+open) {
+		t.Errorf("with --auth none: %+v", r)
 	}
 	if r := run(t, document, "--auth", "subscription"); r.Stderr != "" || !strings.Contains(r.Stdout, policySubscription) {
 		t.Errorf("with a policy: %+v", r)

@@ -23,7 +23,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 )
@@ -37,6 +37,9 @@ type document struct {
 	title, version text
 	// servers are the servers at the top of the document.
 	servers *serverList
+	// sandbox and basePath are from WSO2 API Manager's extensions. sandbox may be nil.
+	sandbox  *serverList
+	basePath text
 	// declared has the operations in the document's order, and operations the first of each route.
 	declared   []declaration
 	operations []operation
@@ -63,6 +66,8 @@ type reader struct {
 	serverLists map[*yaml.Node]*serverList
 	securities  map[*yaml.Node]*security
 	usedSchemes map[*yaml.Node]bool
+	// namedEndpoints has the entries of x-wso2-endpoints by their references.
+	namedEndpoints map[string]value
 }
 
 func readDocument(path string, stdin io.Reader) (*document, error) {
@@ -87,6 +92,7 @@ func readDocument(path string, stdin io.Reader) (*document, error) {
 		return nil, err
 	}
 	r.title, r.version = r.text(r.root, "info", "title"), r.text(r.root, "info", "version")
+	r.readExtensions()
 	if err := r.readTopServers(); err != nil {
 		return nil, err
 	}

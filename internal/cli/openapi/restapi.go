@@ -17,13 +17,13 @@ limitations under the License.
 package openapi
 
 import (
-	"cmp"
 	"encoding/json"
 	"fmt"
 	"slices"
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
@@ -46,10 +46,15 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 	if err != nil {
 		return nil, nil, err
 	}
-	p := v1alpha1.RestApiParameters{DisplayName: n.displayName, Version: n.version, Context: cmp.Or(c.ContextPath, "/"+n.name)}
-	p.Upstream.Main.URL = &upstream
-	warnings := slices.Concat(ofNames, ofUpstream)
-	switch c.Auth {
+	contextPath, err := c.decideContext(d, n)
+	if err != nil {
+		return nil, nil, err
+	}
+	p := v1alpha1.RestApiParameters{DisplayName: n.displayName, Version: n.version, Context: contextPath}
+	sandbox, ofSandbox := decideSandbox(d, c.Upstream)
+	p.Upstream.Main.URL, p.Upstream.Sandbox = &upstream, sandbox
+	warnings := slices.Concat(ofNames, ofUpstream, ofSandbox)
+	switch ptr.Deref(c.Auth, authNone) {
 	case authSubscription:
 		p.Policies = []v1alpha1.Policy{{Name: policySubscription, Version: new("v1")}}
 		header, ofHeader := decideTokenHeader(d.keys)

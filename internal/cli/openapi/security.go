@@ -25,7 +25,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
@@ -219,11 +219,15 @@ func closedOperations(api *v1alpha1.RestApi, d *document) []*input.Error {
 // last, because its author has seen them before, and a message names only a few.
 func openOperations(api *v1alpha1.RestApi, kept int) []v1alpha1.Operation {
 	all := api.Spec.ForProvider.Operations
-	return slices.DeleteFunc(slices.Concat(all[kept:], all[:kept]), func(op v1alpha1.Operation) bool { return authenticated(api, op) })
+	return withoutAuthentication(api, slices.Concat(all[kept:], all[:kept]))
 }
 
-// unprotectedOperations warns of the open operations that the document protects.
-func unprotectedOperations(api *v1alpha1.RestApi, d *document, open []v1alpha1.Operation) []*input.Error {
+func withoutAuthentication(api *v1alpha1.RestApi, ops []v1alpha1.Operation) []v1alpha1.Operation {
+	return slices.DeleteFunc(slices.Clone(ops), func(op v1alpha1.Operation) bool { return authenticated(api, op) })
+}
+
+// protectedByDocument returns those of the open operations that need credentials in the document.
+func protectedByDocument(api *v1alpha1.RestApi, d *document, open []v1alpha1.Operation) (found []declaration) {
 	protected := map[operation]value{}
 	for _, op := range d.declared {
 		if op.security.required {
@@ -233,7 +237,6 @@ func unprotectedOperations(api *v1alpha1.RestApi, d *document, open []v1alpha1.O
 			}
 		}
 	}
-	var found []declaration
 	for _, o := range open {
 		op := operationOf(o)
 		// A browser sends no credentials with a preflight, whatever the document says.
@@ -242,6 +245,12 @@ func unprotectedOperations(api *v1alpha1.RestApi, d *document, open []v1alpha1.O
 			found = append(found, declaration{operation: op, at: at})
 		}
 	}
+	return found
+}
+
+// unprotectedOperations warns of the open operations that the document protects.
+func unprotectedOperations(api *v1alpha1.RestApi, d *document, open []v1alpha1.Operation) []*input.Error {
+	found := protectedByDocument(api, d, open)
 	if len(found) == 0 {
 		return nil
 	}

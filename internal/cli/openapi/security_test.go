@@ -29,13 +29,13 @@ import (
 )
 
 // preview runs --into on a manifest, and prints the result.
-func preview(t *testing.T, document, manifest string) clitest.Result {
+func preview(t *testing.T, document, manifest string, args ...string) clitest.Result {
 	t.Helper()
 	file := filepath.Join(t.TempDir(), "api.yaml")
 	if err := os.WriteFile(file, []byte(manifest), 0o600); err != nil {
 		t.Fatal(err)
 	}
-	return run(t, document, "--into", file, "--dry-run")
+	return run(t, document, append(args, "--into", file, "--dry-run")...)
 }
 
 // petsAPI lacks its policies and operations.
@@ -85,7 +85,7 @@ func TestIntoNamesWhatOnlyTheDocumentProtects(t *testing.T) {
 		pick := func(from ...string) string { return rapid.SampledFrom(from).Draw(rt, "choice") }
 		ofDocument, ofAPI := pick("[]", "[{o: []}]"), pick("[]", "[{name: cors}]", guard)
 		document, manifest := head+"security: "+ofDocument+"\npaths:\n", petsAPI+"    policies: "+ofAPI+"\n    operations:\n    - {method: GET, path: /gone}\n"
-		want := map[string]bool{}
+		want, addsOpen := map[string]bool{}, false
 		for _, base := range []string{"/a/", "/b/", "/c/"} {
 			method, security := pick("DELETE", "OPTIONS"), pick("null", "[]", "[{o: []}]", "[{}, {o: []}]")
 			declared, written, _ := strings.Cut(pick("x x", "{id} {name}", "{rest+} *"), " ")
@@ -97,8 +97,12 @@ func TestIntoNamesWhatOnlyTheDocumentProtects(t *testing.T) {
 			protected := security == "[{o: []}]" || security == "null" && ofDocument != "[]"
 			preflight := method == "OPTIONS" && strings.Contains(ofAPI, "cors")
 			want[method+" "+base] = protected && ofAPI != guard && policies != guard && !preflight
+			addsOpen = addsOpen || want[method+" "+base] && policies == "absent"
 		}
-		r := preview(t, document, manifest)
+		if r := preview(t, document, manifest); (r.Code == 2 && r.Stdout == "") != addsOpen {
+			rt.Fatalf("want a refusal %t for\n%s\n%s\ngot %+v", addsOpen, document, manifest, r)
+		}
+		r := preview(t, document, manifest, "--auth", "none")
 		_, named, _ := strings.Cut(r.Stderr, "need credentials in the document")
 		named, _, _ = strings.Cut(named, "\n")
 		for op, isOpen := range want {
@@ -115,8 +119,21 @@ func TestIntoNamesAddedOperationsFirst(t *testing.T) {
 		document += fmt.Sprintf("  /%d: {get: {}}\n", i)
 	}
 	for security, want := range map[string]string{"": "such as DELETE /pets.", "security: [{o: []}]\n": "open at the gateway: DELETE /pets, GET /0,"} {
-		if r := preview(t, document+"  /pets: {delete: {}}\n"+security, run(t, document).Stdout); !strings.Contains(r.Stderr, want) {
+		if r := preview(t, document+"  /pets: {delete: {}}\n"+security, run(t, document).Stdout, "--auth", "none"); !strings.Contains(r.Stderr, want) {
 			t.Errorf("want %q, got %s", want, r.Stderr)
 		}
+	}
+}
+
+// contract: F5
+func TestIntoAddsNoOpenOperationThatTheDocumentProtects(t *testing.T) {
+	const before = petsAPI + "    operations:\n    - {method: GET, path: /pets, policies: [{name: jwt-auth}]}\n"
+	file := filepath.Join(t.TempDir(), "api.yaml")
+	if err := os.WriteFile(file, []byte(before), 0o600); err != nil {
+		t.Fatal(err)
+	}
+	r := run(t, pets+"security: [{o: []}]\n", "--into", file)
+	if after, _ := os.ReadFile(file); r.Code != 2 || string(after) != before || !strings.Contains(r.Stderr, "POST /pets, GET /pets/{id}") || !strings.Contains(r.Stderr, "--auth none") {
+		t.Errorf("got %+v, and the file\n%s", r, after)
 	}
 }

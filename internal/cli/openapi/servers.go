@@ -22,7 +22,7 @@ import (
 	"slices"
 	"strings"
 
-	"go.yaml.in/yaml/v3"
+	"go.yaml.in/yaml/v4"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
 )
@@ -44,7 +44,11 @@ type server struct {
 func (s server) backend() string { return strings.ToLower(s.url.Host) + s.url.Path }
 
 // A serverList is the servers of a document, a path or an operation. It may be empty.
-type serverList struct{ servers []server }
+type serverList struct {
+	servers []server
+	// isEndpoints is true for the URLs of an extension of WSO2 API Manager.
+	isEndpoints bool
+}
 
 // first returns the first server with a host, by https if the list offers both schemes. Without
 // such a server, the result has at most a base path.
@@ -61,6 +65,9 @@ func (l *serverList) first() (found server) {
 }
 
 func (r *reader) readTopServers() error {
+	if r.servers = r.readEndpoints(r.root, productionEndpoints); r.servers != nil {
+		return nil
+	}
 	r.servers = &serverList{}
 	if host := r.text(r.root, "host"); r.swagger && strings.Contains(host.text, "/") {
 		return host.errorf("host must be a name with an optional port; move the rest to schemes and basePath")
@@ -78,6 +85,10 @@ func (r *reader) readTopServers() error {
 
 // ownServers returns the servers of a path or an operation, or nil if it inherits them.
 func (r *reader) ownServers(owner value) *serverList {
+	// In a document with endpoints, servers says where callers go, and is often out of date.
+	if list := r.readEndpoints(owner, productionEndpoints); list != nil || r.servers.isEndpoints {
+		return list
+	}
 	list, err := r.readServers(owner)
 	if err != nil {
 		r.warnings = append(r.warnings, prefixed("the inherited servers apply, because ", err))

@@ -131,7 +131,7 @@ func decideUpstream(d *document, given string) (string, []*input.Error, error) {
 		return given, warnings, nil
 	}
 	if main.url.Host == "" {
-		return "", nil, main.at.errorf("the document names no server with an http or https URL and a default for each variable; pass the backend's URL, such as %s",
+		return "", nil, main.at.errorf("the document names no backend with an http or https URL and a default for each variable; pass the backend's URL, such as %s",
 			shell.Command("--upstream %s", "http://backend:8080"+main.url.EscapedPath()))
 	}
 	if main.shortened {
