@@ -1,6 +1,6 @@
-# The role for the owner of an APIProduct, and the admission policy that narrows it. Apply the whole file
-# once per cluster, and bind the role in the product's namespace, as teams/1-namespaces.yaml does. It needs
-# Kubernetes 1.30 or later. See docs/self-service.md#appoint-an-owner.
+# The role for the owner of an APIProduct, the admission policy that narrows it, and one that keeps the
+# owner's decisions. Apply the whole file once per cluster, and bind the role in the product's namespace, as
+# teams/1-namespaces.yaml does. It needs Kubernetes 1.30 or later. See docs/self-service.md#appoint-an-owner.
 #
 # An owner decides on requests, retires APIs and describes the product. An owner cannot define APIs or
 # plans: whoever writes an API can read the gateway's secrets, and send the Secrets of the product's
@@ -59,6 +59,76 @@ metadata:
   name: apiplatform-product-owner
 spec:
   policyName: apiplatform-product-owner
+  validationActions: [Deny]
+---
+# A client-side apply replaces each list that the manifest has, and so drops what others have added to it.
+# This policy refuses such an apply if it would drop a decision that ends tokens or keys.
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: apiplatform-product-decisions
+spec:
+  failurePolicy: Fail
+  matchConstraints:
+    resourceRules:
+    - apiGroups: [access.apiplatform.crossplane.io]
+      apiVersions: ["*"]
+      operations: [UPDATE]
+      resources: [apiproducts]
+  # Argo CD applies under its own name, and is known by the annotation that it has written.
+  matchConditions:
+  - name: is-a-client-side-apply
+    expression: >-
+      request.options.?fieldManager.orValue('') == 'kubectl-client-side-apply' ||
+      request.options.?fieldManager.orValue('').startsWith('argocd-') &&
+      dyn(object.metadata).?managedFields.orValue([]).exists(m, m.manager == request.options.fieldManager && m.operation == 'Update' &&
+      m.fieldsV1[?'f:metadata'][?'f:annotations'][?'f:kubectl.kubernetes.io/last-applied-configuration'].hasValue())
+  variables:
+  - name: new
+    expression: "dyn(object.spec)"
+  - name: old
+    expression: "dyn(oldObject.spec)"
+  # The fields that the manifest has set before. A manifest may drop its own decisions.
+  - name: own
+    expression: >-
+      dyn(oldObject.metadata).?managedFields.orValue([]).filter(m, m.manager == request.options.fieldManager)
+      .map(m, m.fieldsV1[?'f:spec'].orValue({}))
+  - name: sunsets
+    expression: >-
+      variables.old.?apis.orValue([]).filter(a, a.?deprecation.?sunset.hasValue() &&
+      variables.new.?apis.orValue([]).exists(b, b.name == a.name &&
+      !(b.?deprecation.?sunset.hasValue() && timestamp(b.deprecation.sunset) <= timestamp(a.deprecation.sunset))) &&
+      !variables.own.exists(f, f[?'f:apis'][?'k:{"name":"' + a.name + '"}'][?'f:deprecation'][?'f:sunset'].hasValue()))
+      .map(a, 'the sunset of API "' + a.name + '"')
+  - name: manualPlans
+    expression: >-
+      variables.old.plans.filter(p, p.?approval.orValue('') == 'Manual' &&
+      variables.new.plans.exists(q, q.name == p.name && q.?approval.orValue('') != 'Manual') &&
+      !variables.own.exists(f, f[?'f:plans'][?'k:{"name":"' + p.name + '"}'][?'f:approval'].hasValue()))
+      .map(p, 'approval: Manual of plan "' + p.name + '"')
+  - name: newDenials
+    expression: "variables.new.?denials.orValue([]).map(d, d.namespace + '/' + d.name + '/' + d.plan)"
+  - name: denials
+    expression: >-
+      variables.old.?denials == variables.new.?denials ? [] : variables.old.?denials.orValue([]).filter(d,
+      !variables.own.exists(f, f[?'f:denials'][?'k:{"name":"' + d.name + '","namespace":"' + d.namespace + '","plan":"' + d.plan + '"}'].hasValue()) &&
+      !(d.namespace + '/' + d.name + '/' + d.plan in variables.newDenials))
+      .map(d, 'the denial of ' + d.namespace + '/' + d.name)
+  - name: dropped
+    expression: "variables.sunsets + variables.manualPlans + variables.denials"
+  validations:
+  - expression: "variables.dropped.size() == 0"
+    messageExpression: >-
+      'this apply would drop ' + variables.dropped[0] + ', which the manifest has not set, and ended tokens or keys could work again: ' +
+      'copy the decision into the manifest, or apply with --server-side; to drop it on purpose, use kubectl edit or patch'
+    reason: Forbidden
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: apiplatform-product-decisions
+spec:
+  policyName: apiplatform-product-decisions
   validationActions: [Deny]
 ---
 apiVersion: rbac.authorization.k8s.io/v1

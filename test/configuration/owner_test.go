@@ -108,6 +108,7 @@ func TestWithKubectl(t *testing.T) {
 		kubectl -n platform create configmap apiplatform-accesses-music --from-literal 'accesses.json={"accesses":[{"namespace":"shop","name":"jukebox","plan":"bronze"}]}'`)
 	t.Run("NextApply", func(t *testing.T) { nextApply(t, in) })
 	t.Run("AgainstTheManifest", func(t *testing.T) { againstTheManifest(in(t)) })
+	t.Run("PlainApply", func(t *testing.T) { plainApply(t, in) })
 	t.Run("Claims", func(t *testing.T) { claimsAreAccesses(in(t)) })
 	t.Run("ClaimWarning", func(t *testing.T) { claimsAreWarned(in(t)) })
 }
@@ -119,7 +120,7 @@ const (
 	deleteProduct = "kubectl delete --ignore-not-found -f" + manifestFile
 )
 
-// nextApply has the owner make three decisions. doctor must name as many as the next apply undoes. After a
+// nextApply has the owner make three decisions. doctor must name as many as the next apply would undo. After a
 // restore it cannot know the manifest, and also names the approval that the manifest demands for gold.
 func nextApply(t *testing.T, in func(*testing.T) cluster) {
 	const (
@@ -139,19 +140,19 @@ func nextApply(t *testing.T, in func(*testing.T) cluster) {
 	for name, tc := range map[string]struct {
 		// The owner decides after first. doctor runs between then and next.
 		first, editor, then, next string
-		followsRemedy             bool
+		followsRemedy, refused    bool
 		warned, lost              int
 	}{
 		"TheManualsWay":       {first: serverSide, editor: "owner", next: serverSide},
-		"ClientSide":          {first: clientSide, editor: "owner", next: clientSide, warned: 2, lost: 2},
+		"ClientSide":          {first: clientSide, editor: "owner", next: clientSide, warned: 2, refused: true},
 		"SwitchToServerSide":  {first: clientSide, editor: "kubectl-edit", then: serverSide, next: serverSide},
-		"BackToClientSide":    {first: serverSide + clientSide, editor: "owner", next: clientSide, warned: 2, lost: 2},
+		"BackToClientSide":    {first: serverSide + clientSide, editor: "owner", next: clientSide, warned: 2, refused: true},
 		"Restored":            {first: serverSide, editor: "owner", then: restore, next: serverSide},
 		"RestoredByTheManual": {first: clientSide, editor: "owner", then: strings.Replace(restore, "-o json", "-o json | jq -f examples/backup/without-status.jq", 1), next: serverSide},
 		"RestoredAnnotation":  {first: clientSide, editor: "owner", then: restore, next: serverSide, warned: 4, lost: 3},
 		"RestoredAndMended":   {first: clientSide, editor: "owner", then: restore, followsRemedy: true, next: serverSide, warned: 4},
 		"ArgoCD":              {first: argo, editor: "kubectl-edit", next: argo},
-		"ArgoCDClientSide":    {first: argoClientSide, editor: "owner", next: argoClientSide, warned: 2, lost: 2},
+		"ArgoCDClientSide":    {first: argoClientSide, editor: "owner", next: argoClientSide, warned: 2, refused: true},
 		"SwitchToArgoCD":      {first: clientSide, editor: "owner", then: argo, next: argo},
 		"Flux":                {first: fluxApply, editor: "owner", next: flux},
 		"FluxAndPlainEdit":    {first: fluxApply, editor: "kubectl-edit", next: flux, warned: 2, lost: 2},
@@ -173,7 +174,9 @@ func nextApply(t *testing.T, in func(*testing.T) cluster) {
 					t.Errorf("without Git, doctor objects to the owner's entry: %+v", f)
 				}
 			}
-			c.run(tc.next)
+			if out, err := c.try(tc.next); (err != nil) != tc.refused || tc.refused && !strings.Contains(out, "--server-side") {
+				t.Fatalf("want a refusal %t, got %v: %s", tc.refused, err, out)
+			}
 			var spec grant.Rules
 			if err := json.Unmarshal([]byte(c.run("kubectl -n platform get apiproduct music -o jsonpath={.spec}")), &spec); err != nil {
 				t.Fatal(err)
@@ -186,6 +189,50 @@ func nextApply(t *testing.T, in func(*testing.T) cluster) {
 			}
 			if warned != tc.warned || lost != tc.lost {
 				t.Errorf("want %d warnings and %d lost decisions, got %d and %d: %+v", tc.warned, tc.lost, warned, lost, spec)
+			}
+		})
+	}
+}
+
+// plainApply tries a client-side apply after each decision that ends tokens.
+func plainApply(t *testing.T, in func(*testing.T) cluster) {
+	const (
+		sunset = `.spec.apis[0].deprecation.sunset = "2020-01-01T00:00:00Z"`
+		manual = `.spec.plans[0].approval = "Manual"`
+		denial = `.spec.denials += [{namespace: "shop", name: "jukebox", plan: "bronze"}]`
+		other  = `.spec.denials = [range(999) | {namespace: "mobile", name: "app-\(.)", plan: "bronze"}]`
+	)
+	// edited prints the manifest after a jq filter.
+	edited := func(filter string) string {
+		return "kubectl create --dry-run=client -o json -f" + strings.TrimSuffix(manifestFile, "\n") + " | jq '" + filter + "'"
+	}
+	// patched has the owner patch the spec as a jq filter changes it.
+	patched := func(filter string) string {
+		return "kubectl -n platform get apiproduct music -o json | jq '" + filter + " | {spec}' | kubectl patch apiproduct music --type merge --patch-file /dev/stdin " + asOwner
+	}
+	for name, tc := range map[string]struct{ first, decision, next, refusal string }{
+		"Sunset":            {".", sunset, ".", `the sunset of API "v1"`},
+		"BesideAnotherEdit": {".", sunset, `.spec.description = "new"`, `the sunset of API "v1"`},
+		"EarlierSunset":     {strings.Replace(sunset, "2020", "2999", 1), sunset, strings.Replace(sunset, "2020", "2999", 1), `the sunset of API "v1"`},
+		"Manual":            {".", manual, ".", `approval: Manual of plan "bronze"`},
+		"AutomaticInGit":    {`.spec.plans[0].approval = "Automatic"`, manual, `.spec.plans[0].approval = "Automatic"`, `approval: Manual of plan "bronze"`},
+		"Denial":            {other, denial, other, "the denial of shop/jukebox"},
+		"Copied":            {".", sunset + " | " + manual, sunset + " | " + manual, ""},
+		"SoonerInGit":       {".", sunset, strings.Replace(sunset, "2020", "2019", 1), ""},
+		"DenialIsLeftAlone": {".", denial, `.spec.description = "new"`, ""},
+		"TheManifestsOwn":   {sunset + " | " + manual + " | " + other, `.spec.description = "new"`, ".spec.denials = []", ""},
+	} {
+		t.Run(name, func(t *testing.T) {
+			c := in(t)
+			c.run(deleteProduct + edited(tc.first) + " | kubectl apply -f -\n" + patched(tc.decision))
+			out, err := c.try(edited(tc.next) + " | kubectl apply -f -")
+			if (err != nil) != (tc.refusal != "") || !strings.Contains(out, tc.refusal) {
+				t.Fatalf("want the refusal %q, got %v: %.2000s", tc.refusal, err, out)
+			}
+			if tc.refusal != "" {
+				// The message's way to drop the decision on purpose.
+				c.run(edited(tc.next+" | {spec}") + " | kubectl -n platform patch apiproduct music --type merge --patch-file /dev/stdin")
+				c.run(edited(tc.next) + " | kubectl apply -f -")
 			}
 		})
 	}
