@@ -33,23 +33,48 @@ spec:
     expression: "object.metadata.?annotations.orValue({})"
   - name: oldAnnotations
     expression: "oldObject == null ? {} : oldObject.metadata.?annotations.orValue({})"
+  # A tenant must be able to revoke and delete what it has, so a field counts only if it is new or changed.
+  - name: spec
+    expression: "dyn(object.spec)"
+  - name: oldSpec
+    expression: "oldObject == null ? {} : dyn(oldObject.spec)"
+  - name: new
+    expression: "variables.spec.forProvider"
+  - name: old
+    expression: "variables.oldSpec.?forProvider.orValue({})"
+  - name: isCredential
+    expression: "request.kind.kind in ['Subscription', 'ApiKey']"
+  - name: oldProviders
+    expression: "([variables.old.?provider.orValue({})] + variables.old.?additionalProviders.orValue([])).map(p, p.?id.orValue(''))"
   - name: written
     expression: "variables.records.filter(r, r in variables.annotations && !(r in variables.oldAnnotations && variables.oldAnnotations[r] == variables.annotations[r]))"
   validations:
   - expression: "request.kind.kind != 'Certificate'"
     message: "Certificates are not for tenants: every API at the gateway trusts them"
-  # A reference or selector finds only a parent in the tenant's own namespace.
-  - expression: "request.kind.kind != 'ApiKey' || !has(object.spec.forProvider.parent.id)"
+  # An ID can name any object at the gateway. A reference or selector finds only one in the tenant's own namespace.
+  - expression: "!has(variables.new.apiId) || variables.new.?apiId == variables.old.?apiId"
+    message: "spec.forProvider.apiId is not for tenants, since it can issue a token for another team's API: set apiIdRef or apiIdSelector"
+  - expression: "!variables.new.?parent.?id.hasValue() || variables.new.?parent == variables.old.?parent"
     message: "spec.forProvider.parent.id is not for tenants, since it can issue a key for another team's API or LLM provider: set idRef or idSelector"
+  - expression: >-
+      request.kind.kind != 'LlmProxy' || ([variables.new.provider] + variables.new.?additionalProviders.orValue([]))
+      .all(p, !has(p.id) || p.id in variables.oldProviders)
+    message: "the id of an LLM provider is not for tenants, since it can spend another team's credential: set idRef or idSelector"
+  - expression: "!has(variables.new.externalRefId) || variables.new.?externalRefId == variables.old.?externalRefId"
+    message: "spec.forProvider.externalRefId is not for tenants, since it can adopt a subscription without its token: remove it"
   # Adoption could take over an unmanaged gateway object or another cluster's. A
   # Subscription defaults to IfUnique, which on gateways before 2026.10.0 adopts without
   # verifying the token.
-  - expression: "!has(object.spec.adoptionPolicy) || object.spec.adoptionPolicy in ['Never', 'IfExclusive', 'IfProven']"
+  - expression: >-
+      variables.spec.?adoptionPolicy.orValue('Never') in ['Never', 'IfExclusive', 'IfProven'] ||
+      variables.isCredential && variables.spec.?adoptionPolicy == variables.oldSpec.?adoptionPolicy
     messageExpression: "'spec.adoptionPolicy ' + object.spec.adoptionPolicy + ' is not for tenants, since it can take over what others made at the gateway: set IfProven, IfExclusive or Never'"
   - expression: "variables.written.size() == 0"
     messageExpression: "'the annotation ' + variables.written[0] + ' is not for tenants: it can import what others made at the gateway'"
   # A subscription that outlives its Subscription is access that nobody tracks.
-  - expression: "!has(object.spec.managementPolicies) || object.spec.managementPolicies == ['*']"
+  - expression: >-
+      variables.spec.?managementPolicies.orValue(['*']) == ['*'] ||
+      variables.isCredential && variables.spec.?managementPolicies == variables.oldSpec.?managementPolicies
     message: "spec.managementPolicies are not for tenants: what they leave at the gateway has nobody to revoke it"
   - expression: "oldObject == null || oldObject.metadata.?finalizers.orValue([]).all(f, f in object.metadata.?finalizers.orValue([]))"
     message: "finalizers are not for tenants to remove: what is then left at the gateway has nobody to revoke it"

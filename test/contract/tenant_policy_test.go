@@ -25,11 +25,11 @@ import (
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -76,9 +76,17 @@ func TestTenantPolicy(t *testing.T) {
 		}
 
 		w.gw.AddAPI("api")
-		s := w.subscribed("one", func(s *gatewayv1alpha1.Subscription) {
-			s.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionAdoptIfProven
-		})
+		// The tenant has these from before the policy, which would refuse their API's ID and the default adoption policy.
+		s := w.subscribed("one")
+		keyOf := func(parent gatewayv1alpha1.APIKeyParent) *gatewayv1alpha1.ApiKey {
+			key := &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("key")}
+			parent.Kind = gatewayv1alpha1.RestApiKind
+			key.Spec.ForProvider = gatewayv1alpha1.ApiKeyParameters{Parent: parent, APIKeySecretRef: &gatewayv1alpha1.APIKeySecretReference{Name: "key"}}
+			return key
+		}
+		oldKey := keyOf(gatewayv1alpha1.APIKeyParent{ID: ptr("api")})
+		oldKey.Name = "old-key"
+		framework.Create(w.t, w.kube, oldKey)
 		refusedFor := func(what string, do func() error) {
 			t.Helper()
 			framework.Eventually(w.t, patience, what+" is refused", func() error {
@@ -88,9 +96,10 @@ func TestTenantPolicy(t *testing.T) {
 				return nil
 			})
 		}
-		created := func(change func(o resource.Managed)) func() error {
+		created := func(change func(o *gatewayv1alpha1.Subscription)) func() error {
 			return func() error {
 				o := w.subscription("two", "api")
+				o.Spec.ForProvider.APIID, o.Spec.ForProvider.APIIDRef = nil, &gatewayv1alpha1.Reference{Name: "own"}
 				o.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionAdoptIfProven
 				change(o)
 				return tenant.Create(t.Context(), o, client.DryRunAll)
@@ -105,19 +114,19 @@ func TestTenantPolicy(t *testing.T) {
 				return tenant.Update(t.Context(), s, client.DryRunAll)
 			}
 		}
-		refusedFor("spec.adoptionPolicy", created(func(o resource.Managed) {
-			o.(*gatewayv1alpha1.Subscription).Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionAdoptIfUnique //nolint:forcetypeassert // It was made so.
+		refusedFor("spec.adoptionPolicy", created(func(o *gatewayv1alpha1.Subscription) {
+			o.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionAdoptIfUnique
 		}))
 		refusedFor("spec.adoptionPolicy", func() error {
 			api := w.api("books")
 			api.Spec.AdoptionPolicy = gatewayv1alpha1.RestApiAdoptionTakeover
 			return tenant.Create(t.Context(), api, client.DryRunAll)
 		})
-		refusedFor("crossplane.io/external-name", created(func(o resource.Managed) { meta.SetExternalName(o, "of-another") }))
+		refusedFor("crossplane.io/external-name", created(func(o *gatewayv1alpha1.Subscription) { meta.SetExternalName(o, "of-another") }))
 		refusedFor("crossplane.io/external-name", edited(func(o *gatewayv1alpha1.Subscription) { meta.SetExternalName(o, "of-another") }))
 		for _, record := range []string{gatewayv1alpha1.AnnotationBaseline, gatewayv1alpha1.AnnotationCreateAttempt, gatewayv1alpha1.AnnotationSecrets, meta.AnnotationKeyExternalCreatePending} {
 			forge := map[string]string{record: "forged"}
-			refusedFor(record, created(func(o resource.Managed) { meta.AddAnnotations(o, forge) }))
+			refusedFor(record, created(func(o *gatewayv1alpha1.Subscription) { meta.AddAnnotations(o, forge) }))
 			refusedFor(record, edited(func(o *gatewayv1alpha1.Subscription) { meta.AddAnnotations(o, forge) }))
 		}
 		refusedFor("spec.managementPolicies", edited(func(o *gatewayv1alpha1.Subscription) {
@@ -128,17 +137,36 @@ func TestTenantPolicy(t *testing.T) {
 			return tenant.Create(t.Context(), w.certificate("ca", gatewayv1alpha1.CertificateParameters{Certificate: ptr("any")}), client.DryRunAll)
 		})
 		keyFor := func(parent gatewayv1alpha1.APIKeyParent) error {
-			key := &gatewayv1alpha1.ApiKey{ObjectMeta: w.named("key")}
-			parent.Kind = gatewayv1alpha1.RestApiKind
-			key.Spec.ForProvider = gatewayv1alpha1.ApiKeyParameters{Parent: parent, APIKeySecretRef: &gatewayv1alpha1.APIKeySecretReference{Name: "key"}}
-			return tenant.Create(t.Context(), key, client.DryRunAll)
+			return tenant.Create(t.Context(), keyOf(parent), client.DryRunAll)
+		}
+		refusedFor("spec.forProvider.apiId", created(func(o *gatewayv1alpha1.Subscription) {
+			o.Spec.ForProvider.APIID, o.Spec.ForProvider.APIIDRef = ptr("api"), nil
+		}))
+		refusedFor("spec.forProvider.externalRefId", created(func(o *gatewayv1alpha1.Subscription) { o.Spec.ForProvider.ExternalRefID = ptr("of-another") }))
+		proxyFor := func(providers string) error {
+			proxy, err := yamlfile.Parse(fmt.Appendf(nil, "{apiVersion: %s, kind: LlmProxy, metadata: {namespace: %s, name: proxy}, spec: {forProvider: {displayName: Proxy, version: v1.0, context: /proxy, %s}}}",
+				gatewayv1alpha1.SchemeGroupVersion, w.ns, providers))
+			if err != nil {
+				return err
+			}
+			return tenant.Create(t.Context(), proxy[0], client.DryRunAll)
+		}
+		refusedFor("LLM provider", func() error { return proxyFor("provider: {id: of-another}") })
+		refusedFor("LLM provider", func() error {
+			return proxyFor("provider: {idRef: {name: own}}, additionalProviders: [{id: of-another}]")
+		})
+		if err := proxyFor("provider: {idRef: {name: own}}, additionalProviders: [{idRef: {name: second}}]"); err != nil {
+			t.Errorf("a proxy for the tenant's own LLM providers is refused: %v", err)
+		}
+		if err := tenant.Patch(t.Context(), oldKey, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`))); err != nil {
+			t.Errorf("the suspension of an existing key is refused: %v", err)
 		}
 		refusedFor("spec.forProvider.parent.id", func() error { return keyFor(gatewayv1alpha1.APIKeyParent{ID: ptr("api")}) })
 		if err := keyFor(gatewayv1alpha1.APIKeyParent{IDRef: &gatewayv1alpha1.Reference{Name: "api"}}); err != nil {
 			t.Errorf("a key for the tenant's own API is refused: %v", err)
 		}
 
-		if err := created(func(resource.Managed) {})(); err != nil {
+		if err := created(func(*gatewayv1alpha1.Subscription) {})(); err != nil {
 			t.Errorf("an ordinary subscription is refused: %v", err)
 		}
 		if err := w.get(s); err != nil {
