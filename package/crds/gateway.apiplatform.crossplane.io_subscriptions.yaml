@@ -963,6 +963,11 @@ spec:
                       waits, because the gateway's router had yet to learn of the
                       provider's earlier writes. Unset if there was no backlog.
                     type: string
+                  secondChecksum:
+                    description: A 16-bit checksum of the old token in phase Retiring,
+                      if you supplied the tokens. It shows that a revert asks for
+                      that token again, and is too short to confirm a guess.
+                    type: string
                   secondCreationStamp:
                     description: Creation time of the second subscription, with microsecond
                       precision.

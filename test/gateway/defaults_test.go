@@ -71,6 +71,7 @@ func TestDefaults(t *testing.T) {
 				"RenamedImport":               (*world).renameImport,
 				"RenamedGenerated":            (*world).renameGenerated,
 				"RenamedSecret":               (*world).renameSecret,
+				"RevertedInOverlap":           (*world).revertInOverlap,
 				"RotatedTwice":                (*world).requestTwice,
 				"EditedSecretKeepsTheOverlap": (*world).editConnectionSecret,
 				"LeakAtOpenAPI":               (*world).leakAtOpenAPI,

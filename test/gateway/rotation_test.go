@@ -124,6 +124,32 @@ func (w *world) newOverlapping(k life.Kind, overlap time.Duration) *consumer {
 	return c
 }
 
+// revertInOverlap goes back and forth between two values of the user's own. No call with either may fail.
+func (w *world) revertInOverlap(k life.Kind) {
+	c := w.newOverlapping(k, time.Hour)
+	c.spec.OwnSecret = c.name + "-source"
+	w.rotate(c)
+	first := w.admit(c)
+	w.rotate(c)
+	w.awaitOverlap(c, first)
+	second := w.published(c)
+	stopFirst := w.keepStatus("the first value", c.parent, first, http.StatusOK)
+	stopSecond := w.keepStatus("the second value", c.parent, second, http.StatusOK)
+	for _, wanted := range []string{first, second, first} {
+		former := w.published(c)
+		c.own = wanted
+		w.writeSecret(c.spec.OwnSecret, c.SecretKey(), wanted)
+		if w.awaitOverlap(c, former); w.published(c) != wanted {
+			w.t.Fatal("the revert has published another value")
+		}
+	}
+	stopFirst()
+	stopSecond()
+	w.revoke(c)
+	w.awaitStatus(c.parent, first, c.parent.refusal())
+	w.awaitStatus(c.parent, second, c.parent.refusal())
+}
+
 // requestTwice asks for a rotation again after the provider has begun, and before it has published the new value.
 func (w *world) requestTwice(k life.Kind) {
 	// The provider publishes two of the config's polls after it has begun. A request within the first poll leaves

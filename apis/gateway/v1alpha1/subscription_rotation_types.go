@@ -104,6 +104,11 @@ type Replacement struct {
 	// +optional
 	SecondStatus string `json:"secondStatus,omitempty"`
 
+	// A 16-bit checksum of the old token in phase Retiring, if you supplied the tokens. It
+	// shows that a revert asks for that token again, and is too short to confirm a guess.
+	// +optional
+	SecondChecksum string `json:"secondChecksum,omitempty"`
+
 	// Propagating, Retiring, Bridging or Rotating.
 	Phase ReplacementPhase `json:"phase"`
 

@@ -71,7 +71,7 @@ func decideKeys(l location, v value, checksum string) keySet {
 	case published != "":
 		s.isNew = s.unpublished
 	case v.secret != "":
-		s.isNew = checksum != "" && checksum != translate.APIKeyChecksum(v.secret) || s.desired == nil && slices.ContainsFunc(keys, hasRecord)
+		s.isNew = checksum != "" && checksum != translate.Checksum(v.secret) || s.desired == nil && slices.ContainsFunc(keys, hasRecord)
 	}
 
 	others := without(keys, s.desired)

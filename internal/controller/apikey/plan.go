@@ -43,6 +43,12 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 	switch {
 	case creates:
 		p.Steps = []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}
+	case s.reason == "" && s.keys.isNew && s.keys.unpublished && s.keys.desired != nil && !meta.WasDeleted(e.cr):
+		// After a revert during an overlap the gateway needs no write, but the Secret's readers get another key.
+		p.Steps = []writeplan.Step{{
+			Action: writeplan.Update, Reason: writeplan.Differs, Changes: []writeplan.Change{writeplan.Secret(translate.APIKeyFieldValue)},
+			Notes: []string{"the gateway has this value already, so only the connection Secret changes"},
+		}}
 	case s.reason == "":
 	case meta.WasDeleted(e.cr):
 		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: s.reason}}

@@ -147,7 +147,7 @@ func ownChecksum(cr apiKey, v value) string {
 	if cr.Spec.ForProvider.APIKeySecretRef == nil {
 		return ""
 	}
-	return translate.APIKeyChecksum(v.secret)
+	return translate.Checksum(v.secret)
 }
 
 // rememberValue keeps the checksum of a value whose lifetime must restart when the user changes it, and
@@ -245,7 +245,7 @@ func (e *external) isInUse(secret gateway.Secret, source string, l location, v v
 	}
 	// The gateway has no key during a suspension, or after half of an update.
 	published := source != connectionsecret.Name(e.cr) && v.stored(keyValue) == secret
-	return published || cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum]) == translate.APIKeyChecksum(secret)
+	return published || cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum]) == translate.Checksum(secret)
 }
 
 // dropLeaked removes leaked values from the connection Secret, and returns the desired value after that.

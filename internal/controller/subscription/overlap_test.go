@@ -18,7 +18,6 @@ package subscription
 
 import (
 	"net/http"
-	"strings"
 	"testing"
 	"time"
 
@@ -102,20 +101,50 @@ func TestSecondRotationEndsFirstOverlap(t *testing.T) {
 	})
 }
 
+// A revert during the overlap lets the two tokens change places, and no call fails.
+//
 // contract: S40
 func TestReturnToPreviousToken(t *testing.T) {
-	w, old := overlapping(t, emulator.Legacy, tokenKinds()["Own"])
-	w.setToken("tok", old)
-	cr, err := w.reconcile("s")
-	if wantRefused(t, cr, err, v1alpha1.ReasonConflict); !strings.Contains(err.Error(), "overlap has ended") {
-		t.Errorf("no way out: %v", err)
+	for name, g := range map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace} {
+		for when, restarts := range map[string][2]bool{"Running": {}, "AfterARestart": {true, false}, "WhileDown": {false, true}} {
+			t.Run(name+"/"+when, func(t *testing.T) {
+				w, old := overlapping(t, g, tokenKinds()["Own"])
+				for _, wanted := range []string{old, otherToken} {
+					if restarts[0] {
+						w.restart()
+						w.reconcileThrice("s")
+					}
+					if w.setToken("tok", wanted); restarts[1] {
+						w.restart()
+					}
+					w.reconcileThrice("s")
+					w.wantWorking(true, old, otherToken)
+					w.propagate()
+					w.wait(40 * time.Minute)
+					w.reconcileThrice("s")
+					if w.wantWorking(true, old, otherToken); w.published() != wanted {
+						t.Fatal("the revert is not published")
+					}
+					wantTokenCondition(t, w.stored("s"), corev1.ConditionTrue)
+				}
+				w.finish()
+				w.wantFinished()
+				w.wantWorking(true, otherToken)
+				w.wantWorking(false, old)
+			})
+		}
 	}
-	w.wantWorking(true, old, otherToken)
-	wantTokenCondition(t, cr, corev1.ConditionFalse)
-	w.edit("s", overlap(0))
-	w.finish()
-	if w.wantFinished(); w.published() != old {
-		t.Error("the previous token is not back")
+}
+
+// contract: S40
+func TestAStrangersTokenDuringAnOverlap(t *testing.T) {
+	w, old := overlapping(t, emulator.Legacy, tokenKinds()["Own"])
+	w.AddSubscription(emulator.Subscription{APIID: w.stored("s").Status.AtProvider.APIID, ApplicationID: "stranger"}, thirdToken)
+	w.setToken("tok", thirdToken)
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonConflict)
+	if w.wantWorking(true, old, otherToken); w.published() != otherToken {
+		t.Error("the stranger's token is published")
 	}
 }
 

@@ -136,7 +136,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.InProgress, Notes: []string{"an earlier write got no response, and a router may have missed it"}})
 	}
 	if len(p.Steps) > 0 {
-		p.Resumes = p.Resumes || slices.ContainsFunc(p.Steps, activates)
+		p.Resumes = p.Resumes || slices.ContainsFunc(p.Steps, activates) || slices.ContainsFunc(p.Steps, changesPlan) && e.resumesOnSpecPlan()
 		e.describeLeaks(&p, cr)
 	}
 	return p
@@ -146,6 +146,17 @@ func activates(s writeplan.Step) bool {
 	return slices.ContainsFunc(s.Changes, func(c writeplan.Change) bool {
 		return c.Path == writeplan.ForProvider+spec.FieldStatus && c.To == gateway.SubscriptionActive
 	})
+}
+
+func changesPlan(s writeplan.Step) bool {
+	return slices.ContainsFunc(s.Changes, func(c writeplan.Change) bool { return c.Path == writeplan.ForProvider+spec.FieldSubscriptionPlanID })
+}
+
+// resumesOnSpecPlan reports whether a product's veto ends with a change of plan. The product judges by the plan that
+// the gateway has, so the activation is a later write than the planned one.
+func (e *external) resumesOnSpecPlan() bool {
+	return e.Veto.Cause != "" && e.CR.Status.AtProvider.Status != gateway.SubscriptionActive &&
+		spec.Status(e.CR, e.Now(), e.Veto.OnSpecPlan()) == gateway.SubscriptionActive
 }
 
 // describeLeaks adds to a plan how the resource's leaks end.

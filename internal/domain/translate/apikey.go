@@ -111,8 +111,8 @@ func APIKeyPlaceholder(name, owner string, keepUntil time.Time) gateway.APIKeyWr
 // NewAPIKeyValue returns a random value.
 func NewAPIKeyValue() gateway.Secret { return gateway.Secret(rand.Text() + rand.Text()) }
 
-// APIKeyChecksum returns 16 bits that tell a value from most others, and are too few to confirm a guess.
-func APIKeyChecksum(value gateway.Secret) string {
+// Checksum returns 16 bits that tell a key or token from most others, and are too few to confirm a guess.
+func Checksum(value gateway.Secret) string {
 	return APIKeyRecord{Owner: "checksum"}.digestOf(value)[:4]
 }
 

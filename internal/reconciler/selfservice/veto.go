@@ -203,6 +203,16 @@ func (v Veto) IsUnanswered() bool {
 	return v.Changed && !byTeam || f.Grant.DecisionsDigest != f.Product.Spec.DecisionsDigest(f.Access.Namespace, f.Access.Name)
 }
 
+// OnSpecPlan returns the veto as it will be once the gateway has the plan in the spec.
+func (v Veto) OnSpecPlan() Veto {
+	if v.of == nil {
+		return v
+	}
+	f := *v.of
+	f.PlanID = ""
+	return decideVeto(f)
+}
+
 // RefusesPlan reports whether the product refuses the access a subscription on this plan, if that is known.
 func (v Veto) RefusesPlan(id string) (refused, known bool) {
 	switch {

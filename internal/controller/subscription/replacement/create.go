@@ -57,6 +57,8 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 	switch {
 	case err == nil:
 		return r.recordCreate(ctx, step, s, nil)
+	case gateway.IsConflict(err) && r.isRevert(step):
+		return r.revert(ctx, step)
 	case gateway.IsConflict(err):
 		return r.handleTakenToken(ctx, step, err)
 	case remote.Rejected(err) && mayBeNeedless:
@@ -183,7 +185,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	case found == secrets.Absent:
 		r.tokens.NoteAbsent(step.Token)
 		if step.second != nil {
-			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token (if it is the previous token of this Subscription, it can return once its overlap has ended)")
+			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or, if it is the previous token of this Subscription, set spec.rotation.overlap to 0s")
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
 	case step.Token.State == token.Applied, found == secrets.Presumed && step.recreates:
@@ -304,10 +306,7 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 			return err
 		}
 		r.endCreate()
-		return r.save(ctx, step.Baseline, &v1alpha1.Replacement{
-			SecondID: s.ID, SecondStatus: s.Status, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(r.Now()),
-			RouterBacklog: r.routerBacklog(), Token: replaces.Token, Rotation: replaces.Rotation,
-		})
+		return r.save(ctx, step.Baseline, r.propagating(step, s))
 	}
 
 	r.endCreate()
@@ -322,4 +321,12 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 		r.Recorder.Event(r.CR, event.Warning("PlanRestored", errors.Wrapf(cmp.Or(refusal, errors.New("the create failed")), "subscription %q has the old plan instead of plan %q", s.ID, step.Attempt.PlanID)))
 	}
 	return r.save(ctx, r.own(ctx, step.Inputs, s), r.CR.Status.Replacement)
+}
+
+// propagating returns the state in which a second subscription has the token of a step's create.
+func (r *Replacer) propagating(step Step, second *gateway.Subscription) *v1alpha1.Replacement {
+	return &v1alpha1.Replacement{
+		SecondID: second.ID, SecondStatus: second.Status, Phase: v1alpha1.ReplacementPropagating, Since: *conditions.Microseconds(r.Now()),
+		RouterBacklog: r.routerBacklog(), Token: step.Attempt.Replaces.Token, Rotation: step.Attempt.Replaces.Rotation,
+	}
 }

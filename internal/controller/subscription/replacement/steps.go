@@ -133,6 +133,9 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, r.CR.Status.AtProvider.CreationStamp
 		next.SecondStatus = r.CR.Status.AtProvider.Status
 	}
+	if next.Phase == v1alpha1.ReplacementRetiring {
+		next.SecondChecksum = r.tokens.ChecksumBefore(ctx, t)
+	}
 
 	if t.Rotate {
 		// No caller has the new token yet, so it also serves a request that came after it was generated. Another

@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -75,8 +76,10 @@ type Ledger struct {
 }
 
 type ledgerMemory struct {
-	mac     []byte
-	trusted bool
+	mac []byte
+	// checksum is of the same token as mac, and may be stored.
+	checksum string
+	trusted  bool
 	// latest is the last version that this process has put into status, and outdated are the few before it.
 	latest   *v1alpha1.TokenVersion
 	outdated []v1alpha1.TokenVersion
@@ -111,7 +114,8 @@ func (l Ledger) Sending(version *v1alpha1.TokenVersion) {
 // Created is for a create or an adoption that has proven its token. The runtime then stores the annotations, but not status.
 func (l Ledger) Created(t token.Token) {
 	l.Sending(t.Version)
-	l.memory.mac, l.memory.trusted = l.key.MAC(t.Value), true
+	l.Learnt(t.Value)
+	l.Verified()
 }
 
 // NotSent is for a subscription that is not known to have its token from a create of this resource. It returns the
@@ -123,7 +127,8 @@ func (l Ledger) NotSent() (removed string) {
 
 // Accepted is for a token that the gateway has accepted or confirmed, and that a version of its Secret holds.
 func (l Ledger) Accepted(value gateway.Secret, version *v1alpha1.TokenVersion) {
-	l.memory.mac, l.memory.trusted = l.key.MAC(value), true
+	l.Learnt(value)
+	l.Verified()
 	l.setStatus(version)
 }
 
@@ -140,7 +145,9 @@ func (l Ledger) Republished(version *v1alpha1.TokenVersion) { l.setStatus(versio
 func (l Ledger) Inherited(version *v1alpha1.TokenVersion) { l.Sending(version) }
 
 // Learnt is for the value of the gateway's token, if this process has only read it, or could not publish it.
-func (l Ledger) Learnt(value gateway.Secret) { l.memory.mac = l.key.MAC(value) }
+func (l Ledger) Learnt(value gateway.Secret) {
+	l.memory.mac, l.memory.checksum = l.key.MAC(value), translate.Checksum(value)
+}
 
 // Verified records that the gateway still has the Secret's token.
 func (l Ledger) Verified() { l.memory.trusted = true }

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -187,6 +188,22 @@ func (k *Keeper) PublishReplacement(ctx context.Context, apiID, id string, t tok
 		return after, err
 	}
 	return t.Version, err
+}
+
+// ChecksumBefore returns the checksum of the user's token that t is about to replace, or "" if that token is unknown.
+func (k *Keeper) ChecksumBefore(ctx context.Context, t token.Token) string {
+	checksum := k.Ledger.memory.checksum
+	if checksum == "" && connectionsecret.Name(k.CR) != "" {
+		// After a restart, only the connection Secret has the token. A failed read must not hold up the rotation.
+		if s, _ := connectionsecret.Read(ctx, k.Kube, k.CR); s != nil && kubestore.IsConnectionSecretOf(s, k.CR) {
+			checksum = translate.Checksum(gateway.Secret(s.Data[kubestore.KeyToken]))
+		}
+	}
+	// A crash after the publication leaves the new token in that Secret.
+	if spec.GeneratesToken(k.CR) || checksum == translate.Checksum(t.Value) {
+		return ""
+	}
+	return checksum
 }
 
 // PublishApplied keeps the connection Secret of an owned subscription up to date. It copies a user's token
