@@ -119,8 +119,8 @@ spec:
   validations:
   - expression: "variables.dropped.size() == 0"
     messageExpression: >-
-      'this apply would drop ' + variables.dropped[0] + ', which the manifest has not set, and ended tokens or keys could work again: ' +
-      'copy the decision into the manifest, or apply with --server-side; to drop it on purpose, use kubectl edit or patch'
+      'this apply would drop ' + variables.dropped[0] + ', which somebody else has set, and ended tokens or keys could work again: ' +
+      'copy the decision into the manifest, or apply with --server-side; to change or drop it on purpose, use kubectl edit or patch first'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

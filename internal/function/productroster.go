@@ -136,8 +136,11 @@ func (c productFacts) listHolder(rules grant.Rules, v decision, o *unstructured.
 		return []grant.Listing{l}
 	}
 	l := listing(c.planAtGateway(rules, access, asked, r.subscription()), verdict.State)
+	if l.State != grant.Active {
+		l.Warning = strings.TrimPrefix(stillOpen(r, c.Now), ". But ")
+	}
 	if l.State == grant.Inactive {
-		l.Warning = cmp.Or(strings.TrimPrefix(stillOpen(r, c.Now), ". But "), c.ignoredSuspension(access.API), verdict.Elsewhere)
+		l.Warning = cmp.Or(l.Warning, c.ignoredSuspension(access.API), verdict.Elsewhere)
 	}
 	if l.Plan == asked {
 		return []grant.Listing{l}

@@ -40,10 +40,8 @@ func drawCommits(seed uint64, choices [][][]string) (commits [][]string) {
 			chosen[i] = (chosen[i] + 1 + random.IntN(len(choices[i]))) % (len(choices[i]) + 1)
 		}
 		var edits []string
-		for i, n := range chosen {
-			if n > 0 {
-				edits = append(edits, choices[i][n-1]...)
-			}
+		for i, alternatives := range choices {
+			edits = append(edits, append([][]string{nil}, alternatives...)[chosen[i]]...)
 		}
 		commits = append(commits, edits)
 	}

@@ -191,7 +191,7 @@ func (c *Command) end(ctx context.Context, env *command.Env, cluster client.Clie
 			failed = true
 		} else if r.isAPIOpen() {
 			env.Log.Errorf("%s: the value is ended, but its API is open, so calls pass with or without that value; "+
-				"add the policy subscription-validation for tokens, or api-key-auth for keys, to the API", r.owner)
+				"add the policy subscription-validation for tokens, or api-key-auth for keys, to the API, without an executionCondition", r.owner)
 			for _, line := range slices.Concat(r.nextSteps(), r.reminder()) {
 				env.Log.Infof("%s", line)
 			}

@@ -158,7 +158,7 @@ func (e *external) planLeaks(ctx context.Context, l location) (step, error) {
 		}
 	}
 	if len(f.keys) == 0 {
-		e.NoteOpenAPI(ctx, l.id.Parent, e.cr.Status.Leaks, f.leaks)
+		e.found.leakElsewhere = cmp.Or(e.found.leakElsewhere, e.NoteOpenAPI(ctx, l.id.Parent, e.cr.Status.Leaks, f.leaks))
 	}
 	if err := e.closeLeaks(ctx, l, f); err != nil || len(f.keys) == 0 {
 		return step{}, err

@@ -21,6 +21,7 @@ import (
 	"errors"
 	"net/http"
 	"strings"
+	"sync/atomic"
 	"testing"
 	"time"
 
@@ -195,6 +196,7 @@ func TestARevocationReachesAFormerSubscription(t *testing.T) {
 			w.reconcileThrice("s")
 			w.wantCalls(false, secretToken, otherToken)
 			w.wantCalls(true, thirdToken)
+			w.wantWithdrawal(true, "no resource owns")
 		})
 	}
 }
@@ -211,7 +213,14 @@ func TestALeakAtAnOpenAPIIsMarked(t *testing.T) {
 		}
 	}
 	setPolicies()
-	w.report(w.published())
+	var mended atomic.Bool
+	w.Inject(emulator.While(func() bool { return !mended.Load() }, emulator.Match{Method: http.MethodGet, Kind: "rest-apis"}, emulator.Status(http.StatusInternalServerError, "no")))
+	leaked := w.published()
+	w.report(leaked)
+	if wantLeaks(t, w.finish(), v1alpha1.LeakReported); w.published() == leaked {
+		t.Error("the new token waits for the read of the API")
+	}
+	mended.Store(true)
 	cr := w.finish()
 	if wantLeaks(t, cr, v1alpha1.LeakRemoved); !cr.Status.Leaks[0].APIOpen {
 		t.Error("the leak does not say that the API is open")
@@ -345,7 +354,7 @@ func TestARevocationThatCannotBeSentIsPending(t *testing.T) {
 			w.add(subscription("s"))
 			m.RunOnePoll()
 			w.edit("s", revoked, func(cr *v1alpha1.Subscription) {
-				cr.Spec.ProviderConfigReference = &xpv2.ProviderConfigReference{Kind: "ClusterProviderConfig", Name: "defualt"}
+				cr.Spec.ProviderConfigReference = &xpv2.ProviderConfigReference{Kind: "ClusterProviderConfig", Name: "missing"}
 			})
 		},
 		"RefusedImport": func(w *world, _ *scenario.Manager) {
@@ -353,7 +362,7 @@ func TestARevocationThatCannotBeSentIsPending(t *testing.T) {
 		},
 		"ImportWithMistypedProviderConfig": func(w *world, _ *scenario.Manager) {
 			w.add(subscription("s", application("app"), externalName(w.twin(secretToken)), revoked, func(cr *v1alpha1.Subscription) {
-				cr.Spec.ProviderConfigReference = &xpv2.ProviderConfigReference{Kind: "ClusterProviderConfig", Name: "defualt"}
+				cr.Spec.ProviderConfigReference = &xpv2.ProviderConfigReference{Kind: "ClusterProviderConfig", Name: "missing"}
 			}))
 		},
 	} {

@@ -159,6 +159,10 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if o, err = e.observeRestoredToken(ctx, in); o != nil || err != nil {
 		return o, err
 	}
+	if in.Desired.Revokes() {
+		// The recreate may keep failing, and the withdrawal is pending while the application has another way in.
+		e.owners.ReportUnowned(kubestore.InStatus(e.CR))
+	}
 	in.Immutable = refusedEdit
 	o, err = e.prepareCreate(ctx, in, keepToken)
 	if p := e.problemOf(err); p != nil && (p.Reason == v1alpha1.ReasonCredentialLeaked || p.Reason == v1alpha1.ReasonTokenSecretMissing) && e.Target.Accepted {

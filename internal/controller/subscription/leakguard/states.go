@@ -144,7 +144,7 @@ func (g *Guard) noteOpenAPI(ctx context.Context, in spec.Inputs) {
 	if in.Baseline != nil {
 		api = in.Baseline.Fields[spec.FieldAPIID]
 	}
-	g.NoteOpenAPI(ctx, remote.APIParent(api), g.stored, g.CR.Status.Leaks)
+	g.unproven = cmp.Or(g.unproven, g.NoteOpenAPI(ctx, remote.APIParent(api), g.stored, g.CR.Status.Leaks))
 	g.stored = slices.Clone(g.CR.Status.Leaks)
 }
 

@@ -80,6 +80,9 @@ func (g *Guard) describeOthers(ctx context.Context, in spec.Inputs, f facts, l v
 		return listFailed
 	case !slices.ContainsFunc(others, func(s gateway.Subscription) bool { return isActive(&s) }):
 		return ""
+	case value == "" && f.Generated:
+		return doubt + ", and the provider has lost the token in a restart; to have the gateway asked, " +
+			"name a Secret with the leaked token in subscriptionTokenSecretRef until this leak is Removed, which does not let that token pass"
 	case value == "":
 		return fmt.Sprintf("%s, and the provider has lost the token in a restart; to have the gateway asked, put the leaked token into Secret %q until this leak is Removed, "+
 			"which does not let that token pass", doubt, source)

@@ -133,7 +133,7 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, r.CR.Status.AtProvider.CreationStamp
 		next.SecondStatus = r.CR.Status.AtProvider.Status
 	}
-	if next.Phase == v1alpha1.ReplacementRetiring {
+	if next.Phase == v1alpha1.ReplacementRetiring && spec.Overlaps(r.CR) {
 		next.SecondChecksum = r.tokens.ChecksumBefore(ctx, t)
 	}
 

@@ -199,8 +199,8 @@ func (k *Keeper) ChecksumBefore(ctx context.Context, t token.Token) string {
 			checksum = translate.Checksum(gateway.Secret(s.Data[kubestore.KeyToken]))
 		}
 	}
-	// A crash after the publication leaves the new token in that Secret.
-	if spec.GeneratesToken(k.CR) || checksum == translate.Checksum(t.Value) {
+	// A presumed token may be a stranger's. A crash after the publication leaves the new token in the Secret.
+	if spec.GeneratesToken(k.CR) || k.isPresumed() || checksum == translate.Checksum(t.Value) {
 		return ""
 	}
 	return checksum
