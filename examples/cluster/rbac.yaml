@@ -35,7 +35,7 @@ rules:
   - restapis
   - subscriptionplans
   - subscriptions
-  verbs: [get, list, watch, update, patch]
+  verbs: [get, list, watch, patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources:
   - agents/status

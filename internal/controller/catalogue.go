@@ -49,9 +49,9 @@ func Kinds() []Kind {
 	return []Kind{
 		kindOf("certificates", certificate.Kind, certificate.Setup),
 		kindOf("managedsecrets", managedsecret.Kind, managedsecret.Setup),
-		kindOf("subscriptionplans", subscriptionplan.Kind, subscriptionplan.Setup).required(),
-		kindOf("restapis", restapi.Kind, restapi.Setup).required(),
-		kindOf("subscriptions", subscription.Kind, subscription.Setup).required(),
+		kindOf("subscriptionplans", subscriptionplan.Kind, subscriptionplan.Setup),
+		kindOf("restapis", restapi.Kind, restapi.Setup),
+		kindOf("subscriptions", subscription.Kind, subscription.Setup),
 		kindOf("mcps", mcp.Kind, mcp.Setup),
 		kindOf("llmprovidertemplates", llmprovidertemplate.Kind, llmprovidertemplate.Setup),
 		kindOf("llmproviders", llmprovider.Kind, llmprovider.Setup),
@@ -67,10 +67,6 @@ type Kind struct {
 	GroupVersionKind schema.GroupVersionKind
 	Resource         schema.GroupResource
 
-	// Required is true for the kinds of the first release. An upgraded installation may lack the CRD
-	// of any other kind, or the permission to watch it.
-	Required bool
-
 	// Setup adds the kind's controller to a manager.
 	Setup func(ctrl.Manager, scheduling.Options) error
 
@@ -85,9 +81,4 @@ func kindOf[T v1alpha1.Managed](plural string, wire func(client.Client) *schedul
 		Setup:            setup,
 		Preview:          func(kube client.Client) Preview { return previewOf(wire(kube)) },
 	}
-}
-
-func (k Kind) required() Kind {
-	k.Required = true
-	return k
 }

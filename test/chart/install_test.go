@@ -469,7 +469,6 @@ func unasked() map[string]string {
 			}
 		}
 		why["update "+kind+"/finalizers.gateway.apiplatform.crossplane.io"] = "asked about by OwnerReferencesPermissionEnforcement and by nobody else: TestOwnerReferences"
-		why["update "+kind+".gateway.apiplatform.crossplane.io"] = "a v0.1.0 image, pinned in the values or running during an upgrade, updates where later ones patch; it allows nothing that patch does not"
 	}
 	for _, verb := range []string{"get", "list", "watch"} {
 		for _, resource := range []string{"apiproducts.access", "apiaccesses.access", "apiaccesses.legacy", "xapiaccesses.legacy"} {

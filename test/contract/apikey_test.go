@@ -20,23 +20,17 @@ import (
 	"errors"
 	"fmt"
 	"net/http"
-	"os"
-	"path/filepath"
 	"testing"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
-	rbacv1 "k8s.io/api/rbac/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
@@ -141,56 +135,6 @@ func TestAPIKeyLifecycle(t *testing.T) {
 			t.Errorf("left at the gateway: %+v", left)
 		}
 	})
-}
-
-// The provider lacks the CRD of LlmProxies and the permission for LlmProviders, and may not watch CRDs.
-//
-// contract: Y7
-func TestAPIKeyWithoutParentKinds(t *testing.T) {
-	t.Parallel()
-	root, err := controlplane.FindRoot()
-	if err != nil {
-		t.Fatal(err)
-	}
-	crds := t.TempDir()
-	if err := errors.Join(os.CopyFS(crds, os.DirFS(filepath.Join(root, "package", "crds"))), os.Remove(filepath.Join(crds, gatewayv1alpha1.Group+"_llmproxies.yaml"))); err != nil {
-		t.Fatal(err)
-	}
-	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: []string{crds}, NoControllers: true})
-	if err != nil {
-		t.Fatal(err)
-	}
-	t.Cleanup(plane.Stop)
-	kube, err := client.New(plane.RESTConfig(), client.Options{Scheme: newScheme()})
-	if err != nil {
-		t.Fatal(err)
-	}
-	w, all := newWorldOn(t, plane, kube, emulator.Options{}), []string{"*"}
-	role := &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "limited"}, Rules: []rbacv1.PolicyRule{
-		{APIGroups: []string{gatewayv1alpha1.Group}, Resources: []string{"restapis", "subscriptionplans", "subscriptions", "apikeys", "llmproxies", "*/status"}, Verbs: all},
-		{APIGroups: []string{"", v1alpha1.Group}, Resources: all, Verbs: all},
-	}}
-	framework.Create(w.t, w.kube, role, &rbacv1.ClusterRoleBinding{
-		ObjectMeta: metav1.ObjectMeta{Name: role.Name},
-		RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: role.Name},
-		Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: role.Name}},
-	})
-	w.impersonate = role.Name
-	w.restart()
-
-	w.gw.AddLLMProvider("by-hand", "openai")
-	byID := w.apiKey("by-id", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProviderKind, ID: ptr("by-hand")})
-	byRef := w.apiKey("by-ref", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.LlmProviderKind, IDRef: &gatewayv1alpha1.Reference{Name: "chat"}})
-	chat := &gatewayv1alpha1.LlmProvider{ObjectMeta: w.named("chat"), Spec: gatewayv1alpha1.LlmProviderSpec{ManagedResourceSpec: w.spec()}}
-	f := &chat.Spec.ForProvider
-	f.DisplayName, f.Version, f.Template, f.AccessControl.Mode = "Chat", "v1.0", "openai", gatewayv1alpha1.AccessModeAllowAll
-	f.Upstream.URL = ptr("https://vendor.example.org")
-	framework.Create(w.t, w.kube, byID, byRef, chat)
-	w.ready(byID)
-	w.says(byRef, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, "does not find")
-
-	framework.Edit(w.t, w.kube, role, func(r *rbacv1.ClusterRole) { r.Rules[0].Resources = all })
-	w.ready(byRef)
 }
 
 // keyState is the key that has an ApiKey's value, without the times that a recreation changes.

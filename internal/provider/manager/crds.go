@@ -30,7 +30,6 @@ import (
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
 	manifests "github.com/crossplane-contrib/provider-apiplatform/package"
 )
@@ -87,17 +86,13 @@ func reportMissingCRDs(ctx context.Context, cache client.Reader, log logr.Logger
 	}
 }
 
-// requireCRDs fails unless all CRDs are served, for a provider that may not watch CRDs. The CRDs of
-// optional kinds may come later.
+// requireCRDs fails unless all CRDs are served, for a provider that may not watch CRDs.
 func requireCRDs(mapper apimeta.RESTMapper, packaged bool) error {
 	names, err := crdNames()
 	if err != nil {
 		return err
 	}
 	missing := slices.DeleteFunc(names, func(name string) bool {
-		if slices.ContainsFunc(controller.Kinds(), func(k controller.Kind) bool { return !k.Required && k.Resource.String() == name }) {
-			return true
-		}
 		_, err := mapper.KindFor(schema.ParseGroupResource(name).WithVersion(""))
 		return !apimeta.IsNoMatchError(err)
 	})

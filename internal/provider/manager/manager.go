@@ -230,7 +230,7 @@ func build(ctx context.Context, cfg *rest.Config, o Options) (ctrl.Manager, erro
 	if err != nil {
 		return nil, err
 	}
-	return &orderlyManager{Manager: mgr, startup: ko.Startup, leaseLost: election.lost}, setup(ctx, mgr, ko, changes)
+	return &orderlyManager{Manager: mgr, startup: ko.Startup, leaseLost: election.lost}, setup(mgr, ko, changes)
 }
 
 // trimForCache drops managed fields from every object. It also drops the labels and the resource

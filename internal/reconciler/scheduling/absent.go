@@ -76,26 +76,6 @@ func (a *InactiveKinds) await(o Options, kinds ...schema.GroupVersionKind) (serv
 	return served, nil
 }
 
-// Withhold marks a kind as absent that the provider cannot watch yet, for lack of its CRD or of the
-// permission. Call it before any kind is set up. Release activates the kind once it is served,
-// and then calls setup, so that the kind's own controller never takes it for absent.
-func (a *InactiveKinds) Withhold(o Options, gvk schema.GroupVersionKind) (release func(setup func() error) error) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.waiting == nil {
-		a.waiting = map[schema.GroupVersionKind]*deferredSetup{}
-	}
-	a.waiting[gvk] = &deferredSetup{}
-	return func(setup func() error) error {
-		return o.WhenServed(func() error {
-			if err := a.activate(gvk); err != nil {
-				return err
-			}
-			return setup()
-		}, gvk)
-	}
-}
-
 func (a *InactiveKinds) activate(gvk schema.GroupVersionKind) error {
 	a.mu.Lock()
 	deferred := a.waiting[gvk]

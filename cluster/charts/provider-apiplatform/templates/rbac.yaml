@@ -82,10 +82,9 @@ rules:
 - apiGroups: [apiplatform.crossplane.io]
   resources: [providerconfigusages]
   verbs: [create, update]
-# Only v0.1.0 needs update here; later versions patch.
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: {{ include "provider-apiplatform.managedResources" (dict "root" $) }}
-  verbs: [update, patch]
+  verbs: [patch]
 - apiGroups: [gateway.apiplatform.crossplane.io]
   resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "subresource" "status") }}
   verbs: [update, patch]

@@ -26,8 +26,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/fieldpath"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	rbacv1 "k8s.io/api/rbac/v1"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -39,30 +37,30 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/kinds"
 )
 
-// An upgrade of the binary alone leaves an installation without the CRDs and permissions of new kinds.
+// An installation may activate only some kinds, and the others later.
 //
 // contract: T4
-func TestUpgradeWithoutNewKinds(t *testing.T) {
+func TestKindsActivatedLater(t *testing.T) {
 	t.Parallel()
 	root, err := controlplane.FindRoot()
 	if err != nil {
 		t.Fatal(err)
 	}
-	current, released := filepath.Join(root, "package", "crds"), t.TempDir()
-	if err := os.CopyFS(released, os.DirFS(current)); err != nil {
+	current, activated := filepath.Join(root, "package", "crds"), t.TempDir()
+	if err := os.CopyFS(activated, os.DirFS(current)); err != nil {
 		t.Fatal(err)
 	}
-	releasedKinds := []string{"restapis", "subscriptionplans", "subscriptions"}
-	newKinds := slices.DeleteFunc(kinds.Managed(), func(plural string) bool { return slices.Contains(releasedKinds, plural) })
-	if specified := slices.Sorted(maps.Keys(minimalSpecs)); !slices.Equal(specified, newKinds) {
-		t.Fatalf("minimalSpecs has %v, but the new kinds are %v", specified, newKinds)
+	firstKinds := []string{"restapis", "subscriptionplans", "subscriptions"}
+	laterKinds := slices.DeleteFunc(kinds.Managed(), func(plural string) bool { return slices.Contains(firstKinds, plural) })
+	if specified := slices.Sorted(maps.Keys(minimalSpecs)); !slices.Equal(specified, laterKinds) {
+		t.Fatalf("minimalSpecs has %v, but the later kinds are %v", specified, laterKinds)
 	}
-	for _, plural := range newKinds {
-		if err := os.Remove(filepath.Join(released, gatewayv1alpha1.Group+"_"+plural+".yaml")); err != nil {
+	for _, plural := range laterKinds {
+		if err := os.Remove(filepath.Join(activated, gatewayv1alpha1.Group+"_"+plural+".yaml")); err != nil {
 			t.Fatal(err)
 		}
 	}
-	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: []string{released}, NoControllers: true})
+	plane, err := controlplane.Start(t.Context(), controlplane.Options{CRDs: []string{activated}, NoControllers: true})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -72,54 +70,19 @@ func TestUpgradeWithoutNewKinds(t *testing.T) {
 		t.Fatal(err)
 	}
 
-	all := []string{"*"}
-	mayUse := func(resources ...string) rbacv1.PolicyRule {
-		return rbacv1.PolicyRule{APIGroups: []string{gatewayv1alpha1.Group}, Resources: resources, Verbs: all}
-	}
-	crds := rbacv1.PolicyRule{APIGroups: []string{"apiextensions.k8s.io"}, Resources: all, Verbs: all}
-	worlds := map[string]*world{}
-	for user, more := range map[string][]rbacv1.PolicyRule{"all": {mayUse("*"), crds}, "no-crd-watch": {mayUse("*")}, "no-new-kinds": {crds}} {
-		w := newWorldOn(t, plane, kube, emulator.Options{})
-		framework.Create(w.t, w.kube, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: user}, Rules: append(more,
-			rbacv1.PolicyRule{APIGroups: []string{"", v1alpha1.Group}, Resources: all, Verbs: all},
-			mayUse(releasedKinds...), mayUse("*/status"),
-		)}, &rbacv1.ClusterRoleBinding{
-			ObjectMeta: metav1.ObjectMeta{Name: user},
-			RoleRef:    rbacv1.RoleRef{Kind: "ClusterRole", Name: user},
-			Subjects:   []rbacv1.Subject{{Kind: rbacv1.UserKind, Name: user}},
-		})
-		w.impersonate, worlds[user] = user, w
-		w.restart()
-		w.reconcilesReleasedKinds("without-crd")
-	}
+	w := newWorldOn(t, plane, kube, emulator.Options{})
+	w.restart()
+	w.reconcilesFirstKinds("first")
 
 	if err := plane.InstallCRDs(t.Context(), current); err != nil {
 		t.Fatal(err)
 	}
-	forbidden := worlds["no-new-kinds"]
-	grant := func(resources ...string) {
-		framework.Edit(forbidden.t, forbidden.kube, &rbacv1.ClusterRole{ObjectMeta: metav1.ObjectMeta{Name: "no-new-kinds"}}, func(r *rbacv1.ClusterRole) { r.Rules = append(r.Rules, mayUse(resources...)) })
-	}
-	// Each of these two refers to kinds that stay forbidden.
-	grant("llmprovidertemplates", "apikeys")
-	forbidden.restart()
-	forbidden.reconcilesReleasedKinds("without-permission")
-	acme := forbidden.template("acme")
-	framework.Create(forbidden.t, forbidden.kube, acme)
-	forbidden.ready(acme)
-	framework.Delete(forbidden.t, forbidden.kube, acme)
-	framework.Gone(forbidden.t, forbidden.kube, patience, acme)
-	forbidden.reconciles("apikeys", "early")
-
-	grant("*")
-	for _, w := range worlds {
-		for _, plural := range newKinds {
-			w.reconciles(plural, "late")
-		}
+	for _, plural := range laterKinds {
+		w.reconciles(plural, "late")
 	}
 }
 
-// minimalSpecs have a spec.forProvider that the API server admits, for each kind after the first release.
+// minimalSpecs have a spec.forProvider that the API server admits, for each kind that is activated later.
 var minimalSpecs = map[string]string{
 	"agents":               `{displayName: A, version: v1.0, upstream: {url: "http://a.example.org"}, a2a: {protocolVersion: "1.0", operationConfigs: {transports: [{protocolBinding: JSONRPC}]}}}`,
 	"apikeys":              `{parent: {kind: LlmProxy, idRef: {name: none}}, apiKeySecretRef: {name: none}}`,
@@ -132,7 +95,7 @@ var minimalSpecs = map[string]string{
 	"mcps":                 `{displayName: M, version: v1.0, context: /m, upstream: {url: "http://m.example.org"}}`,
 }
 
-// reconciles creates a resource of a new kind, and waits until it has the condition Applied.
+// reconciles creates a resource of such a kind, and waits until it has the condition Applied.
 func (w *world) reconciles(plural, name string) {
 	w.t.Helper()
 	gvk, err := w.kube.RESTMapper().KindFor(gatewayv1alpha1.SchemeGroupVersion.WithResource(plural))
@@ -158,8 +121,8 @@ func (w *world) reconciles(plural, name string) {
 	})
 }
 
-// reconcilesReleasedKinds also deletes a provider config, which counts its users of every kind.
-func (w *world) reconcilesReleasedKinds(name string) {
+// reconcilesFirstKinds also deletes a provider config, which counts its users of every kind.
+func (w *world) reconcilesFirstKinds(name string) {
 	w.t.Helper()
 	api, plan := w.api(name), w.plan(name, name)
 	unused := &v1alpha1.ProviderConfig{ObjectMeta: w.named(name), Spec: v1alpha1.ProviderConfigSpec{
