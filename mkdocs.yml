@@ -80,12 +80,6 @@ nav:
   - development/docs.md
   - development/release.md
 
-# The dashboard, chart and sandbox of v0.1.0 name these pages, which only link to their successors.
-not_in_nav: |
-  /access.md
-  /benchmarks.md
-  /metrics.md
-
 # With --strict, each warning fails the build.
 validation:
   omitted_files: warn

@@ -144,29 +144,6 @@ func TestStalePageIsDeleted(t *testing.T) {
 	}
 }
 
-// The reference was once one page. Each of its anchors stands right before a link to the new place.
-func TestOldAnchors(t *testing.T) {
-	want := map[string]string{
-		"providerconfigusage":                   "providerconfigusage.md",
-		"providerconfigusage-providerconfigref": "providerconfigusage.md#providerconfigref",
-		"providerconfigusage-resourceref":       "providerconfigusage.md#resourceref",
-	}
-	for spec, kinds := range map[string]string{
-		"specforprovider": "restapi subscriptionplan subscription managedsecret mcp llmprovidertemplate llmprovider llmproxy agent graphqlapi apikey certificate",
-		"spec":            "providerconfig clusterproviderconfig apiproduct apiaccess",
-	} {
-		for kind := range strings.FieldsSeq(kinds) {
-			want[kind], want[kind+"-spec"], want[kind+"-status"] = kind+".md", kind+".md#"+spec, kind+".md#status"
-		}
-	}
-	index := generated(t)["reference.md"]
-	for anchor, target := range want {
-		if !regexp.MustCompile(`<a id="` + anchor + `"></a>\[\w+\]\(reference/` + regexp.QuoteMeta(target) + `\)`).MatchString(index) {
-			t.Errorf("reference.md#%s does not lead to a link to reference/%s", anchor, target)
-		}
-	}
-}
-
 // A page starts with an example of its kind, and then has the fields that users set most.
 func TestExampleComesFirst(t *testing.T) {
 	kinds, err := read(repository)

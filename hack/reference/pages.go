@@ -81,9 +81,7 @@ func render(kinds []*kind) (map[string]string, error) {
 	return pages, nil
 }
 
-// renderIndex lists the kinds. The reference was once this one page, with headings such as
-// "RestApi" and "RestApi: spec". Their anchors stand right before the links that replace them,
-// and on the site hack/site/theme/assets/moved.js follows such a link.
+// renderIndex lists the kinds.
 func renderIndex(kinds []*kind, sections map[*kind][]section) string {
 	var b strings.Builder
 	b.WriteString(notice + indexPreface + "\n| kind | short name | description | fields |\n|---|---|---|---|\n")
@@ -93,12 +91,11 @@ func renderIndex(kinds []*kind, sections map[*kind][]section) string {
 		for _, s := range sections[k] {
 			if part, _, _ := strings.Cut(s.head.path, "."); !slices.Contains(parts, part) {
 				parts = append(parts, part)
-				links = append(links, fmt.Sprintf(`<a id="%s"></a>[%s](%s#%s)`, strings.ToLower(k.name+"-"+part), part, page, s.anchor()))
+				links = append(links, fmt.Sprintf("[%s](%s#%s)", part, page, s.anchor()))
 			}
 		}
 		summary, _, _ := strings.Cut(prose(k.schema.Description), ". ")
-		fmt.Fprintf(&b, "| <a id=%q></a>[%s](%s) | %s | %s. | %s |\n",
-			strings.ToLower(k.name), k.name, page, codes(k.shortNames), strings.TrimSuffix(summary, "."), strings.Join(links, ", "))
+		fmt.Fprintf(&b, "| [%s](%s) | %s | %s. | %s |\n", k.name, page, codes(k.shortNames), strings.TrimSuffix(summary, "."), strings.Join(links, ", "))
 	}
 	b.WriteString(indexLegend)
 	return b.String()

@@ -1,20 +1,14 @@
 """Fits the generated reference into the site.
 
-The pages of the kinds join the navigation, and links to the headings that the index once had
-lead to those pages. Search finds kinds and field names, but not the fields' descriptions,
-which would swamp the guides.
+The pages of the kinds join the navigation. Search finds kinds and field names, but not the
+fields' descriptions, which would swamp the guides.
 """
 
-import logging
 import re
 from pathlib import Path
 
-from mkdocs.utils import get_relative_url
-
 INDEX = "reference.md"
 FOLDER = "reference/"
-
-log = logging.getLogger("mkdocs.hooks")
 
 
 def on_config(config):
@@ -36,17 +30,9 @@ def on_page_markdown(markdown, page, **_):
 
 
 def on_page_content(html, page, **_):
-    if page.file.src_uri == INDEX:
-        return html + follow_old_anchors(html, page)
     if page.file.src_uri.startswith(FOLDER):
         return re.sub(r"(?s)<table>(.*?)</table>", index_only_field_names, html)
     return html
-
-
-def follow_old_anchors(html, page):
-    for anchor in re.findall(r'<a id="([^"]+)"></a>(?!<a href=)', html):
-        log.warning("%s#%s is not followed by a link, so moved.js cannot redirect it", INDEX, anchor)
-    return f'<script src="{get_relative_url("assets/moved.js", page.url)}"></script>'
 
 
 def index_only_field_names(table):

@@ -82,12 +82,7 @@ func TestLinks(t *testing.T) {
 // CONTRIBUTING.md those for contributors.
 func TestListed(t *testing.T) {
 	all := pages(t)
-	// The dashboard, chart and sandbox of v0.1.0 name these pages, which only link to their successors.
-	moved := []string{"docs/access.md", "docs/benchmarks.md", "docs/metrics.md"}
 	for name := range all {
-		if slices.Contains(moved, name) {
-			continue
-		}
 		index := "README.md"
 		switch path.Dir(name) {
 		case "docs/reference":
