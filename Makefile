@@ -203,7 +203,8 @@ test-long: tools-integration ## Run every crash point and every field value, whe
 	$(TESTENV) WALK_ALL=1 go $(GOTEST) -count=1 -timeout 1h -run '^TestWalk' $(TESTFLAGS) ./test/contract
 
 # The release from which test-upgrade and test-cluster upgrade.
-FROM         ?= $(shell awk 'END {print $$1}' $(RELEASES))
+NEWEST       := $(shell awk 'END {print $$1}' $(RELEASES))
+FROM         ?= $(NEWEST)
 OLD_RELEASE  := $(shell awk '$$1 == "$(FROM)" {print $$2}' $(RELEASES))
 OLD_PACKAGES := _output/$(OLD_RELEASE)/packages
 
@@ -224,14 +225,12 @@ $(OLD_PROGRAMS):
 	mv $(@D)/linked $@
 
 .PHONY: test-upgrade-commits
-test-upgrade-commits: $(OLD_PROGRAMS) tools-integration ## Compare ordinary commits with the newest release, or with FROM=v0.5.0 or later, and roll back to it with Helm
+test-upgrade-commits: $(OLD_PROGRAMS) tools-integration ## Compare ordinary commits with the newest release, and roll back to it with Helm
 	@OLD_VERSION=$(FROM) OLD_PROGRAMS=$(abspath $(OLD_PROGRAMS)) $(RUN) -count=1 -run '^(TestCommits|TestRollback)$$' $(TESTFLAGS) ./test/commits
 
-# test/commits names no corrections for these releases.
-UNCOMPARED := v0.1.0 v0.2.0 v0.3.0 v0.4.0
-
+# Only the newest release is compared, and is a target for a rollback.
 .PHONY: test-upgrade
-test-upgrade: $(if $(filter $(UNCOMPARED),$(FROM)),,test-upgrade-commits) $(OLD_PACKAGES) tools ## Run test-upgrade-commits, and upgrade self-service under Crossplane from the packages of the newest release, or of FROM=v…
+test-upgrade: $(if $(filter $(NEWEST),$(FROM)),test-upgrade-commits) $(OLD_PACKAGES) tools ## Run test-upgrade-commits, and upgrade self-service under Crossplane from the packages of the newest release, or of FROM=v…
 	@UPGRADE_FROM=$(abspath $(OLD_PACKAGES)) $(RUN) -count=1 -run '^TestUpgradeFromRelease$$' $(TESTFLAGS) ./test/crossplane
 
 .PHONY: test-cluster

@@ -26,9 +26,8 @@ import (
 	releases "github.com/crossplane-contrib/provider-apiplatform/test/framework/release"
 )
 
-// The chart accepts the values of every release: its defaults, which helm upgrade
-// --reuse-values passes on, and values that turn everything on. The chart's schema refuses
-// unknown values, so a value that was removed or renamed fails here.
+// The chart accepts the newest release's defaults, and every release's values that turn everything on. The chart's
+// schema refuses unknown values, so a value that was removed or renamed fails here.
 func TestReleasedValues(t *testing.T) {
 	defaults, err := os.ReadFile(filepath.Join(shared.chart, "values.yaml"))
 	if err != nil {

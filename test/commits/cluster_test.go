@@ -31,7 +31,6 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
-	"k8s.io/apimachinery/pkg/util/version"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/dynamic/dynamicinformer"
 	"k8s.io/client-go/tools/cache"
@@ -74,10 +73,6 @@ func earlier() (build, bool) {
 		release: os.Getenv("OLD_VERSION"), source: filepath.Dir(programs),
 		provider: filepath.Join(programs, "provider"), plugin: filepath.Join(programs, "kubectl-apiplatform"),
 	}, programs != ""
-}
-
-func (b build) predates(release string) bool {
-	return version.MustParse(b.release).LessThan(version.MustParse(release))
 }
 
 func (b build) crds() string { return filepath.Join(b.source, "package", "crds") }

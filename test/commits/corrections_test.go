@@ -34,72 +34,10 @@ type correction struct {
 	commits, changes string
 }
 
-// corrections lists them by the release that had the wrong result.
-func corrections() map[string][]correction {
-	// Those releases lose the token only if the old Subscription goes at the wrong moment.
-	keptToken := correction{"a renamed Subscription always keeps its generated token", "Rename-the-shop.*", "former call of the-shop: refused -> the-api"}
-	variables := correction{"a variable hides only its own field", "Variable-.*", `diff --fail-on \w+: 0 -> 1|diff of .*: unknown -> (conflict|update, open)`}
-	notes := correction{"a closed plan and a public operation are notes", "Close-plan|Revoke-beside-a-public-operation", "doctor: 1 -> 0"}
-	resumes := correction{"diff says that an ended token or key works again", "Redeploy-.*", "diff of .*: update -> update, resume"}
-	const deploys = "kstatus: Failed -> Current"
-	pausedRevocation := correction{"diff refuses a withdrawal without effect beside a variable", "Company-paused-revocation", "diff --fail-on refused: 0 -> 1|diff of Subscription/the-partner: unknown -> refused"}
-	modelRequest := correction{"a request for a model plan is not refused", ".*", "diff of APIAccess/company-assistant: refused -> create|example gate: 1 -> 0"}
-	heldSuspension := correction{"diff refuses a suspension that the management policies hold back", "Company-orphaning-suspension", "diff --fail-on refused: 0 -> 1|diff of ApiKey/the-bot: unchanged -> refused"}
-	sharedBackend := correction{"an open route that may reach a catch-all's backend opens it", "Company-open-route-to-the-vendor|Example-restapi-template", "diff --fail-on open: 0 -> 1|diff of RestApi/(hello|weather): (create|unknown) -> create, open"}
-	lostCheck := correction{"an operation that loses one of its checks is open", "Remove-one-of-two-checks", "diff --fail-on open: 0 -> 1|diff of RestApi/the-api: update -> update, open"}
-	brokenProxy := correction{"diff refuses a proxy that its provider's update locks out", "Wrong-key-header", "diff --fail-on refused: 0 -> 1|diff of LlmProxy/the-proxy: unchanged -> refused"}
-	observers := correction{
-		"an observer reports within a poll that its object has an owner", "Adopt-observed-plan",
-		"(Applied|Ready|Synced) of Subscription(Plan)?/platinum: True .* -> False .*|doctor: 0 -> 1|kstatus: Current -> InProgress",
-	}
-	return map[string][]correction{
-		"v0.5.0": {
-			keptToken, variables, notes, resumes, lostCheck, brokenProxy, observers,
-			{"a commit that needs an edit fails", "Wrong-.*", "kstatus: (Current|InProgress) -> Failed"},
-			{"doctor reports the resources that fail", "(Wrong|Variable-takes-route)-.*", "doctor: 0 -> 1"},
-			{"diff refuses a withdrawal without effect", "Wrong-(observed|paused)-revocation", "diff: 0 -> 1|diff of Subscription/the-partner: unchanged -> refused"},
-			// This shows only if the test calls more than a minute after the commit.
-			{"a removed CA is locked out", "Wrong-ca-name", "call to payments at default: 200 -> 401"},
-		},
-		"v0.6.0": {
-			keptToken, variables, notes, resumes, lostCheck, brokenProxy, observers,
-			{"a problem that passes by itself fails no deployment", "(Rename|ServerError)-.*", deploys},
-			{
-				"a resource that may not write fails only for a withdrawal or rotation",
-				"Pause-by-policies|Example-(llmprovidertemplate-built-in|restapi-import|subscription-observe-only)", deploys + "|doctor: 1 -> 0",
-			},
-			{"two keys can swap their values", "Swap-two-keys", deploys + "|doctor: 1 -> 0|.*: False .* -> True .*|(former )?call of .* -> the-.*|diff of .*: conflict -> update"},
-			{"a mistyped CA fails the deployment before it refuses callers", "Wrong-ca-name", "kstatus: InProgress -> Failed|call to payments at default: 401 -> 200"},
-		},
-		"v0.7.0": {
-			variables, notes, lostCheck, brokenProxy, observers,
-			{"an undeploy leaves apiUrl unchanged", "Undeploy-the-graph", `apiUrl in Secret .*\.invalid/countries -> https://api.example.org/countries`},
-			{"an observe-only resource that needs an edit fails", "Wrong-observed-subscription", "kstatus: InProgress -> Failed"},
-		},
-		"v0.8.0": {
-			pausedRevocation, modelRequest, heldSuspension, sharedBackend, lostCheck, brokenProxy, observers,
-			{"a variable in a Secret is no new credential", ".*", "diff of LlmProvider/company-vendor: update -> unknown"},
-		},
-		"v0.9.0": {
-			pausedRevocation, modelRequest, heldSuspension, lostCheck, brokenProxy, observers,
-			{"a variable in a Secret is not refused", ".*", "diff of LlmProvider/company-vendor: refused -> (unknown|update)"},
-			{"a public route beside a catch-all opens nothing", "(Company|Example|Import|ServerError)-.*", "diff of .*: (create, open -> create|update, open -> update)"},
-		},
-		"v0.10.0": {heldSuspension, sharedBackend, lostCheck, brokenProxy, observers},
-		"v0.11.0": {
-			lostCheck, brokenProxy, observers,
-			{
-				// Without Crossplane the product has no resources yet, so a product that stays would create them.
-				"a protected product goes with its namespace", "Prune-namespace-of-protected-product",
-				`diff of APIProduct/maps: refused -> delete|diff of \w+/maps\.\w+: create -> `,
-			},
-			{"an edited token of an import is checked", "Revert-imported-token-on-legacy", "diff of Subscription/the-partner: unchanged -> unknown"},
-		},
-		"v0.12.0": {
-			observers,
-			{"diff refuses a protected product that goes with its namespace", "Prune-namespace-of-protected-product", "diff --fail-on refused: 0 -> 1"},
-			{"diff passes the revert of an ignored token", "Revert-imported-token-on-legacy", "diff of Subscription/the-partner: refused -> unknown|example gate: 1 -> 0"},
-		},
+// corrections lists the differences from the newest release. Empty it when you freeze a release.
+func corrections() []correction {
+	return []correction{
+		{"an own token is rotated without a replacement policy", "Rotate-token-on-legacy", ".*"},
 	}
 }
 
@@ -132,7 +70,7 @@ func compare(t *testing.T, release string, then, now map[string]outcome) {
 		t.Fatalf("%s has accepted no commit", release)
 	}
 	t.Logf("compared %d of %d commits with %s", len(then), len(now), release)
-	for name, changes := range differences(corrections()[release], then, now) {
+	for name, changes := range differences(corrections(), then, now) {
 		for _, change := range changes {
 			if name == "" {
 				t.Errorf("no correction explains %s", change)

@@ -89,9 +89,6 @@ func TestRollback(t *testing.T) {
 
 	s.follow("docs/upgrade.md", "roll-back")
 	s.start(old)
-	if old.predates("v0.6.0") {
-		s.follow("docs/upgrade-notes.md", "roll-back-to-v050")
-	}
 	edited := all.replace(t, ".example.org", ".example.com").with(example(t, "restapi/simple.yaml"))
 	s.helmDeploys(edited)
 	s.admits(credentials)
@@ -133,18 +130,7 @@ func (s *site) follow(file, anchor string) {
 	if i < 0 {
 		s.t.Fatalf("%s#%s has no commands", file, anchor)
 	}
-	framework.Must(s.t, s.await(s.t.Context(), func() error {
-		code, out := s.run(s.t, "", "bash", "-euo", "pipefail", "-c", strings.Join(blocks[i].Lines, "\n"))
-		if code == 0 {
-			return nil
-		}
-		err := fmt.Errorf("%s#%s exits with %d:\n%s", file, anchor, code, out)
-		// Only after a conflict does the page say to run the commands again.
-		if !strings.Contains(out, "(Conflict)") {
-			s.t.Fatal(err)
-		}
-		return err
-	}))
+	s.shell(strings.Join(blocks[i].Lines, "\n"))
 }
 
 // helmUpgrade writes a chart, and returns the command that deploys it.

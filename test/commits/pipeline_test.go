@@ -53,13 +53,10 @@ func TestCommits(t *testing.T) {
 	commits := table(t)
 	maps.Copy(commits, examples(t))
 	old, compares := earlier()
-	// The corrections for the releases before v0.8.0 describe gateways without the company.
-	if !compares || !old.predates("v0.8.0") {
-		if compares {
-			moveIntoCompany(t, commits)
-		}
-		maps.Copy(commits, companyCommits(t))
+	if compares {
+		moveIntoCompany(t, commits)
 	}
+	maps.Copy(commits, companyCommits(t))
 	var now map[string]outcome
 	t.Run("Today", func(t *testing.T) { now = deployAll(t, today(t), commits) })
 	if compares {

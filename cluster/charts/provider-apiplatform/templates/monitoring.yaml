@@ -54,8 +54,7 @@ metadata:
     {{- include "provider-apiplatform.labelsWith" (list $ .labels) | nindent 4 }}
 spec:
   {{- $spec := ($.Files.Get "files/monitoring/alerts.yaml" | fromYaml).spec }}
-  {{- /* After helm upgrade --reuse-values, the value may be unset. */}}
-  {{- if not (dig "unownedSubscriptions" true .) }}
+  {{- if not .unownedSubscriptions }}
   {{- range $group := $spec.groups }}
   {{- $rules := list }}
   {{- range $group.rules }}
