@@ -291,11 +291,8 @@ func parseBundle(bundle string) (*x509.CertPool, error) {
 		if block == nil {
 			break
 		}
-		if err := savedtext.PKCS7(block); err != nil {
-			return nil, err
-		}
 		if block.Type != "CERTIFICATE" {
-			return nil, errors.Errorf("it contains a block of type %q", block.Type)
+			return nil, errors.Errorf("it contains a block of type %q; remove that block, or %s", block.Type, savedtext.OtherFormats)
 		}
 		cert, err := savedtext.Certificate(block.Bytes)
 		if err != nil {

@@ -49,7 +49,7 @@ func savedForms(t *testing.T) map[string]func(string) string {
 	return map[string]func(string) string{
 		"notepad":    func(s string) string { return "\ufeff" + windows(s) },
 		"powershell": utf16(unicode.LittleEndian, unicode.UseBOM),
-		"utf16be":    utf16(unicode.BigEndian, unicode.IgnoreBOM),
+		"utf16be":    utf16(unicode.BigEndian, unicode.UseBOM),
 		"pasted":     func(s string) string { return "\u200b\u00a0" + strings.TrimSpace(s) + "\u200e" },
 	}
 }

@@ -22,24 +22,20 @@ limitations under the License.
 package savedtext
 
 import (
-	"encoding/binary"
 	"errors"
-	"slices"
 	"strings"
 	"unicode"
-	"unicode/utf16"
 	"unicode/utf8"
+
+	encoding "golang.org/x/text/encoding/unicode"
+	"golang.org/x/text/transform"
 )
 
 // ErrBlank means that a value has nothing but white space and invisible characters.
 var ErrBlank = errors.New("it is blank")
 
-const (
-	bomUTF16LE = "\xff\xfe"
-	bomUTF16BE = "\xfe\xff"
-	// bomMisread is a UTF-8 byte order mark that was read as Latin-1 and saved again.
-	bomMisread = "ï»¿"
-)
+// bomMisread is a UTF-8 byte order mark that was read as Latin-1 and saved again.
+const bomMisread = "ï»¿"
 
 // Text returns a value that may have several lines, with LF between them.
 func Text(raw string) (string, error) {
@@ -57,11 +53,11 @@ func Text(raw string) (string, error) {
 // ends, on which line numbers and YAML depend. If the file is not UTF-8, File returns the text
 // before the first bad byte with the error.
 func File(raw string) (string, error) {
-	text, err := fromUTF16(raw)
+	text, err := toUTF8(raw)
 	if err != nil {
 		return "", err
 	}
-	text = strings.TrimLeftFunc(strings.TrimPrefix(text, bomMisread), isInvisible)
+	text = strings.TrimLeftFunc(text, isInvisible)
 	// The last pair is for files that were joined with cat, each with its byte order mark.
 	for _, pair := range [][2]string{{"\r\r\n", "\n"}, {"\r\n", "\n"}, {"\r", "\n"}, {"\n\ufeff", "\n"}} {
 		text = strings.ReplaceAll(text, pair[0], pair[1])
@@ -81,57 +77,30 @@ func File(raw string) (string, error) {
 
 // decode returns a value without the padding at its ends.
 func decode(raw string) (string, error) {
-	text, err := fromUTF16(raw)
+	text, err := toUTF8(raw)
 	if err != nil {
 		return "", err
 	}
-	text = strings.TrimFunc(strings.TrimPrefix(text, bomMisread), isPadding)
+	text = strings.TrimFunc(text, isPadding)
 	if text == "" {
 		return "", ErrBlank
 	}
 	return text, nil
 }
 
-// fromUTF16 converts UTF-16 to UTF-8. It leaves other bytes as they are, since a password need not
-// be UTF-8.
-func fromUTF16(raw string) (string, error) {
-	text := raw
-	if order := byteOrder(raw); order != nil {
-		units := make([]uint16, 0, len(raw)/2)
-		for b := []byte(raw); len(b) >= 2; b = b[2:] {
-			units = append(units, order.Uint16(b))
-		}
-		runes := utf16.Decode(units)
-		if len(raw)%2 != 0 || slices.Contains(runes, utf8.RuneError) {
-			return "", errors.New("it begins as UTF-16 but is cut off or mixed with another encoding; save it as UTF-8")
-		}
-		text = string(runes)
-	}
-	if strings.ContainsRune(text, 0) {
-		return "", errors.New("it contains a NUL byte, so it is binary, UTF-32 or partly UTF-16; save it as UTF-8 text")
+// toUTF8 converts UTF-16 with a byte order mark. It leaves other bytes as they are, since a password need not be
+// UTF-8. A damaged value is refused, because it would replace a working token or password at the gateway.
+func toUTF8(raw string) (string, error) {
+	text, _, err := transform.String(encoding.BOMOverride(transform.Nop), raw)
+	switch {
+	case err != nil, strings.Count(text, "\ufffd") > strings.Count(raw, "\ufffd"):
+		return "", errors.New("it begins as UTF-16 but is cut off or mixed with another encoding; save it as UTF-8")
+	case strings.ContainsRune(text, 0):
+		return "", errors.New("it contains a NUL byte, so it is binary, UTF-32, or UTF-16 without a byte order mark; save it as UTF-8 text")
+	case strings.HasPrefix(text, bomMisread):
+		return "", errors.New("it begins with " + bomMisread + ", a damaged byte order mark; remove those three characters")
 	}
 	return text, nil
-}
-
-// byteOrder returns nil unless raw is UTF-16. Without a byte order mark that is certain only if
-// every other byte is NUL.
-func byteOrder(raw string) binary.ByteOrder {
-	nulFrom := func(start int) bool {
-		for i := start; i < len(raw); i += 2 {
-			if raw[i] != 0 {
-				return false
-			}
-		}
-		return raw != "" && len(raw)%2 == 0
-	}
-	switch {
-	case strings.HasPrefix(raw, bomUTF16LE), nulFrom(1):
-		return binary.LittleEndian
-	case strings.HasPrefix(raw, bomUTF16BE), nulFrom(0):
-		return binary.BigEndian
-	default:
-		return nil
-	}
 }
 
 // isInvisible is true of byte order marks, zero-width characters, soft hyphens and direction marks.

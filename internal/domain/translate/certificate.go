@@ -17,7 +17,6 @@ limitations under the License.
 package translate
 
 import (
-	"cmp"
 	"crypto/sha256"
 	"crypto/tls"
 	"crypto/x509"
@@ -36,7 +35,7 @@ const pemCertificate = "CERTIFICATE"
 
 // certificateMarker matches the first and the last line of a certificate, also in forms that the
 // gateway would ignore, such as OpenSSL's TRUSTED CERTIFICATE.
-var certificateMarker = regexp.MustCompile(`(?m)^-----(BEGIN|END) ([A-Z0-9]+ )?CERTIFICATE-----$`)
+var certificateMarker = regexp.MustCompile(`(?m)^-----(BEGIN|END).([A-Z0-9]+ )?CERTIFICATE-----`)
 
 // A Bundle is one or more certificates.
 type Bundle []*x509.Certificate
@@ -49,16 +48,13 @@ func ParseBundle(raw string) (Bundle, error) {
 		return nil, err
 	}
 	var b Bundle
-	noCertificate := errors.New("it has no certificate; give PEM text with a line -----BEGIN CERTIFICATE-----")
 	for block, rest := pem.Decode([]byte(text)); block != nil; block, rest = pem.Decode(rest) {
-		pkcs7 := savedtext.PKCS7(block)
 		if block.Type != pemCertificate {
-			noCertificate = cmp.Or(pkcs7, noCertificate)
 			continue
 		}
 		c, err := savedtext.Certificate(block.Bytes)
 		if err != nil {
-			return nil, cmp.Or(pkcs7, fmt.Errorf("its CERTIFICATE block number %d %w", len(b)+1, err))
+			return nil, fmt.Errorf("its CERTIFICATE block number %d %w", len(b)+1, err)
 		}
 		b = append(b, c)
 	}
@@ -67,7 +63,7 @@ func ParseBundle(raw string) (Bundle, error) {
 		return nil, errors.New("it has a certificate that is cut off, damaged or not in a plain CERTIFICATE block; export the certificate again with openssl x509")
 	}
 	if len(b) == 0 {
-		return nil, noCertificate
+		return nil, errors.New("it has no certificate; give PEM text with a line -----BEGIN CERTIFICATE-----, or " + savedtext.OtherFormats)
 	}
 	return b, nil
 }
