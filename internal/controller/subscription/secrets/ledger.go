@@ -171,7 +171,8 @@ func (l Ledger) SentVersion() *v1alpha1.TokenVersion {
 // the only evidence for a user's token may be a token check's 409, which another subscription may have caused.
 func (l Ledger) SentByProvider() bool { return l.SentVersion() != nil }
 
-func (l Ledger) hasMAC() bool    { return l.memory.mac != nil }
-func (l Ledger) isTrusted() bool { return l.memory.trusted }
+func (l Ledger) checksum() string { return l.memory.checksum }
+func (l Ledger) hasMAC() bool     { return l.memory.mac != nil }
+func (l Ledger) isTrusted() bool  { return l.memory.trusted }
 
 func (l Ledger) matches(value gateway.Secret) bool { return hmac.Equal(l.memory.mac, l.key.MAC(value)) }

@@ -192,7 +192,7 @@ func (k *Keeper) PublishReplacement(ctx context.Context, apiID, id string, t tok
 
 // ChecksumBefore returns the checksum of the user's token that t is about to replace, or "" if that token is unknown.
 func (k *Keeper) ChecksumBefore(ctx context.Context, t token.Token) string {
-	checksum := k.Ledger.memory.checksum
+	checksum := k.Ledger.checksum()
 	if checksum == "" && connectionsecret.Name(k.CR) != "" {
 		// After a restart, only the connection Secret has the token. A failed read must not hold up the rotation.
 		if s, _ := connectionsecret.Read(ctx, k.Kube, k.CR); s != nil && kubestore.IsConnectionSecretOf(s, k.CR) {
