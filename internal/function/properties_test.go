@@ -185,8 +185,10 @@ func TestSubscriptionIsNeverLost(t *testing.T) {
 		if flag(is, "status", "deployed") && api != was && api != has {
 			t.Errorf("its API changes from %q to %q, and it has %q", was, api, has)
 		}
+		// An applied Subscription has the API to which it refers, even if the handle is another RestApi's name.
+		isApplied := isTrueNow(&resource{Object: &unstructured.Unstructured{Object: is}}, TypeApplied)
 		for _, found := range req.GetRequiredResources()["held-api"].GetItems() {
-			if held := text(found.GetResource().AsMap(), "metadata", "name"); flag(is, "status", "deployed") && held != api {
+			if held := text(found.GetResource().AsMap(), "metadata", "name"); flag(is, "status", "deployed") && !isApplied && held != api {
 				t.Errorf("it has %q, and is to be for %q", held, api)
 			}
 		}
