@@ -25,6 +25,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
 )
 
 // callInterval is how often the consumer calls the API.
@@ -78,18 +79,7 @@ type consumer struct {
 func (c *consumer) start(ctx context.Context) (stop func()) {
 	ctx, cancel := context.WithCancel(ctx)
 	var running sync.WaitGroup
-	running.Go(func() {
-		ticker := time.NewTicker(callInterval)
-		defer ticker.Stop()
-		for {
-			select {
-			case <-ctx.Done():
-				return
-			case <-ticker.C:
-				c.call(ctx)
-			}
-		}
-	})
+	running.Go(func() { wait.NonSlidingUntilWithContext(ctx, c.call, callInterval) })
 	return func() {
 		cancel()
 		running.Wait()

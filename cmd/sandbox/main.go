@@ -29,6 +29,7 @@ import (
 
 	"github.com/alecthomas/kong"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/klog/v2"
 	ctrl "sigs.k8s.io/controller-runtime"
 
@@ -188,19 +189,12 @@ func (s *sandboxCommand) Run(ctx context.Context, out io.Writer) error {
 		return errors.Join(err, t.cleanUp(ctx, n))
 	}
 	_, _ = fmt.Fprint(out, t.instructions(ctx))
-	ticker := time.NewTicker(time.Second)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			_, _ = fmt.Fprintln(out, "\nStopping the sandbox.")
-			return t.cleanUp(ctx, n)
-		case <-ticker.C:
-			if err := box.Failed(); err != nil {
-				return errors.Join(err, t.cleanUp(ctx, n))
-			}
-		}
+	err = wait.PollUntilContextCancel(ctx, time.Second, false, func(context.Context) (bool, error) { return false, box.Failed() })
+	if ctx.Err() == nil {
+		return errors.Join(err, t.cleanUp(ctx, n))
 	}
+	_, _ = fmt.Fprintln(out, "\nStopping the sandbox.")
+	return t.cleanUp(ctx, n)
 }
 
 // setup returns the sandbox's scenario and the steps to run.

@@ -20,6 +20,8 @@ import (
 	"context"
 	"sync"
 	"time"
+
+	"k8s.io/apimachinery/pkg/util/wait"
 )
 
 // Observe refreshes the caches of all gateways until the context is done. A cache is refreshed only
@@ -41,19 +43,13 @@ func (p *Pool) Observe(ctx context.Context) error {
 			})
 		}
 	}
-	tick := time.NewTicker(max(time.Millisecond, min(refreshTick, p.o.DriftInterval/20)))
-	defer tick.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-tick.C:
-		}
+	wait.NonSlidingUntilWithContext(ctx, func(context.Context) {
 		for _, o := range p.activeCaches() {
 			start(&refreshing, o, o.refresh)
 			start(&checking, o, o.checkObstacles)
 		}
-	}
+	}, max(time.Millisecond, min(refreshTick, p.o.DriftInterval/20)))
+	return nil
 }
 
 // Refresh does one tick of Observe and waits for its reads, for a caller that has its own clock.

@@ -318,21 +318,7 @@ func (s *Sandbox) waitReady(ctx context.Context, url string) error {
 	defer cancel()
 	client := &http.Client{Timeout: time.Second}
 	defer client.CloseIdleConnections()
-	ticker := time.NewTicker(50 * time.Millisecond)
-	defer ticker.Stop()
-	for {
-		err := probe(ctx, client, url)
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Wrapf(ctx.Err(), "the provider did not become ready: %v; its last lines:\n%s", err, s.provider.Tail(15))
-		case <-s.provider.Done():
-			return s.provider.Err()
-		case <-ticker.C:
-		}
-	}
+	return s.provider.AwaitReady(ctx, "the provider", func(ctx context.Context) error { return probe(ctx, client, url) })
 }
 
 func probe(ctx context.Context, client *http.Client, url string) error {

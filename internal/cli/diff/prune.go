@@ -23,6 +23,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/util/sets"
@@ -292,10 +293,5 @@ func configName(ref connection.Ref) fullName {
 
 // firstOf lists a few names for a message.
 func firstOf(names []string) string {
-	const few = 5
-	names = slices.Compact(slices.Sorted(slices.Values(names)))
-	if more := len(names) - few; more > 0 {
-		return fmt.Sprintf("%s and %d more", strings.Join(names[:few], ", "), more)
-	}
-	return strings.Join(names, ", ")
+	return resource.FirstNAndSomeMore(5, slices.Compact(slices.Sorted(slices.Values(names))))
 }

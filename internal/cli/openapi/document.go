@@ -23,6 +23,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"go.yaml.in/yaml/v4"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
@@ -174,10 +175,4 @@ func (r *reader) items(v value) iter.Seq[value] {
 }
 
 // listed names the first few of many things.
-func listed(names []string) string {
-	const most = 8
-	if len(names) > most {
-		return strings.Join(names[:most], ", ") + " and more"
-	}
-	return strings.Join(names, ", ")
-}
+func listed(names []string) string { return resource.FirstNAndSomeMore(8, names) }

@@ -26,6 +26,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/apimachinery/pkg/watch"
 	"k8s.io/client-go/metadata"
 	toolscache "k8s.io/client-go/tools/cache"
@@ -68,20 +69,16 @@ func (w *namespaceWatch) works() bool { return w.HasSynced() && !w.refused.Load(
 
 // untilPermitted repeats a request while the API server answers 403. The informer would log each refusal as an
 // error, and back off for up to a minute.
-func untilPermitted[T any](ctx context.Context, w *namespaceWatch, send func() (T, error)) (T, error) {
-	for {
-		result, err := send()
-		if !kerrors.IsForbidden(err) {
-			return result, err
+func untilPermitted[T any](ctx context.Context, w *namespaceWatch, send func() (T, error)) (result T, err error) {
+	err = wait.PollUntilContextCancel(ctx, permissionInterval, true, func(context.Context) (_ bool, err error) {
+		if result, err = send(); !kerrors.IsForbidden(err) {
+			return true, err
 		}
 		if !w.refused.Swap(true) {
 			w.log.Info("No permission to list and watch a namespace of --secret-namespaces; create the provider's Role and RoleBinding there, as helm upgrade does")
 		}
 		w.closeOnce.Do(func() { close(w.refusedOnce) })
-		select {
-		case <-ctx.Done():
-			return result, ctx.Err()
-		case <-time.After(permissionInterval):
-		}
-	}
+		return false, nil
+	})
+	return result, err
 }

@@ -23,6 +23,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -159,9 +161,4 @@ func subjects(b translate.Bundle) string {
 	return listSome(slices.Compact(names))
 }
 
-func listSome(names []string) string {
-	if len(names) > maxNamed {
-		return strings.Join(names[:maxNamed], ", ") + " and others"
-	}
-	return strings.Join(names, ", ")
-}
+func listSome(names []string) string { return resource.FirstNAndSomeMore(maxNamed, names) }

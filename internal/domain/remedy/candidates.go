@@ -17,9 +17,7 @@ limitations under the License.
 package remedy
 
 import (
-	"fmt"
-	"slices"
-	"strings"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 )
 
 const maxCandidates = 5
@@ -32,11 +30,7 @@ func Candidates(application string, ids []string) (text string, certain bool) {
 	if application != "" && len(ids) == 1 {
 		return "subscription " + ids[0], true
 	}
-	ids = slices.Sorted(slices.Values(ids))
-	text = strings.Join(ids[:min(len(ids), maxCandidates)], ", ")
-	if more := len(ids) - maxCandidates; more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
+	text = resource.StableNAndSomeMore(maxCandidates, ids)
 	if len(ids) == 1 {
 		return "subscription " + text + " (the gateway does not show which subscription has the token)", false
 	}

@@ -28,6 +28,7 @@ import (
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	apimeta "k8s.io/apimachinery/pkg/api/meta"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
@@ -62,28 +63,24 @@ func reportMissingCRDs(ctx context.Context, cache client.Reader, log logr.Logger
 	if err != nil {
 		return err
 	}
-	ticker := time.NewTicker(crdCheckInterval)
-	defer ticker.Stop()
-	for reported := 0; ; {
+	reported := 0
+	// The only error is the end of the context.
+	_ = wait.PollUntilContextCancel(ctx, crdCheckInterval, true, func(ctx context.Context) (bool, error) {
 		missing = slices.DeleteFunc(missing, func(name string) bool {
 			crd := &apiextensionsv1.CustomResourceDefinition{}
 			return cache.Get(ctx, client.ObjectKey{Name: name}, crd) == nil && len(shims.Served(crd)) > 0
 		})
 		switch {
 		case ctx.Err() != nil:
-			return nil
 		case len(missing) == 0:
 			log.Info("All CRDs are installed")
-			return nil
 		case len(missing) != reported:
 			reported = len(missing)
 			log.Info("Waiting for CRDs; "+howToInstallCRDs(packaged), "missing", missing)
 		}
-		select {
-		case <-ctx.Done():
-		case <-ticker.C:
-		}
-	}
+		return len(missing) == 0, nil
+	})
+	return nil
 }
 
 // requireCRDs fails unless all CRDs are served, for a provider that may not watch CRDs.

@@ -22,12 +22,14 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/go-logr/logr"
+	"golang.org/x/time/rate"
 	authv1 "k8s.io/api/authorization/v1"
 	corev1 "k8s.io/api/core/v1"
 	apiextensionsv1 "k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/rest"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -84,51 +86,41 @@ func awaitPermissions(ctx context.Context, cfg *rest.Config, log logr.Logger) er
 	if err != nil {
 		return errors.Wrap(err, "cannot create a client for the API server")
 	}
-	ticker := time.NewTicker(permissionInterval)
-	defer ticker.Stop()
-	var reminded time.Time
-	for {
+	reminder := rate.Sometimes{Interval: reminderInterval}
+	err = wait.PollUntilContextCancel(ctx, permissionInterval, true, func(ctx context.Context) (bool, error) {
 		allowed, err := may(ctx, c, v1alpha1.Group, "clusterproviderconfigs", watchVerbs...)
-		if allowed {
-			return nil
-		}
-		if kerrors.IsUnauthorized(err) {
-			return errors.Errorf("the API server at %s refuses the provider's credentials; check the kubeconfig or the ServiceAccount's token", cfg.Host)
-		}
-		if time.Since(reminded) > reminderInterval {
-			if err != nil {
-				log.Info("Waiting for the API server", "error", err.Error())
-			} else {
+		switch {
+		case kerrors.IsUnauthorized(err):
+			return false, errors.Errorf("the API server at %s refuses the provider's credentials; check the kubeconfig or the ServiceAccount's token", cfg.Host)
+		case err != nil:
+			reminder.Do(func() { log.Info("Waiting for the API server", "error", err.Error()) })
+		case !allowed:
+			reminder.Do(func() {
 				log.Info("Waiting for permission to read ClusterProviderConfigs; Crossplane's RBAC manager grants it to a package, and other installations need examples/cluster/rbac.yaml")
-			}
-			reminded = time.Now()
+			})
 		}
-		select {
-		case <-ctx.Done():
-			return errors.Wrap(ctx.Err(), "the provider was stopped before it could read ClusterProviderConfigs")
-		case <-ticker.C:
-		}
+		return allowed, nil
+	})
+	if wait.Interrupted(err) {
+		return errors.Wrap(err, "the provider was stopped before it could read ClusterProviderConfigs")
 	}
+	return err
 }
 
 // awaitNamespaces returns a RestartError once the provider may watch namespaces, because only a restart
 // adds that watch. It returns nil when the context is done.
 func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) error {
-	ticker := time.NewTicker(optionalPermissionInterval)
-	defer ticker.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-ticker.C:
-		}
-		switch allowed, err := mayWatchNamespaces(ctx, c); {
-		case err != nil && ctx.Err() == nil:
+	stopped := wait.PollUntilContextCancel(ctx, optionalPermissionInterval, false, func(ctx context.Context) (bool, error) {
+		allowed, err := mayWatchNamespaces(ctx, c)
+		if err != nil && ctx.Err() == nil {
 			log.Error(err, "Cannot check the permission to watch namespaces")
-		case allowed:
-			return RestartError{errors.New("permission to watch namespaces was granted")}
 		}
+		return allowed, nil
+	}) != nil
+	if stopped {
+		return nil
 	}
+	return RestartError{errors.New("permission to watch namespaces was granted")}
 }
 
 // clusterID returns the default cluster ID for owner annotations: an identifier that is

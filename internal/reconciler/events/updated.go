@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
@@ -57,10 +58,7 @@ func Changes(steps []writeplan.Step) string {
 			changes = append(changes, describe(c))
 		}
 	}
-	if more := len(changes) - maxChanges; more > 0 {
-		changes = append(changes[:maxChanges], fmt.Sprintf("and %d more fields", more))
-	}
-	return strings.Join(changes, ", ")
+	return resource.FirstNAndSomeMore(maxChanges, changes)
 }
 
 // describe names a changed field. It adds the values only where they cannot be secret: a URL, a header or

@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/dynamic"
 	"k8s.io/client-go/tools/cache"
 
@@ -92,19 +93,17 @@ type watcher struct {
 func (w watcher) run(ctx context.Context, possible func(context.Context, schema.GroupVersionResource) bool) error {
 	defer w.listed()
 	defer time.AfterFunc(listPatience, w.listed).Stop()
-	for {
-		if possible(ctx, w.resource) {
-			if err := w.follow(ctx); err != nil {
-				return errors.Wrapf(err, "cannot watch %s", w.resource.GroupResource())
-			}
+	err := wait.PollUntilContextCancel(ctx, retryInterval, true, func(ctx context.Context) (bool, error) {
+		defer w.listed()
+		if !possible(ctx, w.resource) {
+			return false, nil
 		}
-		w.listed()
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-time.After(retryInterval):
-		}
+		return false, errors.Wrapf(w.follow(ctx), "cannot watch %s", w.resource.GroupResource())
+	})
+	if ctx.Err() != nil {
+		return nil
 	}
+	return err
 }
 
 // follow runs an informer until the API server refuses it.

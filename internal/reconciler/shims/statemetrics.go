@@ -27,6 +27,7 @@ import (
 	"github.com/prometheus/client_golang/prometheus"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
 	toolscache "k8s.io/client-go/tools/cache"
 	"sigs.k8s.io/controller-runtime/pkg/manager"
 )
@@ -49,18 +50,12 @@ var _ manager.Runnable = &StateRecorder{}
 
 // Start updates the metrics until the context is done.
 func (r *StateRecorder) Start(ctx context.Context) error {
-	ticker := time.NewTicker(r.Interval)
-	defer ticker.Stop()
-	for {
+	wait.NonSlidingUntilWithContext(ctx, func(ctx context.Context) {
 		if err := r.record(ctx); err != nil && ctx.Err() == nil {
 			r.Log.Info("Cannot count managed resources for metrics", "error", err)
 		}
-		select {
-		case <-ctx.Done():
-			return nil
-		case <-ticker.C:
-		}
-	}
+	}, r.Interval)
+	return nil
 }
 
 func (r *StateRecorder) record(ctx context.Context) error {

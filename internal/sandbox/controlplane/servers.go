@@ -131,23 +131,7 @@ func (c *ControlPlane) waitReady(ctx context.Context) error {
 		return errors.Wrap(err, "cannot build a client for the API server")
 	}
 	defer client.CloseIdleConnections()
-	ticker := time.NewTicker(pollInterval)
-	defer ticker.Stop()
-	for {
-		last := c.ready(ctx, client)
-		if last == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Wrapf(ctx.Err(), "the API server did not become ready: %v; its last lines:\n%s", last, c.apiServer.Tail(15))
-		case <-c.apiServer.Done():
-			return c.apiServer.Err()
-		case <-c.etcd.Done():
-			return c.etcd.Err()
-		case <-ticker.C:
-		}
-	}
+	return c.apiServer.AwaitReady(ctx, "the API server", func(ctx context.Context) error { return c.ready(ctx, client) }, c.etcd)
 }
 
 func (c *ControlPlane) ready(ctx context.Context, client *http.Client) error {

@@ -162,7 +162,7 @@ func (c *Crossplane) startManager(ctx context.Context, server *rest.Config) (err
 	if err != nil {
 		return err
 	}
-	return wait(ctx, c.manager, func(ctx context.Context) error { return probe(ctx, "http://"+localAddress(c.ports.health)+"/readyz") })
+	return c.manager.AwaitReady(ctx, "Crossplane", func(ctx context.Context) error { return probe(ctx, "http://"+localAddress(c.ports.health)+"/readyz") })
 }
 
 // MetricsURL returns the URL of core's Prometheus metrics.

@@ -29,6 +29,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/util/wait"
 )
 
 // installTimeout bounds the installation of a package and its dependencies.
@@ -53,23 +54,18 @@ func (c *Crossplane) Install(ctx context.Context, o *unstructured.Unstructured) 
 	if err := c.apply(ctx, o); err != nil {
 		return err
 	}
-	ticker := time.NewTicker(pollInterval)
-	defer ticker.Stop()
-	for {
-		err := c.allInstalled(ctx, o)
-		if err == nil {
-			_, _ = fmt.Fprintf(c.log, "%s %s installed after %.1f s, with %s\n", o.GetKind(), o.GetName(), time.Since(started).Seconds(), strings.Join(c.packages(), " and "))
-			return nil
+	var last error
+	err := wait.PollUntilContextCancel(ctx, pollInterval, true, func(ctx context.Context) (bool, error) {
+		if last = c.allInstalled(ctx, o); last != nil {
+			return false, c.Failed()
 		}
-		if failed := c.Failed(); failed != nil {
-			return failed
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Wrapf(ctx.Err(), "cannot install %s %s: %v", o.GetKind(), o.GetName(), err)
-		case <-ticker.C:
-		}
+		_, _ = fmt.Fprintf(c.log, "%s %s installed after %.1f s, with %s\n", o.GetKind(), o.GetName(), time.Since(started).Seconds(), strings.Join(c.packages(), " and "))
+		return true, nil
+	})
+	if wait.Interrupted(err) {
+		return errors.Wrapf(err, "cannot install %s %s: %v", o.GetKind(), o.GetName(), last)
 	}
+	return err
 }
 
 // allInstalled returns an error for the first package or definition that is not usable yet.

@@ -32,6 +32,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/labels"
+	"k8s.io/apimachinery/pkg/util/wait"
 	"k8s.io/client-go/util/retry"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/process"
@@ -88,16 +89,7 @@ func (k *kubelet) start(ctx context.Context) {
 	k.cancel, k.done, k.pods = cancel, make(chan struct{}), map[string]*pod{}
 	go func() {
 		defer close(k.done)
-		ticker := time.NewTicker(pollInterval)
-		defer ticker.Stop()
-		for {
-			k.sync(ctx)
-			select {
-			case <-ctx.Done():
-				return
-			case <-ticker.C:
-			}
-		}
+		wait.UntilWithContext(ctx, k.sync, pollInterval)
 	}()
 }
 

@@ -50,7 +50,7 @@ func (c *Crossplane) startRegistry(ctx context.Context) (*registry, error) {
 	if err != nil {
 		return nil, err
 	}
-	return &registry{address: address}, wait(ctx, p, func(ctx context.Context) error { return probe(ctx, "http://"+address+"/v2/") })
+	return &registry{address: address}, p.AwaitReady(ctx, "the registry", func(ctx context.Context) error { return probe(ctx, "http://"+address+"/v2/") })
 }
 
 // Registry returns the local registry's address, which prefixes package names.

@@ -59,25 +59,6 @@ func (c *Crossplane) run(ctx context.Context, path string, args ...string) ([]by
 	return stdout.Bytes(), nil
 }
 
-// wait polls ready until it succeeds, the process exits or the context ends.
-func wait(ctx context.Context, p *process.Process, ready func(context.Context) error) error {
-	ticker := time.NewTicker(pollInterval)
-	defer ticker.Stop()
-	for {
-		err := ready(ctx)
-		if err == nil {
-			return nil
-		}
-		select {
-		case <-ctx.Done():
-			return errors.Wrapf(ctx.Err(), "the process did not become ready: %v; its last lines:\n%s", err, p.Tail(15))
-		case <-p.Done():
-			return p.Err()
-		case <-ticker.C:
-		}
-	}
-}
-
 // probe returns an error unless the URL responds with 200.
 func probe(ctx context.Context, url string) error {
 	ctx, cancel := context.WithTimeout(ctx, time.Second)

@@ -24,6 +24,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/util/sets"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -141,11 +142,8 @@ func (j *Judge) RefuseCandidates(ctx context.Context, d spec.Desired, candidates
 		return cmp.Or(a.CreatedAt.Compare(b.CreatedAt), strings.Compare(a.ID, b.ID))
 	})
 	var named []string
-	for _, s := range candidates[:min(len(candidates), maxNamedIDs)] {
+	for _, s := range candidates {
 		named = append(named, fmt.Sprintf("%s (%s, created %s)", s.ID, s.Status, s.CreatedAt.UTC().Format(time.RFC3339)))
-	}
-	if more := len(candidates) - len(named); more > 0 {
-		named = append(named, fmt.Sprintf("and %d more", more))
 	}
 	reason := v1alpha1.ReasonConflict
 	if j.CR.Spec.AdoptionPolicy == v1alpha1.SubscriptionAdoptNever {
@@ -154,5 +152,5 @@ func (j *Judge) RefuseCandidates(ctx context.Context, d spec.Desired, candidates
 	scheduling.RetryAtEachPoll(ctx)
 	return rules.Problemf(reason,
 		"API %q has unowned subscriptions for %s: %s. This Subscription takes none over and creates none, because %s; to choose one, set the annotation crossplane.io/external-name to its ID. %s",
-		d.APIID, DescribeApplication(d.ApplicationID), strings.Join(named, ", "), why.cause, why.remedy)
+		d.APIID, DescribeApplication(d.ApplicationID), resource.FirstNAndSomeMore(maxNamedIDs, named), why.cause, why.remedy)
 }
