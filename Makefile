@@ -190,8 +190,9 @@ test-all: ## Run make test, test-race, test-integration and test-e2e, also after
 	@$(MAKE) --keep-going test-unit test-race test-integration test-e2e
 
 .PHONY: test-nightly
-test-nightly: ## Run make test-all with the repeats on other gateway generations and installations, and more random cases
-	@NIGHTLY=1 $(MAKE) test-all TIMEOUT=2h
+test-nightly: ## Run make test-all with the repeats on other gateway generations and installations, and more random cases from the day's seed
+	@seed=$(if $(filter file,$(origin RAPID_SEED)),$$(date -u +%Y%m%d),$(RAPID_SEED)); echo "==> repeat these random cases with RAPID_SEED=$$seed"; \
+	NIGHTLY=1 $(MAKE) test-all TIMEOUT=2h RAPID_SEED=$$seed
 
 .PHONY: test-slice
 test-slice: tools-e2e precompile ## Run a few minutes of the nightly cases: SLICE=1, or else the slice of the day
