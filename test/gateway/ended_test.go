@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -116,7 +117,9 @@ func (w *world) leakBehindOverwrittenSecret(text string) {
 	c := w.newPlain(w.addAPIByHand(life.Subscriptions))
 	token := w.admit(c)
 	stop := w.keepStatus("the text in the Secret", c.parent, text, http.StatusForbidden)
-	w.writeSecret(c.secretName(), c.SecretKey(), text)
+	framework.Edit(w.t, w.kube, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.secretName()}}, func(s *corev1.Secret) {
+		s.Data[c.SecretKey()] = []byte(text)
+	})
 	w.awaitAdvice(c, "legacy gateway")
 	w.editConsumer(c, life.Report(token))
 	w.awaitNewValue(c, text)
