@@ -42,6 +42,7 @@ nav:
     - production.md
     - gitops.md
     - environments.md
+    - programs.md
     - rotation.md
     - leaks.md
     - refused.md
