@@ -227,6 +227,7 @@ $(OLD_PROGRAMS):
 
 .PHONY: test-upgrade-commits
 test-upgrade-commits: $(OLD_PROGRAMS) tools-integration ## Compare ordinary commits with the newest release, and roll back to it with Helm
+	@[[ $(FROM) == $(NEWEST) ]] || { echo "only $(NEWEST) can be compared; leave out FROM" >&2; exit 1; }
 	@OLD_VERSION=$(FROM) OLD_PROGRAMS=$(abspath $(OLD_PROGRAMS)) $(RUN) -count=1 -run '^(TestCommits|TestRollback)$$' $(TESTFLAGS) ./test/commits
 
 # Only the newest release is compared, and is a target for a rollback.

@@ -301,10 +301,7 @@ func parseBundle(bundle string) (*x509.CertPool, error) {
 		pool.AddCert(cert)
 		certificates++
 	}
-	switch {
-	case begun == 0:
-		return nil, errors.New("it contains no certificate")
-	case certificates != begun:
+	if certificates == 0 || certificates != begun {
 		return nil, errors.New("one of its blocks is damaged or cut off")
 	}
 	for line := range strings.Lines(string(rest)) {

@@ -52,6 +52,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -363,7 +364,7 @@ func TestConfigErrors(t *testing.T) {
 		"JunkBundle": {
 			"Junk is refused.",
 			[]client.Object{config(end, inline("junk")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it contains no certificate`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it is not PEM, which has a line -----BEGIN; decode base64, or ` + savedtext.OtherFormats, ProblemInvalid,
 		},
 		"TrailingJunk": {
 			"Junk behind a certificate is refused.",
@@ -378,12 +379,12 @@ func TestConfigErrors(t *testing.T) {
 		"KeyInBundle": {
 			"A private key does not belong there.",
 			[]client.Object{config(end, inline(ca.pem+key)), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it contains a block of type "EC PRIVATE KEY"`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: it contains a block of type "EC PRIVATE KEY"; remove that block, or ` + savedtext.OtherFormats, ProblemInvalid,
 		},
 		"NotACertificate": {
 			"A block must be what it says.",
 			[]client.Object{config(end, inline("-----BEGIN CERTIFICATE-----\nAAAA\n-----END CERTIFICATE-----\n")), creds("x")},
-			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: certificate number 1 is not a valid X.509 certificate; export the certificate again`, ProblemInvalid,
+			`ProviderConfig "team/pc": spec.tls.caBundle must contain CA certificates in PEM: certificate number 1 is not a valid X.509 certificate; export the certificate again, or ` + savedtext.OtherFormats, ProblemInvalid,
 		},
 		"EmptySecretBundle": {
 			"So it is from a Secret.",

@@ -34,11 +34,9 @@ type correction struct {
 	commits, changes string
 }
 
-// corrections lists the differences from the newest release. Empty it when you freeze a release.
+// corrections lists the differences from the newest release.
 func corrections() []correction {
-	return []correction{
-		{"an own token is rotated without a replacement policy", "Rotate-token-on-legacy", ".*"},
-	}
+	return []correction{}
 }
 
 func (c correction) covers(commit, change string) bool {

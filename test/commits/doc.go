@@ -23,7 +23,7 @@ limitations under the License.
 //
 //	make test PKG=./test/commits TESTFLAGS='-run TestCommits/Today/Rename-the-plan'
 //
-// make test-upgrade-commits also deploys them with the newest release, or with FROM=v…, and fails on each
+// make test-upgrade-commits also deploys them with the newest release, and fails on each
 // difference that corrections_test.go does not name. In that run, the commits meet the resources of
 // company_test.go. It then rolls the provider back to that release with Helm.
 package commits

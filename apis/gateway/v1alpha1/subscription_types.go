@@ -102,8 +102,8 @@ type SubscriptionParameters struct {
 
 	// Reference to the RestApi to subscribe to, which must be on the same gateway.
 	// Once the subscription exists, the reference must keep resolving to the same API.
-	// Only if that API is gone is the subscription created again, on the API that the
-	// reference then names.
+	// If that API is gone, the subscription is created again on the API that the
+	// reference names.
 	// +optional
 	APIIDRef *Reference `json:"apiIdRef,omitempty"`
 

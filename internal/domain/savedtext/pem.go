@@ -18,33 +18,37 @@ package savedtext
 
 import (
 	"errors"
+	"fmt"
 	"regexp"
 	"strings"
 )
 
-// OtherFormats says how to get PEM certificates from the formats that people often have instead.
-const OtherFormats = "convert DER with openssl x509 -inform der, and PKCS #7 with openssl pkcs7 -print_certs"
+// OtherFormats says how to get PEM from the formats that people often have instead.
+const OtherFormats = "convert DER with openssl x509 -inform der (for a key: pkey), and PKCS #7 with openssl pkcs7 -print_certs (if it is binary, add -inform der)"
 
 var (
-	pemMarker    = regexp.MustCompile(`-----(BEGIN|END) [A-Z0-9 ]+-----`)
-	pemEncrypted = regexp.MustCompile(`(?m)^(-----BEGIN ENCRYPTED PRIVATE KEY-----|Proc-Type: *4,ENCRYPTED)$`)
+	pemMarker     = regexp.MustCompile(`-----(BEGIN|END)`)
+	pemMarkerLine = regexp.MustCompile(`^-----(BEGIN|END) [A-Z0-9 ]+-----\s*$`)
+	pemEncrypted  = regexp.MustCompile(`(?m)^(-----BEGIN ENCRYPTED PRIVATE KEY-----|Proc-Type: *4,ENCRYPTED)$`)
 )
 
 // PEM returns the text of certificates or a private key, with LF line ends. It does not check the blocks.
 func PEM(raw string) (string, error) {
 	text, err := decode(raw)
-	if !errors.Is(err, ErrBlank) && !strings.Contains(text, "-----BEGIN ") {
-		return "", errors.New("it is not PEM text with a line -----BEGIN; save text as UTF-8, decode base64, " + OtherFormats)
-	}
-	if err != nil {
+	switch {
+	case errors.Is(err, ErrBlank):
 		return "", err
+	case err != nil:
+		return "", fmt.Errorf("%w, or %s", err, OtherFormats)
+	case !strings.Contains(text, "-----BEGIN"):
+		return "", errors.New("it is not PEM, which has a line -----BEGIN; decode base64, or " + OtherFormats)
 	}
-	text = strings.ReplaceAll(text, "\r\n", "\n") + "\n"
+	text = withLF(text) + "\n"
 	for line := range strings.Lines(text) {
 		// encoding/pem would silently skip such a block, and its certificate would lose its trust.
-		marker := pemMarker.FindString(line)
-		if marker != "" && marker != strings.TrimRight(line, " \t\n") && !strings.HasPrefix(strings.TrimSpace(line), "#") {
-			return "", errors.New("a BEGIN or END marker is indented, or shares its line with other characters; put each marker alone on its line, with real line breaks")
+		if pemMarker.MatchString(line) && !pemMarkerLine.MatchString(line) && !strings.HasPrefix(strings.TrimSpace(line), "#") {
+			return "", errors.New("it has a BEGIN or END marker that is damaged, is indented or shares its line; " +
+				"put each marker alone on its line, with plain spaces and real line breaks")
 		}
 	}
 	return text, nil

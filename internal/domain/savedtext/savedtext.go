@@ -57,11 +57,7 @@ func File(raw string) (string, error) {
 	if err != nil {
 		return "", err
 	}
-	text = strings.TrimLeftFunc(text, isInvisible)
-	// The last pair is for files that were joined with cat, each with its byte order mark.
-	for _, pair := range [][2]string{{"\r\r\n", "\n"}, {"\r\n", "\n"}, {"\r", "\n"}, {"\n\ufeff", "\n"}} {
-		text = strings.ReplaceAll(text, pair[0], pair[1])
-	}
+	text = withLF(strings.TrimLeftFunc(text, isInvisible))
 	if utf8.ValidString(text) {
 		return text, nil
 	}
@@ -73,6 +69,14 @@ func File(raw string) (string, error) {
 		}
 		end += size
 	}
+}
+
+// withLF gives every line the end LF. The last pair is for files that were joined with cat, each with its byte order mark.
+func withLF(text string) string {
+	for _, pair := range [][2]string{{"\r\r\n", "\n"}, {"\r\n", "\n"}, {"\r", "\n"}, {"\n\ufeff", "\n"}} {
+		text = strings.ReplaceAll(text, pair[0], pair[1])
+	}
+	return text
 }
 
 // decode returns a value without the padding at its ends.

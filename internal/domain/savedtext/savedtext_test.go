@@ -86,10 +86,11 @@ func TestPEM(t *testing.T) {
 	cases := map[string]struct{ raw, want, cause string }{
 		"Plain":         {raw: block, want: block},
 		"CRLF":          {raw: lineEnds("\r\n"), want: block},
-		"CR":            {raw: lineEnds("\r"), cause: "alone on its line"},
+		"CR":            {raw: lineEnds("\r"), want: block},
 		"Indented":      {raw: block + lineEnds("\n  "), cause: "indented"},
 		"Joined":        {raw: strings.TrimSpace(block) + block, cause: "alone on its line"},
-		"InnerMark":     {raw: block + "\ufeff" + block, cause: "other characters"},
+		"InnerMark":     {raw: block + "\ufeff" + block, want: block + block},
+		"MisreadMark":   {raw: "ï»¿" + block, cause: "damaged byte order mark"},
 		"Folded":        {raw: lineEnds(" "), cause: "alone on its line"},
 		"Latin1Comment": {raw: "# Z\xfcrich\n" + block, want: "# Z\xfcrich\n" + block},
 		"CommentedOut":  {raw: "# " + lineEnds(""), want: "# " + lineEnds("") + "\n"},
@@ -97,7 +98,7 @@ func TestPEM(t *testing.T) {
 		"Base64":        {raw: base64.StdEncoding.EncodeToString([]byte(block)), cause: "decode base64"},
 		"NoMarkers":     {raw: base64.StdEncoding.EncodeToString([]byte(der)), cause: "a line -----BEGIN"},
 		"Escaped":       {raw: lineEnds(`\n`), cause: "real line breaks"},
-		"PartlyUTF16":   {raw: block + "-\x00-\x00", cause: "save text as UTF-8"},
+		"PartlyUTF16":   {raw: block + "-\x00-\x00", cause: "UTF-16"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {

@@ -35,7 +35,7 @@ const pemCertificate = "CERTIFICATE"
 
 // certificateMarker matches the first and the last line of a certificate, also in forms that the
 // gateway would ignore, such as OpenSSL's TRUSTED CERTIFICATE.
-var certificateMarker = regexp.MustCompile(`(?m)^-----(BEGIN|END).([A-Z0-9]+ )?CERTIFICATE-----`)
+var certificateMarker = regexp.MustCompile(`(?m)^-----(BEGIN|END) ([A-Z0-9]+ )?CERTIFICATE-----`)
 
 // A Bundle is one or more certificates.
 type Bundle []*x509.Certificate

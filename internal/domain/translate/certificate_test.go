@@ -46,6 +46,7 @@ func TestParseBundle(t *testing.T) {
 		"Concatenated":  {text: strings.TrimSpace(one) + two, problem: "alone on its line"},
 		"Folded":        {text: strings.ReplaceAll(one, "\n", " "), problem: "alone on its line"},
 		"Indented":      {text: one + strings.ReplaceAll(" "+two, "\n", "\n "), problem: "indented"},
+		"Pasted":        {text: one + strings.NewReplacer(" ", "\u00a0", "\n", "\n ").Replace(" "+two), problem: "damaged"},
 		"NoBreakSpace":  {text: one + strings.ReplaceAll(two, " ", "\u00a0"), problem: "damaged"},
 		"CommentedOut":  {text: "#" + strings.ReplaceAll(strings.TrimSpace(one), "\n", "\n#") + "\n" + two, want: two},
 		"Blank":         {text: "\n", problem: "blank"},

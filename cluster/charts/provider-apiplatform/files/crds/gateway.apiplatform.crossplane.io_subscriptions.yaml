@@ -167,9 +167,9 @@ spec:
                   apiIdRef:
                     description: Reference to the RestApi to subscribe to, which must
                       be on the same gateway. Once the subscription exists, the reference
-                      must keep resolving to the same API. Only if that API is gone
-                      is the subscription created again, on the API that the reference
-                      then names.
+                      must keep resolving to the same API. If that API is gone, the
+                      subscription is created again on the API that the reference
+                      names.
                     properties:
                       name:
                         description: Name of the managed resource, in the same namespace.
