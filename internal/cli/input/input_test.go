@@ -87,8 +87,8 @@ func TestBadDocumentIsReportedAndOthersAreRead(t *testing.T) {
 		bomb += fmt.Sprintf("a%d: &a%d [%s]\n", i, i, strings.Repeat(fmt.Sprintf("*a%d,", i-1), 9))
 	}
 	for name, tc := range map[string]struct{ text, want string }{
-		"Syntax":       {"a: 1\nb: c: hunter2", "4: invalid YAML in or below this line: mapping values"},
-		"OpenBracket":  {"a: 1\nb: [hunter2", "4: invalid YAML in or below this line: did not find expected ','"},
+		"Syntax":       {"a: 1\nb: c: hunter2", "4: invalid YAML in or near this line: mapping values"},
+		"OpenBracket":  {"a: 1\nb: [hunter2", "4: invalid YAML in or near this line: did not find expected ','"},
 		"Outdented":    {"  a: 1\nb: hunter2", "4: invalid YAML"},
 		"Tab":          {"a:\n\tb: hunter2", "4: invalid YAML: found character that cannot start any token; indent with spaces"},
 		"Control":      {"a: 1\nb: \x1bhunter2", "4: the line has a control character"},

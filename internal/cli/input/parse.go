@@ -152,7 +152,11 @@ func shift(n *yaml.Node, lines int) {
 func explain(part string, err error) (line int, cause string) {
 	line, cause = 1, err.Error()
 	if load, ok := errors.AsType[*yaml.LoadError](err); ok {
+		// The context is where an unclosed quote or bracket begins. A block or a plain value begins far above its mistake.
 		line, cause = max(cmp.Or(load.ContextMark.Line, load.Mark.Line), 1), load.Message
+		if strings.HasPrefix(load.ContextMsg, "while parsing a block") || strings.HasSuffix(load.ContextMsg, "plain scalar") {
+			line = load.Mark.Line
+		}
 	}
 	lineAt := func(offset int) int { return 1 + strings.Count(part[:max(offset, 0)], "\n") }
 	content := strings.TrimLeft(part, " \t\n")
@@ -173,7 +177,7 @@ func explain(part string, err error) (line int, cause string) {
 	case strings.Contains(cause, "tab character"), strings.Contains(cause, "cannot start any token"):
 		return line, "invalid YAML: " + cause + "; indent with spaces, and put a value that starts with a sign in quotes"
 	default:
-		return line, "invalid YAML in or below this line: " + cause
+		return line, "invalid YAML in or near this line: " + cause
 	}
 }
 

@@ -88,3 +88,10 @@ func TestAPIManagerExtensions(t *testing.T) {
 		}
 	}
 }
+
+func TestAPIManagerPublicOperation(t *testing.T) {
+	r := run(t, pets+"  /health: {get: {x-auth-type: None}}\nsecurity: [{default: []}]\n", "--auth", "subscription")
+	if r.Code != 0 || !strings.Contains(r.Stderr, "need credentials at the gateway: GET /health;") {
+		t.Errorf("got %+v", r)
+	}
+}

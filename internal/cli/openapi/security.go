@@ -54,6 +54,9 @@ type key struct {
 
 // securityOf returns the security of an operation, and notes the schemes that it uses.
 func (r *reader) securityOf(op value) *security {
+	if r.text(op, "x-auth-type").text == "None" {
+		return &security{stated: true} // WSO2 API Manager marks a public operation so.
+	}
 	list := r.final(r.field(op, "security"))
 	if !list.is(yaml.SequenceNode) {
 		list = r.final(r.field(r.root, "security"))

@@ -72,6 +72,7 @@ func reportMissingCRDs(ctx context.Context, cache client.Reader, log logr.Logger
 		})
 		switch {
 		case ctx.Err() != nil:
+			return false, ctx.Err()
 		case len(missing) == 0:
 			log.Info("All CRDs are installed")
 		case len(missing) != reported:

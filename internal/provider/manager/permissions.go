@@ -110,14 +110,14 @@ func awaitPermissions(ctx context.Context, cfg *rest.Config, log logr.Logger) er
 // awaitNamespaces returns a RestartError once the provider may watch namespaces, because only a restart
 // adds that watch. It returns nil when the context is done.
 func awaitNamespaces(ctx context.Context, c client.Client, log logr.Logger) error {
-	stopped := wait.PollUntilContextCancel(ctx, optionalPermissionInterval, false, func(ctx context.Context) (bool, error) {
+	err := wait.PollUntilContextCancel(ctx, optionalPermissionInterval, false, func(ctx context.Context) (bool, error) {
 		allowed, err := mayWatchNamespaces(ctx, c)
 		if err != nil && ctx.Err() == nil {
 			log.Error(err, "Cannot check the permission to watch namespaces")
 		}
 		return allowed, nil
-	}) != nil
-	if stopped {
+	})
+	if wait.Interrupted(err) {
 		return nil
 	}
 	return RestartError{errors.New("permission to watch namespaces was granted")}
