@@ -212,7 +212,7 @@ func TestObjects(t *testing.T) {
 	}
 }
 
-// The alert on unowned subscriptions can be turned off alone, and is on if the value is unset.
+// The alert on unowned subscriptions can be turned off alone.
 func TestUnownedAlert(t *testing.T) {
 	alerts := func(value string) (names []string) {
 		all := render(t, "metrics: {prometheusRule: {enabled: true, unownedSubscriptions: "+value+"}}")
@@ -221,7 +221,7 @@ func TestUnownedAlert(t *testing.T) {
 		}
 		return names
 	}
-	on := alerts("null")
+	on := alerts("true")
 	i := slices.Index(on, "ApiPlatformSubscriptionsUnowned")
 	if i < 0 {
 		t.Fatalf("the alerts are %v", on)

@@ -36,12 +36,14 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"k8s.io/apimachinery/pkg/types"
 	"k8s.io/client-go/rest"
 	"k8s.io/client-go/tools/clientcmd"
 	clientcmdapi "k8s.io/client-go/tools/clientcmd/api"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
@@ -198,6 +200,23 @@ func (w *world) gone(ctx context.Context, kinds []schema.GroupVersionKind) error
 	}), "cannot delete what a page left")
 }
 
+// deleteCustomersToo lets the deletion of each API end the subscriptions and keys that a page has made by hand.
+func (w *world) deleteCustomersToo(ctx context.Context) error {
+	patch := client.RawPatch(types.MergePatchType, fmt.Appendf(nil, `{"metadata":{"annotations":{%q:"true"}}}`, v1alpha1.AnnotationDeleteCredentials))
+	for _, gvk := range ours(managedKinds(), group) {
+		items, err := w.list(ctx, gvk)
+		if err != nil {
+			return err
+		}
+		for i := range items {
+			if err := w.kube.Patch(ctx, &items[i], patch); client.IgnoreNotFound(err) != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
 // clean away what a page left, so that the next one finds what make sandbox starts.
 func (w *world) clean(ctx context.Context) error {
 	if w.second != nil {
@@ -208,6 +227,9 @@ func (w *world) clean(ctx context.Context) error {
 	admission := schema.GroupVersion{Group: "admissionregistration.k8s.io", Version: "v1"}
 	core := schema.GroupVersion{Version: "v1"}
 	if err := w.gone(ctx, []schema.GroupVersionKind{admission.WithKind("ValidatingAdmissionPolicyBinding"), admission.WithKind("ValidatingAdmissionPolicy")}); err != nil {
+		return err
+	}
+	if err := w.deleteCustomersToo(ctx); err != nil {
 		return err
 	}
 	if err := w.gone(ctx, ours(managedKinds(), group)); err != nil {
