@@ -99,6 +99,7 @@ func table(t *testing.T) map[string]commit {
 	orders := defaultConfig(t).with(example(t, "restapi/import.yaml"))
 	revocation, isRefused := books.patch(t, "the-partner", revoked), map[string]string{"the-partner": refused}
 
+	neverReplaced := books.patch(t, "the-partner", `spec: {replacementPolicy: Never}`)
 	commits := map[string]commit{
 		"Order-dependencies-last": {content: reversed, oneByOne: true},
 		"Order-new-plan-last": {
@@ -145,8 +146,7 @@ func table(t *testing.T) map[string]commit {
 			history: after(defaultConfig(t)), atGateway: addAPI("hello"), content: defaultConfig(t).with(example(t, "restapi/simple.yaml")), fails: "hello",
 		},
 		"Wrong-token-on-legacy": {
-			history: after(books), legacy: true, fails: "the-partner", calls: isRefused,
-			content: books.replace(t, "token-of-a-partner", "another-token").patch(t, "the-partner", `spec: {replacementPolicy: Never}`),
+			history: after(neverReplaced), legacy: true, content: neverReplaced.replace(t, "token-of-a-partner", "another-token"), fails: "the-partner", calls: isRefused,
 		},
 		"Rotate-token-on-legacy": {history: after(books), legacy: true, content: books.replace(t, "token-of-a-partner", "another-token")},
 		"Wrong-key-header": {

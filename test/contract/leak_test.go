@@ -142,7 +142,11 @@ func TestLeakHoldsForEverySubscriptionWithTheToken(t *testing.T) {
 		framework.Create(w.t, w.kube, &corev1.Secret{ObjectMeta: w.named("shared"), StringData: map[string]string{"token": token}})
 		apis := []string{"north", "south"}
 		for _, api := range apis {
-			w.gw.AddAPI(api)
+			// leaked fails for an API that checks no token.
+			guarded := w.api(api)
+			guarded.Spec.ForProvider.Policies = []gatewayv1alpha1.Policy{{Name: "subscription-validation", Version: ptr("v1")}}
+			framework.Create(w.t, w.kube, guarded)
+			w.ready(guarded)
 			s := w.subscription(api, api)
 			s.Spec.ForProvider.SubscriptionTokenSecretRef.Name = "shared"
 			framework.Create(w.t, w.kube, s)

@@ -439,7 +439,7 @@ func TestBundleRefused(t *testing.T) {
 		for what, bundle := range map[string]string{
 			"empty":                  "",
 			"empty under key":        " \n",
-			"no certificate":         "junk",
+			"not PEM":                "junk",
 			"damaged":                ca[:len(ca)/2],
 			"after the last":         ca + "junk\n",
 			`block of type "PRIVATE`: ca + "-----BEGIN PRIVATE KEY-----\nAAAA\n-----END PRIVATE KEY-----\n",
@@ -452,7 +452,7 @@ func TestBundleRefused(t *testing.T) {
 			}
 		}
 		framework.Edit(w.t, w.kube, c, func(c *v1alpha1.ProviderConfig) { c.Spec.TLS = &v1alpha1.TLSSettings{CABundle: ptr("junk")} })
-		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "spec.tls.caBundle", "no certificate")
+		w.says(c, xpv2.TypeReady, corev1.ConditionFalse, "spec.tls.caBundle", "not PEM")
 		if n := gw.Count(emulator.Match{}); n != 0 {
 			t.Errorf("%d requests with a bundle that was refused", n)
 		}

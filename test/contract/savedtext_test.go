@@ -258,7 +258,11 @@ func TestSavedCertificates(t *testing.T) {
 		}
 		forms := savedForms(t)
 		for name, save := range forms {
-			w.usable(configured(name, save(other)+save(ca), save(cert), save(key)))
+			bundle := save(other) + save(ca)
+			if name == "pasted" {
+				bundle = save(other + ca) // A pasted text has no last line end, so two of them would share a line.
+			}
+			w.usable(configured(name, bundle, save(cert), save(key)))
 		}
 		w.usable(configured("inline", "", cert, key, func(c *v1alpha1.ProviderConfig) {
 			c.Spec.TLS.CASecretRef, c.Spec.TLS.CABundle = nil, new(forms["notepad"](ca))
