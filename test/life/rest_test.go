@@ -81,10 +81,12 @@ func (w *world) isValid(c *consumer) bool {
 	case v1alpha1.ReasonLegacyGateway:
 		return !w.Legacy
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused, v1alpha1.ReasonAmbiguousAttempt:
-		// Only a user can choose among subscriptions or keys that the resource does not own. And the old token of an
-		// overlap can return only once that overlap has ended.
+		// Only a user can choose among subscriptions or keys that the resource does not own. And without its checksum,
+		// the old token of an overlap can return only once that overlap has ended.
 		returnsEarly := w.Own && len(v.ids) > 1 && w.gatewayHas(c, w.own())
-		return !w.hasUnowned(c) && !returnsEarly && !w.asksForTwoIDs(o)
+		// A suspended key must not pass again through another ApiKey that reads the same Secret.
+		heldBack := w.Keys && slices.ContainsFunc(w.consumers, func(other *consumer) bool { return other != c && w.kind.view(w.get(other)).closed })
+		return !w.hasUnowned(c) && !returnsEarly && !heldBack && !w.asksForTwoIDs(o)
 	}
 	return true
 }

@@ -128,7 +128,9 @@ func (e *external) locate(ctx context.Context) (location, error) {
 	if !translate.IsAPIKeyName(desired.Name) {
 		return l, rules.Problemf(v1alpha1.ReasonRefused, "%q cannot be the name of a key; set the annotation crossplane.io/external-name to 3 to 63 lower-case letters and digits, with single hyphens or underscores between them", desired.Name)
 	}
-	return e.read(ctx, location{id: desired, spec: l.spec})
+	l, err = e.read(ctx, location{id: desired, spec: l.spec})
+	e.noteAddress(l)
+	return l, err
 }
 
 // read adds the key, and the action that follows, to a location.

@@ -84,7 +84,7 @@ func (e *external) judgeChoice(issued selection.Issued, parent v1alpha1.CommonSt
 func (e *external) noteAddress(l location) {
 	if !e.cr.SelectsAPI() {
 		e.cr.Status.APIAddress = ""
-	} else if l.spec.address != "" && l.baseline.ID != "" {
+	} else if l.spec.address != "" && (l.baseline.ID != "" || len(l.keys) > 0) {
 		e.cr.Status.APIAddress = l.spec.address
 	}
 }

@@ -160,7 +160,9 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	if in.Desired, err = e.resolve(ctx, in, e.Read.Fresh()); err != nil {
 		return nil, err
 	}
-	e.leaks.Reopen()
+	if e.leaks.Reopen(); handedOver.ID == live.ID {
+		e.leaks.KeepRemoved(handedOver.Leaks)
+	}
 	o, err := e.observeExisting(ctx, in, live)
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.

@@ -117,8 +117,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	e.leaks.Reopen()
 	e.leaks.FindRevived(ctx, in)
 	if !e.Policies.ShouldCreate() {
-		// No create will lead to observeExisting. Otherwise the list stays, because a takeover rules out the IDs in it.
-		e.owners.ReportUnowned(kubestore.InStatus(e.CR))
+		e.owners.ReportUnownedOfMissing(ctx, in)
 	}
 	if o := e.observeStrays(ctx); o != nil {
 		return o, nil
@@ -159,10 +158,8 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	if o, err = e.observeRestoredToken(ctx, in); o != nil || err != nil {
 		return o, err
 	}
-	if in.Desired.Revokes() {
-		// The recreate may keep failing, and the withdrawal is pending while the application has another way in.
-		e.owners.ReportUnowned(kubestore.InStatus(e.CR))
-	}
+	// The recreate may keep failing. This comes after the takeover, which rules out the IDs in status.unownedIds.
+	e.owners.ReportUnownedOfMissing(ctx, in)
 	in.Immutable = refusedEdit
 	o, err = e.prepareCreate(ctx, in, keepToken)
 	if p := e.problemOf(err); p != nil && (p.Reason == v1alpha1.ReasonCredentialLeaked || p.Reason == v1alpha1.ReasonTokenSecretMissing) && e.Target.Accepted {

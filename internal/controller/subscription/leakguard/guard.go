@@ -79,6 +79,8 @@ type Memory struct {
 	// untraced has the tokens of the untraced leaks, by fingerprint. Only the gateway's answer about such a token ends
 	// its leak, and that answer may be possible only once the user has replaced the token in its Secret.
 	untraced map[string]gateway.Secret
+	// inactiveFormer are the replaced subscriptions that are back, and that the provider may not delete.
+	inactiveFormer []string
 }
 
 // NewGuard returns the guard for one reconcile.
@@ -117,6 +119,18 @@ func (g *Guard) Store(ctx context.Context) {
 // Reopen has all leaks checked again, because the resource has another subscription than before.
 func (g *Guard) Reopen() {
 	leak.Record(g.CR.Status.Leaks).Reopen()
+}
+
+// KeepRemoved takes over the leaks that a predecessor has ended for the same subscription. A legacy gateway could show
+// that again only by a replacement, in which calls fail.
+func (g *Guard) KeepRemoved(ofPredecessor []v1alpha1.Leak) {
+	for i, l := range g.CR.Status.Leaks {
+		for _, ended := range ofPredecessor {
+			if ended.SHA256 == l.SHA256 && ended.State == v1alpha1.LeakRemoved {
+				g.CR.Status.Leaks[i] = *ended.DeepCopy()
+			}
+		}
+	}
 }
 
 // Observe is the phase that ends leaked tokens. It suspends each subscription that has such a token, and has

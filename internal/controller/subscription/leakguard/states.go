@@ -189,14 +189,21 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 		return
 	}
 	unowned, _ := g.listUnowned(ctx, in) // The next reconcile lists again.
+	mayDelete, known := g.Policies.ShouldUpdate() && g.Policies.ShouldDelete(), g.memory.inactiveFormer
+	g.memory.inactiveFormer = nil
 	for _, s := range unowned {
 		if !slices.Contains(b.FormerIDs, s.ID) || !kubestore.MatchesBaseline(b, &s) {
 			continue
 		}
-		leak.Record(g.CR.Status.Leaks).Revive()
-		if g.Policies.ShouldUpdate() && g.Policies.ShouldDelete() {
+		if mayDelete {
 			g.found.Revived = append(g.found.Revived, s.ID)
+		} else if !isActive(&s) {
+			// The subscription stays and lets nobody in. Reopening the leaks each time would cost a token check at each poll.
+			if g.memory.inactiveFormer = append(g.memory.inactiveFormer, s.ID); slices.Contains(known, s.ID) {
+				continue
+			}
 		}
+		leak.Record(g.CR.Status.Leaks).Revive()
 	}
 }
 

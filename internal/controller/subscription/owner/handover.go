@@ -146,6 +146,8 @@ type HandOver struct {
 	Token *v1alpha1.TokenVersion
 	// Secret is the name of the connection Secret that has that token, or "".
 	Secret string
+	// Leaks are the deleted resource's leaks.
+	Leaks []v1alpha1.Leak
 }
 
 // HandedOver returns what a deleted Subscription leaves to this resource, or the zero value.
@@ -154,7 +156,7 @@ func (j *Judge) HandedOver(ctx context.Context) (HandOver, error) {
 	for i := range others {
 		if o := &others[i]; yieldsTo(o, j.CR) {
 			h := HandOver{ID: identifyOwned(o).ID, Replacement: kubestore.ReplacementOf(o), Created: replaceable.CreatedByProvider(o), Token: o.Status.AtProvider.Token}
-			if h.Token != nil {
+			if h.Leaks = o.Status.Leaks; h.Token != nil {
 				h.Secret = o.Status.ConnectionSecretName
 			}
 			return h, nil

@@ -121,11 +121,15 @@ func unownedChanged(g *connection.Gateway, cr *v1alpha1.Subscription) bool {
 
 // unownedBeside returns the value for status.unownedIds. It leaves out the resource's own subscriptions, which the
 // last survey may have seen before a takeover. Before the first survey, as after a restart, the value stays.
-func unownedBeside(g *connection.Gateway, cr *v1alpha1.Subscription, of connection.Consumer, owned string) (ids []string) {
+func unownedBeside(g *connection.Gateway, cr *v1alpha1.Subscription, of connection.Consumer, owned string) []string {
 	all, known := g.UnownedSubscriptions(of)
 	if !known {
 		return cr.Status.UnownedIDs
 	}
+	return shownIDs(g, cr, all, owned)
+}
+
+func shownIDs(g *connection.Gateway, cr *v1alpha1.Subscription, all []string, owned string) (ids []string) {
 	for _, id := range all {
 		if len(ids) == maxNamedIDs {
 			break
@@ -150,10 +154,36 @@ func shownID(g *connection.Gateway, id string) string {
 
 // ReportUnowned updates status.unownedIds, and warns of an ID that is new there. It reports whether there is one.
 func (j *Judge) ReportUnowned(live *gateway.Subscription) (isNew bool) {
-	was, of := j.CR.Status.UnownedIDs, connection.ConsumerOf(live)
-	j.CR.Status.UnownedIDs = unownedBeside(j.Gateway, j.CR, of, live.ID)
-	if isNew = slices.ContainsFunc(j.CR.Status.UnownedIDs, func(id string) bool { return !slices.Contains(was, id) }); isNew {
-		j.Recorder.Event(j.CR, event.Warning("UnownedSubscription", errors.New(describeUnowned(of.ApplicationID, j.CR.Status.UnownedIDs))))
+	return j.setUnowned(unownedBeside(j.Gateway, j.CR, connection.ConsumerOf(live), live.ID), strings.TrimSpace(live.ApplicationID))
+}
+
+// ReportUnownedOfMissing updates status.unownedIds of a resource whose access has ended, and whose subscription is
+// missing. It lists them, because the last survey goes by the API's internal ID, which a rebuild of the gateway changes.
+func (j *Judge) ReportUnownedOfMissing(ctx context.Context, in spec.Inputs) {
+	application := consumerInStatus(j.CR).ApplicationID
+	if !in.Desired.Revokes() || application == "" {
+		return
+	}
+	listing, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	unowned, err := j.ListUnowned(listing, in)
+	if err != nil && !gateway.IsAPIMissing(err) {
+		return // The last answer stays, and the next poll asks again.
+	}
+	var ids []string
+	for _, s := range unowned {
+		if s.Status == gateway.SubscriptionActive {
+			ids = append(ids, s.ID)
+		}
+	}
+	slices.Sort(ids)
+	j.setUnowned(shownIDs(j.Gateway, j.CR, ids, ""), application)
+}
+
+func (j *Judge) setUnowned(ids []string, application string) (isNew bool) {
+	isNew = slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(j.CR.Status.UnownedIDs, id) })
+	if j.CR.Status.UnownedIDs = ids; isNew {
+		j.Recorder.Event(j.CR, event.Warning("UnownedSubscription", errors.New(describeUnowned(application, ids))))
 	}
 	return isNew
 }
