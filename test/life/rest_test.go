@@ -73,7 +73,7 @@ func (w *world) wantNoSuspension(c *consumer, granted []string) {
 func (w *world) isValid(c *consumer) bool {
 	o := w.get(c)
 	v := w.kind.view(o)
-	unusable := w.Own && (c.reported[w.own()] || w.isTaken(c, w.own()))
+	unusable := w.Own && (c.reported[w.own()] || stateOf(v.leaks, w.own()) != "" || w.isTaken(c, w.own()))
 	if !mayDelete(o) || w.hasForeignSecret(c) || unusable || w.Keys && v.closed {
 		return false
 	}

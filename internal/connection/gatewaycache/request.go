@@ -40,6 +40,9 @@ type request[T any] struct {
 	// value and err may be read once done is closed. A list has no value.
 	value *T
 	err   error
+
+	// superseded is true if a write has made the request stale, and a later request has taken its place.
+	superseded bool
 }
 
 // begin starts a request. The request inherits the values of ctx, but not its cancellation.
@@ -133,6 +136,9 @@ func (r *Cache[T]) listAbandoned(l *request[T], cause error) {
 func (r *Cache[T]) get(ctx context.Context, id string) *request[T] {
 	if g, ok := r.pendingGets[id]; ok && r.joinable(id, g) {
 		return g
+	} else if ok {
+		// Only the latest request keeps the record of the write that has made this one stale.
+		g.superseded = true
 	}
 	done := func(g *request[T]) {
 		if r.pendingGets[id] == g {
@@ -149,7 +155,7 @@ func (r *Cache[T]) get(ctx context.Context, id string) *request[T] {
 			return
 		}
 		g.finished, g.value, g.err = true, value, err
-		if e := r.entries[id]; e != nil && (err == nil || r.source.Absent(err)) && r.unaffectedByWrites(id, g.seq) {
+		if e := r.entries[id]; e != nil && !g.superseded && (err == nil || r.source.Absent(err)) && r.unaffectedByWrites(id, g.seq) {
 			r.store(e, g.seq, g.began, value, err)
 		}
 		done(g)
@@ -163,7 +169,7 @@ func (r *Cache[T]) get(ctx context.Context, id string) *request[T] {
 // flight is no reason for a new request, which would overlap that write too.
 func (r *Cache[T]) joinable(id string, g *request[T]) bool {
 	w := r.writes[id]
-	return w == nil || w.ended < g.seq
+	return !g.superseded && (w == nil || w.ended < g.seq)
 }
 
 // store caches a result, unless the entry comes from a later request. An unchanged value keeps its

@@ -53,6 +53,9 @@ func TestChaos(t *testing.T) {
 		})
 		t.Repeat(actions)
 		c.Calm()
+		for c.deleteBlockedSuccessors() {
+			c.Calm()
+		}
 		c.check()
 	})
 }
@@ -239,6 +242,20 @@ func (c *chaos) replaceByHand(t *rapid.T) {
 func (c *chaos) leave(h string) {
 	delete(c.creator, h)
 	c.handmade[h], _ = c.Gateway.API(h)
+}
+
+// deleteBlockedSuccessors follows the advice of each deletion that waits for a successor with a conflict of its own.
+func (c *chaos) deleteBlockedSuccessors() (deleted bool) {
+	for _, old := range c.All() {
+		for _, next := range c.Wanted() {
+			waits := meta.WasDeleted(old) && c.handle(next) == lifecycletest.BaselineID(old)
+			if reason := next.GetCondition(v1alpha1.TypeApplied).Reason; waits && (reason == v1alpha1.ReasonConflict || reason == v1alpha1.ReasonRouteConflict) {
+				c.Delete(next)
+				deleted = true
+			}
+		}
+	}
+	return deleted
 }
 
 // check compares the final state with the model.

@@ -65,7 +65,7 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		kubestore.ClearOwned(e.CR)
 		return e.reportAbsent(v1alpha1.ReasonRefused, "this Subscription may not create a subscription, and names none to import; set the annotation crossplane.io/external-name to the ID of an existing subscription, or add Create to spec.managementPolicies"), nil
 	case !e.namesImport():
-		return nil, nil
+		return nil, e.noteObservedMissing(ctx)
 	}
 
 	handedOver, err := e.owners.HandedOver(ctx)
@@ -91,6 +91,17 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		}
 	}
 	return e.importSubscription(ctx, in, id)
+}
+
+// noteObservedMissing keeps status true about a subscription that the resource has only observed, while its create waits.
+func (e *external) noteObservedMissing(ctx context.Context) error {
+	at := &e.CR.Status.AtProvider
+	if at.ID == "" || at.Missing || e.CR.Status.Deployed {
+		return nil
+	}
+	exists, err := e.Exists(ctx, at.ID)
+	kubestore.ReportMissing(e.CR, err == nil && !exists)
+	return err
 }
 
 // namesImport reports whether a resource that owns nothing names a subscription to import.
