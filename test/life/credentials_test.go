@@ -85,7 +85,7 @@ func (w *world) judgeCredentials() {
 // wantHeldValueToWork checks that a credential that nobody asked to end can still be made to work. It then notes the
 // credential that the callers hold now.
 func (w *world) wantHeldValueToWork(c *consumer) {
-	if w.Keys && w.Shared && w.isTaken(c, c.held) {
+	if w.Keys && w.Shared && w.isTaken(c, c.held) || w.asksForSuspendedKey(c) {
 		c.held = "" // Two manifests ask for one value, which the gateway gives to only one key.
 	}
 	if c.held != "" && !w.passes(c, c.held) && !mayDelete(w.get(c)) {

@@ -84,11 +84,16 @@ func (w *world) isValid(c *consumer) bool {
 		// Only a user can choose among subscriptions or keys that the resource does not own. And without its checksum,
 		// the old token of an overlap can return only once that overlap has ended.
 		returnsEarly := w.Own && len(v.ids) > 1 && w.gatewayHas(c, w.own())
-		// A suspended key must not pass again through another ApiKey that reads the same Secret.
-		heldBack := w.Keys && slices.ContainsFunc(w.consumers, func(other *consumer) bool { return other != c && w.kind.view(w.get(other)).closed })
-		return !w.hasUnowned(c) && !returnsEarly && !heldBack && !w.asksForTwoIDs(o)
+		return !w.hasUnowned(c) && !returnsEarly && !w.asksForSuspendedKey(c) && !w.asksForTwoIDs(o)
 	}
 	return true
+}
+
+// asksForSuspendedKey reports whether a new ApiKey reads the Secret of a suspended one, whose key must not pass again.
+func (w *world) asksForSuspendedKey(c *consumer) bool {
+	key, ok := w.get(c).(*v1alpha1.ApiKey)
+	return ok && w.Shared && !key.Status.Deployed &&
+		slices.ContainsFunc(w.consumers, func(other *consumer) bool { return other != c && w.kind.view(w.get(other)).closed })
 }
 
 // asksForTwoIDs reports whether a Subscription without a subscription has an external-name that differs from its
