@@ -121,3 +121,23 @@ func TestRepositories(t *testing.T) {
 		})
 	}
 }
+
+// YAML 1.2 has the escape, and kubectl lacks it.
+func TestAManifestThatKubectlCannotRead(t *testing.T) {
+	w := newWorld(t, emulator.InPlace)
+	manifest := documents([]string{apiLine("books", `"\/books"`, "")})
+	for name, tc := range map[string]struct {
+		files map[string]string
+		code  int
+	}{
+		"Manifest":  {map[string]string{"a.yaml": manifest}, 2},
+		"Backslash": {map[string]string{"a.yaml": "# \\/\n" + strings.ReplaceAll(manifest, `\/`, "/")}, 0},
+		"JSON":      {map[string]string{"a.yaml": strings.ReplaceAll(manifest, `\/`, "/"), "b.json": `{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "b"}, "stringData": {"a": "x\/y"}}`}, 0},
+		"OtherFile": {map[string]string{"a.yaml": strings.ReplaceAll(manifest, `\/`, "/"), "openapi.yaml": `pattern: "a\/b"`}, 0},
+	} {
+		r := clitest.Run[Command](t, clitest.Options{Cluster: w.Kube}, "-f", writeFolder(t, tc.files), "--fail-on", "refused")
+		if r.Code != tc.code || strings.Contains(r.Stderr, "kubectl cannot read") != (tc.code == 2) {
+			t.Errorf("%s: want exit code %d, got %+v", name, tc.code, r)
+		}
+	}
+}

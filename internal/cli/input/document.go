@@ -50,6 +50,8 @@ type Document struct {
 	Written *yaml.Node
 	// Found is true if the user named a folder or a kustomization, and not the file itself.
 	Found bool
+	// Source is the text of the YAML document that has the object. It is empty for JSON.
+	Source string
 }
 
 // Place returns the file and the object's first line. An object that kustomize built has no line.

@@ -43,7 +43,11 @@ func Parse(file, text string) iter.Seq2[*Document, error] {
 				}
 				aliases := expander{allowance: &allowance}
 				for _, item := range items(root) {
-					if !yield(aliases.document(file, item)) {
+					doc, err := aliases.document(file, item)
+					if err == nil && !startsAsJSON.MatchString(part) {
+						doc.Source = part
+					}
+					if !yield(doc, err) {
 						return
 					}
 				}
