@@ -19,14 +19,11 @@ package subscription
 import (
 	"context"
 	"fmt"
-	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -44,8 +41,7 @@ type formerWithdrawal struct {
 // observeFormer is the phase that finds the active former subscriptions of a resource whose access has ended. It
 // returns nil if there are none. live is the owned subscription, or nil if the gateway lacks that.
 func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gateway.Subscription) *observation {
-	b := in.Baseline
-	mayBeBack := len(b.FormerIDs) > 0 && (live == nil || len(e.CR.Status.UnownedIDs) > 0)
+	mayBeBack := len(in.Baseline.FormerIDs) > 0 && (live == nil || len(e.CR.Status.UnownedIDs) > 0)
 	if !mayBeBack || !in.Desired.Revokes() || !e.Policies.ShouldUpdate() {
 		return nil
 	}
@@ -54,15 +50,13 @@ func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gate
 		scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
 		return nil
 	}
-	listing, cancel := context.WithTimeout(ctx, remote.ListPatience)
-	defer cancel()
-	unowned, err := e.owners.ListUnowned(listing, in)
+	former, err := e.owners.ListFormer(ctx, in)
 	if err != nil {
 		scheduling.KeepPolling(ctx)
 	}
 	w := formerWithdrawal{status: in.Desired.Status}
-	for _, s := range unowned {
-		if s.Status == gateway.SubscriptionActive && slices.Contains(b.FormerIDs, s.ID) && kubestore.MatchesBaseline(b, &s) {
+	for _, s := range former {
+		if s.Status == gateway.SubscriptionActive {
 			w.ids = append(w.ids, s.ID)
 		}
 	}

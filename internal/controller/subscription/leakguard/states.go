@@ -152,7 +152,7 @@ const listFailed = "the gateway did not list the API's subscriptions; the provid
 
 // describeUnowned describes the application's active subscriptions without an owner, or returns "".
 func (g *Guard) describeUnowned(ctx context.Context, in spec.Inputs) string {
-	unowned, err := g.listUnowned(ctx, in)
+	unowned, err := g.owners.ListUnownedBriefly(ctx, in)
 	if err != nil {
 		return listFailed
 	}
@@ -174,27 +174,16 @@ func (g *Guard) NoteUnowned(unowned []gateway.Subscription) {
 	}
 }
 
-// listUnowned lists with a short timeout, so that a hanging list cannot delay a revocation.
-func (g *Guard) listUnowned(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
-	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
-	defer cancel()
-	return g.owners.ListUnowned(ctx, in)
-}
-
 // FindRevived looks for subscriptions that this resource has replaced, and that a restore of the gateway's
 // database has brought back. Any of them may have a leaked token.
 func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
-	b := in.Baseline
-	if len(g.CR.Status.Leaks) == 0 || len(b.FormerIDs) == 0 {
+	if len(g.CR.Status.Leaks) == 0 || len(in.Baseline.FormerIDs) == 0 {
 		return
 	}
-	unowned, _ := g.listUnowned(ctx, in) // The next reconcile lists again.
+	former, _ := g.owners.ListFormer(ctx, in) // The next reconcile lists again.
 	mayDelete, known := g.Policies.ShouldUpdate() && g.Policies.ShouldDelete(), g.memory.inactiveFormer
 	g.memory.inactiveFormer = nil
-	for _, s := range unowned {
-		if !slices.Contains(b.FormerIDs, s.ID) || !kubestore.MatchesBaseline(b, &s) {
-			continue
-		}
+	for _, s := range former {
 		if mayDelete {
 			g.found.Revived = append(g.found.Revived, s.ID)
 		} else if !isActive(&s) {

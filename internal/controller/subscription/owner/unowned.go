@@ -164,9 +164,7 @@ func (j *Judge) ReportUnownedOfMissing(ctx context.Context, in spec.Inputs) {
 	if !in.Desired.Revokes() || application == "" {
 		return
 	}
-	listing, cancel := context.WithTimeout(ctx, remote.ListPatience)
-	defer cancel()
-	unowned, err := j.ListUnowned(listing, in)
+	unowned, err := j.ListUnownedBriefly(ctx, in)
 	if err != nil && !gateway.IsAPIMissing(err) {
 		return // The last answer stays, and the next poll asks again.
 	}
@@ -209,6 +207,21 @@ func (j *Judge) WithUnowned(message string) string {
 		return warning
 	}
 	return message + "; but " + warning
+}
+
+// ListUnownedBriefly is ListUnowned with a short timeout, so that a hanging list cannot delay a revocation.
+func (j *Judge) ListUnownedBriefly(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
+	ctx, cancel := context.WithTimeout(ctx, remote.ListPatience)
+	defer cancel()
+	return j.ListUnowned(ctx, in)
+}
+
+// ListFormer lists the subscriptions that a resource has replaced, and that a restore of the gateway has brought back.
+func (j *Judge) ListFormer(ctx context.Context, in spec.Inputs) ([]gateway.Subscription, error) {
+	unowned, err := j.ListUnownedBriefly(ctx, in)
+	return slices.DeleteFunc(unowned, func(s gateway.Subscription) bool {
+		return !slices.Contains(in.Baseline.FormerIDs, s.ID) || !kubestore.MatchesBaseline(in.Baseline, &s)
+	}), err
 }
 
 // ListUnowned lists the subscriptions of a resource's application and API that no resource owns.
