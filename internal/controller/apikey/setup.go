@@ -134,7 +134,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		Close:         c.closeExcluded,
 		BeforeRemoval: prepareSuccessors,
 		Secrets: func(cr apiKey) []string {
-			names := []string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}
+			names := append([]string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}, cr.Status.FormerConnectionSecrets...)
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 				return append(names, ref.Name)
 			}

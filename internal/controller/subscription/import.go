@@ -72,6 +72,11 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 	if err != nil {
 		return nil, err
 	}
+	if handedOver.ID == "" && !pending && !e.Policies.ShouldOnlyObserve() {
+		if err := e.owners.AwaitPredecessor(ctx); err != nil {
+			return nil, err
+		}
+	}
 	id = cmp.Or(handedOver.ID, id)
 	switch exists, err := e.mayExist(ctx, id); {
 	case err != nil:

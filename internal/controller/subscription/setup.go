@@ -87,7 +87,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 	return k
 }
 
-// secretNames returns the names of the token Secret and the connection Secret.
+// secretNames returns the names of the token Secret, and of the present and former connection Secrets.
 func secretNames(cr *v1alpha1.Subscription) (names []string) {
 	if ref := cr.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
 		names = append(names, ref.Name)
@@ -95,7 +95,7 @@ func secretNames(cr *v1alpha1.Subscription) (names []string) {
 	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
 		names = append(names, slices.Compact([]string{ref.Name, connectionsecret.Name(cr)})...)
 	}
-	return names
+	return append(names, cr.Status.FormerConnectionSecrets...)
 }
 
 // shown returns the fields whose changes the event of an update names.

@@ -122,7 +122,7 @@ func (e *external) checkSpecToken(ctx context.Context, in spec.Inputs, seen secr
 	if t == nil {
 		return nil, nil, err
 	}
-	v, err := e.tokens.Check(ctx, *t)
+	v, err := e.tokens.Check(ctx, *t, seen.Owned)
 	if v == verdict.Ask {
 		return t, nil, err
 	}

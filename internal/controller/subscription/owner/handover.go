@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -45,15 +46,16 @@ import (
 const indexHandOver = "subscription.handOver"
 
 func handOverKeys(cr *v1alpha1.Subscription) (keys []string) {
-	var ids []string
+	ids := slices.Clone(cr.Status.FormerIDs)
 	if meta.WasDeleted(cr) {
 		if b, _ := kubestore.LoadBaseline(cr); b != nil {
 			ids = append([]string{b.ID}, b.FormerIDs...)
 		}
 	} else if name := meta.GetExternalName(cr); name != "" && (!cr.Status.Deployed || cr.Status.AtProvider.Origin == v1alpha1.OriginImported) {
-		ids = []string{name}
+		ids = append(ids, name)
 	}
-	for _, id := range ids {
+	slices.Sort(ids)
+	for _, id := range slices.Compact(ids) {
 		keys = append(keys, cr.GetNamespace()+"/"+id)
 	}
 	return keys
@@ -132,6 +134,25 @@ func (j *Judge) Successor(ctx context.Context, b *record.Baseline) (*v1alpha1.Su
 	}
 	// The message names the successor, and must not change with the order of a list.
 	return slices.MinFunc(found, func(a, b *v1alpha1.Subscription) int { return strings.Compare(a.GetName(), b.GetName()) }), nil
+}
+
+// AwaitPredecessor returns a problem while the external-name is that of a subscription which another Subscription has
+// replaced. A manifest keeps that name, also in a rename. If the new resource imported or created that subscription, the
+// deletion of the old resource would end the token that callers use.
+func (j *Judge) AwaitPredecessor(ctx context.Context) error {
+	id := meta.GetExternalName(j.CR)
+	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+id)
+	var names []string
+	for i := range others {
+		if o := &others[i]; slices.Contains(o.Status.FormerIDs, id) && successor.IsNeighbour(j.CR, o) {
+			names = append(names, o.GetName())
+		}
+	}
+	if len(names) == 0 {
+		return err
+	}
+	return rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name names subscription %q, which Subscription %q has replaced; "+
+		"if you have renamed that Subscription, delete the old one, which hands its subscription over; otherwise remove the annotation, and delete the replaced subscription if the gateway has it", id, slices.Min(names))
 }
 
 // A HandOver is what a deleted Subscription leaves to its successor.

@@ -127,8 +127,15 @@ func (k *Keeper) HoldBack(ctx context.Context) *rules.Problem {
 }
 
 // Check acts on the verdict on a token from Unproven or Doubted, and returns that verdict.
-func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, error) {
+func (k *Keeper) Check(ctx context.Context, t token.Token, owned *gateway.Subscription) (verdict.Verdict, error) {
 	v := k.OursHave(t.Value)
+	if v == verdict.Has && k.Gateway.UpdatesOnlyStatus() {
+		// A legacy gateway never changes a subscription's token. If one is published already, another subscription has
+		// probably caused the 409, and its token must not replace the one that works.
+		if other, err := k.publishesAnother(ctx, t, owned); other || err != nil {
+			return verdict.Unknown, err
+		}
+	}
 	switch {
 	case v == verdict.Has:
 		k.Ledger.Accepted(t.Value, t.Version)
@@ -139,6 +146,14 @@ func (k *Keeper) Check(ctx context.Context, t token.Token) (verdict.Verdict, err
 		return v, k.unpublishStale(ctx)
 	}
 	return v, nil
+}
+
+// publishesAnother reports whether the connection Secret has another token for a subscription, which the gateway may have.
+func (k *Keeper) publishesAnother(ctx context.Context, t token.Token, s *gateway.Subscription) (bool, error) {
+	data, err := k.readCopies(ctx)
+	published := gateway.Secret(data[kubestore.KeyToken])
+	differs := published != "" && published != t.Value && published != t.Uncleaned
+	return differs && string(data[kubestore.KeySubscriptionID]) == s.ID && k.OursHave(published) != verdict.Lacks, err
 }
 
 // CheckPublished returns a problem if the connection Secret has another token than the spec, and the provider
@@ -167,14 +182,20 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 
 // readCopy returns the copy of a user's token that the connection Secret has, or "".
 func (k *Keeper) readCopy(ctx context.Context) (gateway.Secret, error) {
+	data, err := k.readCopies(ctx)
+	return gateway.Secret(data[kubestore.KeyToken]), err
+}
+
+// readCopies returns the data of the connection Secret, or nil unless the token is a user's.
+func (k *Keeper) readCopies(ctx context.Context) (map[string][]byte, error) {
 	if spec.GeneratesToken(k.CR) || connectionsecret.Name(k.CR) == "" {
-		return "", nil
+		return nil, nil
 	}
 	s, err := connectionsecret.Read(ctx, k.Kube, k.CR)
 	if s == nil || !kubestore.IsConnectionSecretOf(s, k.CR) {
-		return "", err
+		return nil, err
 	}
-	return gateway.Secret(s.Data[kubestore.KeyToken]), nil
+	return s.Data, nil
 }
 
 // CheckAgain has the token checked again after a second or unowned subscription is gone, because that subscription

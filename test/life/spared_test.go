@@ -1,0 +1,107 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package life
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+)
+
+// After a rotation, Git still names the subscription that was first imported.
+//
+// contract: A14
+func TestRenameByAFormerID(t *testing.T) {
+	for name, between := range map[string][]string{
+		"Gone":          {"apply the manifest again"},
+		"GoneNewSecret": {"apply the manifest again", renameSecret},
+		"BackAtGateway": {"apply the manifest again", "restore the gateway"},
+	} {
+		for _, own := range []bool{false, true} {
+			s := setup{Legacy: true, Own: own, Imported: true, Policies: "All", Replacement: v1alpha1.ReplaceZeroDowntime}
+			liveOnce(t, fmt.Sprintf("%s/%t", name, own), s, func(w *world, c *consumer) {
+				w.answer = new(true)
+				w.take(c, "back up", rotate)
+				w.take(c, between...)
+				w.take(c, renameImport)
+			})
+		}
+	}
+}
+
+// take takes each step, and judges its result.
+func (w *world) take(c *consumer, names ...string) {
+	for _, name := range names {
+		if !steps[name](w) {
+			w.fail(c, "a step does not apply: "+name)
+		}
+		w.judge()
+	}
+}
+
+// The value that overwrites a generated token has not reached the gateway, so its leak is not the token's.
+//
+// contract: S50
+func TestLeakOfAnUnappliedOverwrite(t *testing.T) {
+	for name, s := range map[string]setup{
+		"OverlapWithoutDelete": {Overlap: true},
+		"Legacy":               {Legacy: true},
+		"Never":                {Legacy: true, Replacement: v1alpha1.ReplaceNever},
+	} {
+		liveOnce(t, name, s, func(w *world, c *consumer) {
+			if s.Overlap {
+				w.take(c, "forbid Delete")
+			}
+			w.overwritePublished()
+			w.judge()
+			if s.Legacy {
+				w.restart() // Only the gateway can tell now.
+			}
+			if w.take(c, "report the latest value"); isReady(w.get(c)) {
+				w.fail(c, "the resource is Ready with a leaked value in its Secret")
+			}
+		})
+	}
+}
+
+// A legacy gateway never changes a subscription's token, so the 409 of another token is not that subscription's.
+//
+// contract: S45
+func TestExclusiveKeepsThePublishedToken(t *testing.T) {
+	s := setup{Legacy: true, Exclusive: true, Own: true, Imported: true, Customers: true, Policies: "All", Replacement: v1alpha1.ReplaceNever}
+	liveOnce(t, "Imported", s, func(w *world, c *consumer) {
+		good := w.published(c)
+		const unowned = "add an unowned subscription"
+		w.take(c, rotate, "report the latest value", unowned, "wait", "choose a taken value")
+		if w.published(c) != good {
+			w.fail(c, "a stranger's token has replaced the published token", good)
+		}
+	})
+}
+
+func TestFormerSecretIsForgottenOnceDeleted(t *testing.T) {
+	for name, keys := range map[string]bool{"Token": false, "Key": true} {
+		liveOnce(t, name, setup{Keys: keys, Policies: "All"}, func(w *world, c *consumer) {
+			former := w.secret(c.secret)
+			w.take(c, renameSecret)
+			framework.Must(w.t, w.Kube.Delete(w.t.Context(), former))
+			w.judge()
+		})
+	}
+}
