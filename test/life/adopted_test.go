@@ -184,6 +184,7 @@ func (a *adoption) judge() {
 	}
 	a.Run(deadline)
 	a.catchUp()
+	a.countUnowned()
 	a.checkExpected()
 	if a.unseen = a.unseen && !a.canLook(); a.unseen {
 		return

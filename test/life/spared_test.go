@@ -20,7 +20,11 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"pgregory.net/rapid"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
@@ -104,4 +108,29 @@ func TestFormerSecretIsForgottenOnceDeleted(t *testing.T) {
 			w.judge()
 		})
 	}
+}
+
+// In a rebuild, one resource is about to adopt a revoked subscription while the other has adopted nothing yet.
+//
+// contract: S30
+func TestRevocationStaysWithItsAPI(t *testing.T) {
+	s := setup{Legacy: true, Own: true, Shared: true, Unpublished: true, Imported: true, Policies: "All", ExternalRefID: true, API: byReference, Replacement: v1alpha1.ReplaceZeroDowntime}
+	liveOnce(t, "SharedToken", s, func(w *world, c *consumer) {
+		w.chosen = c
+		w.take(c, emergency, "wipe the gateway", "rebuild from Git")
+	})
+}
+
+// contract: I1
+func TestWhoseDoubtsAnUntracedLeak(t *testing.T) {
+	spectest.Runs(t, 1)
+	rapid.Check(t, func(t *rapid.T) {
+		a := newAdoption(t, setup{Own: true, Exclusive: true}, byHand)
+		other := a.kind.byHand(a.Gateway, a.c.api, a.newValue())
+		a.commit(a.c, func(o object) { meta.SetExternalName(o, other) })
+		a.catchUp()
+		a.askLeaked(a.own())
+		a.catchUp()
+		a.wantEndedToBeRefused(a.own())
+	})
 }

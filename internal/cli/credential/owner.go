@@ -253,6 +253,9 @@ func (o Owner) mayLack(v Value) bool {
 		return v.Leak == v1alpha1.LeakReported
 	case !ok || o.OwnSecret == "":
 		return false
+	case v.Leak == v1alpha1.LeakReported && o.State != string(grant.Active):
+		// The subscription is closed, and the provider has not found the token there.
+		return true
 	}
 	// Only an in-place gateway shows an externalRefId. It takes a token in an update, and a legacy gateway only in a create.
 	wasSent := s.Annotations[v1alpha1.AnnotationTokenMemory] != "" || s.Status.AtProvider.ExternalRefID != ""

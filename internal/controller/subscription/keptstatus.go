@@ -90,7 +90,10 @@ func (e *external) inheritStatus(ctx context.Context) error {
 	}
 	others, err := listWithoutStatus(ctx, e.Kube, e.CR.GetNamespace(), true)
 	for i := range others {
-		if o := &others[i]; o.GetUID() != e.CR.GetUID() && wouldSendToken(ctx, e.Kube, o, e.CR) {
+		o := &others[i]
+		// A user's token may serve several APIs. In a rebuild, the status of one API's subscription must stay with that API.
+		ofItsOwn := e.owners.MayOwn(o) && !sameAPIAndApplication(o, e.CR)
+		if o.GetUID() != e.CR.GetUID() && !ofItsOwn && wouldSendToken(ctx, e.Kube, o, e.CR) {
 			return kubestore.StoreKeptStatus(ctx, e.Kube, e.CR, withdrawal.KeptStatus(o))
 		}
 	}

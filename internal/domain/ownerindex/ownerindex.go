@@ -262,6 +262,13 @@ func (r *Reservations) Reserved(h Object, except types.UID, now time.Time) bool 
 	return slices.ContainsFunc(r.byID[h.ID], func(o reservation) bool { return o.uid != except && o.covers(h) && !o.expired(now) })
 }
 
+// Any reports whether a managed resource has a reservation that it has not released.
+func (r *Reservations) Any(uid types.UID) bool {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return len(r.byUID[uid]) > 0
+}
+
 // Release ends a reservation, because the create failed or the cache shows the record.
 func (r *Reservations) Release(uid types.UID, h Object) {
 	r.mu.Lock()

@@ -91,6 +91,11 @@ func (j *Judge) reservedByOther(s *gateway.Subscription) bool {
 	return j.registry.reservations.Reserved(j.identify(s), j.CR.GetUID(), j.Now())
 }
 
+// MayOwn reports whether another resource may own a subscription, or is about to record one.
+func (j *Judge) MayOwn(o *v1alpha1.Subscription) bool {
+	return kubestore.MayOwn(o) || j.registry.reservations.Any(o.GetUID())
+}
+
 // Release frees a subscription that turned out not to be this resource's.
 func (j *Judge) Release(s *gateway.Subscription) {
 	j.registry.reservations.Release(j.CR.GetUID(), j.identify(s))
