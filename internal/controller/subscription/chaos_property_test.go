@@ -25,6 +25,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	gocmp "github.com/google/go-cmp/cmp"
 	"github.com/google/go-cmp/cmp/cmpopts"
@@ -664,6 +665,7 @@ func (c *chaos) judge(name string, reconcile func()) {
 		p.forgetGone()
 	}
 	c.noteDisputes(before)
+	c.noteHandOver(before)
 	reconcile()
 	after := c.stored(name)
 	for _, p := range c.places {
@@ -677,6 +679,16 @@ func (c *chaos) judge(name string, reconcile func()) {
 	}
 	c.checkPlaces()
 	c.checkNoneDoubled(before)
+}
+
+// noteHandOver lets a Subscription have the subscription that it names, if a deleted one of its namespace made that (A14).
+func (c *chaos) noteHandOver(next *v1alpha1.Subscription) {
+	p, id := c.of(next), meta.GetExternalName(next)
+	for _, name := range everybody {
+		if old := c.stored(name); old != nil && meta.WasDeleted(old) && old.Namespace == next.Namespace && p.makers[id] == old.UID && old.UID != next.UID {
+			p.makers[id] = ""
+		}
+	}
 }
 
 // reconcileRepeatedly reconciles a Subscription while it exists.

@@ -118,6 +118,19 @@ func (e *external) awaitSuccessor(ctx context.Context, d deletion) error {
 		"correct the problem that the conditions of %[2]q show, or delete %[2]q too, which ends the token", d.Baseline.ID, d.successor), false)
 }
 
+// outlastEarlierCreate suspends a subscription, and has its delete wait, while an unanswered create may still arrive.
+// That create gets a 409 only as long as the subscription exists, and would otherwise bring the token back.
+func (e *external) outlastEarlierCreate(ctx context.Context, id string) error {
+	wait := e.memory.repeatedUntil.Sub(e.Now())
+	if wait <= 0 || !e.Policies.ShouldUpdate() {
+		return nil
+	}
+	if _, err := e.updater.Put(ctx, id, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive}); err != nil {
+		return nil //nolint:nilerr // The delete has to end access then.
+	}
+	return scheduling.RetryAfter(errors.Errorf("subscription %q is suspended; its delete waits until an earlier create has expired, which the gateway did not answer and may still carry out", id), wait)
+}
+
 // findOwnedToDelete returns the recorded subscription, or nil if it is gone or another resource's.
 func (e *external) findOwnedToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	b := in.Baseline

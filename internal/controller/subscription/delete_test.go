@@ -220,6 +220,30 @@ func TestDeleteOwnsNothing(t *testing.T) {
 	}
 }
 
+// The first create may arrive after the repeated create has succeeded, and after the resource was deleted.
+//
+// contract: S33
+func TestDeleteAfterRepeatedCreate(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w := newWorld(t, g, tokenSecret("tok", secretToken), subscription("s", application("app")))
+			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
+			_, _ = w.reconcile("s")
+			wantApplied(t, w.settle("s"))
+			w.remove("s")
+			_, _ = w.reconcile("s")
+			if served := w.RouterCredentials("books"); len(served) > 0 {
+				t.Errorf("the router has %v after the deletion", served)
+			}
+			w.Do(http.MethodPost, "/subscriptions", map[string]any{"apiId": "books", "subscriptionToken": secretToken, "applicationId": "app", "externalRefId": "uid-s"})
+			w.awaitGone("s")
+			if n := len(w.Subscriptions()); n != 0 {
+				t.Errorf("%d subscriptions left behind", n)
+			}
+		})
+	}
+}
+
 // A deleted resource stays until the outcome of its create is certain.
 //
 // contract: S33

@@ -198,6 +198,9 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, err
 	}
 	d := e.observation.remove
+	if err := e.outlastEarlierCreate(ctx, d.id); err != nil {
+		return managed.ExternalDelete{}, err
+	}
 	err := e.records.DeleteSubscription(ctx, d.id)
 	if err != nil && !gateway.IsNotFound(err) {
 		return managed.ExternalDelete{}, err
@@ -318,6 +321,9 @@ func (e *external) post(ctx context.Context, c creation, t token.Token, fingerpr
 	e.owners.Unlock()
 	e.StartReadLag()
 	e.memory.created, e.memory.createSent = s, sent
+	if c.earlierInFlight {
+		e.memory.repeatedUntil = e.Target.WriteDeadline(sent)
+	}
 	e.recordCreated(c, s, d.Fields(), v1alpha1.OriginCreated, &t)
 	return nil
 }
