@@ -112,8 +112,6 @@ type memory struct {
 	// successful create was sent, or zero once its API was deleted.
 	created    *gateway.Subscription
 	createSent time.Time
-	// repeatedUntil is how long an unanswered create may still take effect, although its repeat has succeeded.
-	repeatedUntil time.Time
 	// deleted is true if the gateway acknowledged the delete of the owned subscription.
 	deleted bool
 

@@ -120,15 +120,18 @@ func (e *external) awaitSuccessor(ctx context.Context, d deletion) error {
 
 // outlastEarlierCreate suspends a subscription, and has its delete wait, while an unanswered create may still arrive.
 // That create gets a 409 only as long as the subscription exists, and would otherwise bring the token back.
-func (e *external) outlastEarlierCreate(ctx context.Context, id string) error {
-	wait := e.memory.repeatedUntil.Sub(e.Now())
-	if wait <= 0 || !e.Policies.ShouldUpdate() {
+func (e *external) outlastEarlierCreate(ctx context.Context, d deletion) error {
+	if d.Baseline == nil || d.Baseline.RepeatedAt == nil || d.id != d.Baseline.ID || !e.Policies.ShouldUpdate() {
 		return nil
 	}
-	if _, err := e.updater.Put(ctx, id, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive}); err != nil {
+	wait := e.Target.WriteDeadline(d.Baseline.RepeatedAt.Time).Sub(e.Now())
+	if wait <= 0 {
+		return nil
+	}
+	if _, err := e.updater.Put(ctx, d.id, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive}); err != nil {
 		return nil //nolint:nilerr // The delete has to end access then.
 	}
-	return scheduling.RetryAfter(errors.Errorf("subscription %q is suspended; its delete waits until an earlier create has expired, which the gateway did not answer and may still carry out", id), wait)
+	return scheduling.RetryAfter(errors.Errorf("subscription %q is suspended; its delete waits until an earlier create has expired, which the gateway did not answer and may still carry out", d.id), wait)
 }
 
 // findOwnedToDelete returns the recorded subscription, or nil if it is gone or another resource's.

@@ -230,6 +230,7 @@ func TestDeleteAfterRepeatedCreate(t *testing.T) {
 			w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPost}, emulator.Cut()))
 			_, _ = w.reconcile("s")
 			wantApplied(t, w.settle("s"))
+			w.restart()
 			w.remove("s")
 			_, _ = w.reconcile("s")
 			if served := w.RouterCredentials("books"); len(served) > 0 {

@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -198,7 +199,7 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, err
 	}
 	d := e.observation.remove
-	if err := e.outlastEarlierCreate(ctx, d.id); err != nil {
+	if err := e.outlastEarlierCreate(ctx, *d); err != nil {
 		return managed.ExternalDelete{}, err
 	}
 	err := e.records.DeleteSubscription(ctx, d.id)
@@ -321,9 +322,6 @@ func (e *external) post(ctx context.Context, c creation, t token.Token, fingerpr
 	e.owners.Unlock()
 	e.StartReadLag()
 	e.memory.created, e.memory.createSent = s, sent
-	if c.earlierInFlight {
-		e.memory.repeatedUntil = e.Target.WriteDeadline(sent)
-	}
 	e.recordCreated(c, s, d.Fields(), v1alpha1.OriginCreated, &t)
 	return nil
 }
@@ -374,6 +372,9 @@ func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 // annotations that the runtime stores after Create. t is nil if the subscription's token is unknown.
 func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token.Token) {
 	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice}
+	if c.earlierInFlight && t != nil {
+		b.RepeatedAt = conditions.Seconds(e.Now())
+	}
 	rotation := e.CR.GetAnnotations()[v1alpha1.AnnotationRotateToken]
 	if c.RotationOpen && c.Baseline == nil {
 		// The rotate-token request stays open if Keeper.PublishBeforeCreate had to keep the old token.

@@ -135,6 +135,9 @@ type Baseline struct {
 	// The plugin's doctor reads it, because the event is gone after an hour.
 	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
 
+	// RepeatedAt is when the repeat of an unanswered create succeeded, while the first create could still take effect.
+	RepeatedAt *metav1.Time `json:"repeatedAt,omitempty"`
+
 	// Replacement is copied from a Subscription's status, because a restore from backup can lose status.
 	Replacement *v1alpha1.Replacement `json:"replacement,omitempty"`
 	// FormerIDs are the IDs that the provider has replaced in the external-name. See formerids.go.
