@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
+	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -237,8 +238,15 @@ func TestRandomPruning(t *testing.T) {
 			base, files := documents(prunable), documents(slices.DeleteFunc(slices.Clone(prunable), func(string) bool { return random.IntN(2) == 0 }))
 			w.apply(base)
 			w.settle()
-			predicted := deletesIn(outcomes(w.predictPruning(base, files)))
-			if d := cmp.Diff(deletesIn(w.sync(base, files)), predicted, cmpopts.EquateEmpty()); d != "" {
+			results := w.predictPruning(base, files)
+			predicted, writes := outcomes(results), w.sync(base, files)
+			if slices.ContainsFunc(results["RestApi/books"].Notes, func(note string) bool { return strings.HasPrefix(note, "its calls end, but its deletion waits") }) {
+				if status := w.Gateway.CallWith(emulator.RestAPIs, "books", "SECRET-1").Status; status != http.StatusNotFound {
+					t.Errorf("the API whose deletion waits answers %d", status)
+				}
+				delete(predicted, "RestApi/books")
+			}
+			if d := cmp.Diff(deletesIn(writes), deletesIn(predicted), cmpopts.EquateEmpty()); d != "" {
 				t.Errorf("-deleted +predicted:\n%s", d)
 			}
 		})

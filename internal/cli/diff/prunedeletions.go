@@ -144,9 +144,11 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if d.stored == nil {
 		owns = d.assumeOwned
 	}
-	if exists, err := owns(ctx, it); err != nil {
+	exists, err := owns(ctx, it)
+	if err != nil {
 		return err
-	} else if !exists {
+	}
+	if d.passSuspension(it); !exists {
 		it.write = Unchanged
 		it.note("it is pruned, but owns no object at the gateway")
 		return nil
@@ -362,6 +364,9 @@ func (d *deletions) finish() {
 		}
 	}
 	for _, it := range d.pruned {
+		for _, next := range d.suspendedBy(it) {
+			next.note("it stays suspended like " + it.String() + ", which is pruned; to let the key pass again, set spec.suspended to false afterwards")
+		}
 		switch {
 		case it.plan.Key != nil && it.plan.Key.PassesTo != "":
 			d.noteInheritedKey(it)

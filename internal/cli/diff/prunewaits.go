@@ -92,6 +92,24 @@ func (d *deletions) passConnectionSecret(ctx context.Context, it *item) {
 	}
 }
 
+// suspendedBy returns the ApiKeys that get the suspension of a pruned ApiKey.
+func (d *deletions) suspendedBy(it *item) []*item {
+	if it.plan.Key == nil || len(it.plan.Key.Suspends) == 0 {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(d.items), func(next *item) bool {
+		return next.Kind != it.Kind || next.Namespace != it.Namespace || !slices.Contains(it.plan.Key.Suspends, next.Name)
+	})
+}
+
+func (d *deletions) passSuspension(it *item) {
+	for _, next := range d.suspendedBy(it) {
+		if key, ok := next.mg.(*v1alpha1.ApiKey); ok {
+			key.Spec.Suspended = true
+		}
+	}
+}
+
 // callersOf returns the subscriptions and keys that an artifact's deletion waits for, and that are not deleted themselves.
 func (d *deletions) callersOf(ctx context.Context, it *item) (users []gatewayObject, err error) {
 	var callers irreplaceable.Credentials

@@ -102,3 +102,26 @@ func TestDiffPredictsARenameThatKeepsAGeneratedCredential(t *testing.T) {
 		})
 	}
 }
+
+// contract: G4, A14
+func TestDiffPredictsThatASuspensionPassesOn(t *testing.T) {
+	w, base := startPrunable(t)
+	key := func(name, spec string) string {
+		return documents([]string{`{kind: ApiKey, metadata: {name: ` + name + `}, spec: {` + spec +
+			`forProvider: {apiKeySecretRef: {name: own}, parent: {kind: RestApi, idRef: {name: books}}}}}`})
+	}
+	own := &corev1.Secret{Data: map[string][]byte{"apiKey": []byte(strings.Repeat("k", 40))}}
+	own.Namespace, own.Name = w.get("RestApi", "books").GetNamespace(), "own"
+	framework.Must(t, w.Kube.Create(t.Context(), own))
+	before, after := base+key("old", "suspended: true, "), base+key("next", "")
+	w.apply(before)
+	w.settle()
+
+	next := w.predictPruning(before, after)["ApiKey/next"]
+	if next.Action != Unchanged || !strings.Contains(strings.Join(next.Notes, "; "), "suspended") {
+		t.Errorf("diff predicts %+v", next)
+	}
+	if writes := w.sync(before, after); len(writes) > 0 {
+		t.Errorf("the provider does %v", writes)
+	}
+}

@@ -84,6 +84,9 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 			return managed.ExternalObservation{}, err
 		}
 	}
+	if e.Preview && meta.WasDeleted(e.cr) {
+		e.toSuspend, _ = successorsToSuspend(ctx, e.Kube, e.cr) // A preview lists from memory.
+	}
 	unmoved := e.moveSecret(ctx)
 	if err := e.inheritSecretName(ctx); err != nil {
 		return managed.ExternalObservation{}, err

@@ -39,6 +39,9 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 	if s.nextOwner != nil {
 		p.Key.PassesTo = s.nextOwner.Name
 	}
+	for i := range e.toSuspend {
+		p.Key.Suspends = append(p.Key.Suspends, e.toSuspend[i].Name)
+	}
 	creates := !s.exists && s.name != "" && e.Policies.ShouldCreate()
 	switch {
 	case creates:

@@ -43,33 +43,36 @@ func prepareSuccessors(ctx context.Context, kube client.Client, cr apiKey) error
 	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.ApiKeyList{}, leaksFor); err != nil {
 		return err
 	}
-	if cr.Spec.Suspended {
-		sharers, err := sharingValue(ctx, kube, cr)
-		if err != nil {
-			return err
-		}
-		for i := range sharers {
-			if err := passSuspension(ctx, kube, cr, &sharers[i]); err != nil {
-				return err
-			}
+	suspended, err := successorsToSuspend(ctx, kube, cr)
+	if err != nil {
+		return err
+	}
+	for i := range suspended {
+		o := &suspended[i]
+		if err := kube.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`))); client.IgnoreNotFound(err) != nil {
+			return errors.Wrapf(err, "cannot suspend the successor %q", o.Name)
 		}
 	}
+	others, err := namingKey(ctx, kube, cr)
+	for i := range others {
+		o := &others[i]
+		// The cache does not show the patch yet.
+		o.Spec.Suspended = o.Spec.Suspended || slices.ContainsFunc(suspended, func(s v1alpha1.ApiKey) bool { return s.UID == o.UID })
+		if err := passSecret(ctx, kube, cr, o); err != nil {
+			return err
+		}
+	}
+	return err
+}
+
+// namingKey returns the ApiKeys that have the key name of a deployed ApiKey.
+func namingKey(ctx context.Context, kube client.Reader, cr apiKey) ([]v1alpha1.ApiKey, error) {
 	if !cr.Status.Deployed {
-		return nil
+		return nil, nil
 	}
-	others := &v1alpha1.ApiKeyList{}
-	if err := kube.List(ctx, others, client.MatchingFields{indexNames: cr.Namespace + "/" + keyNameOf(cr)}); err != nil {
-		return errors.Wrap(err, "cannot list the successors")
-	}
-	for i := range others.Items {
-		if err := passSuspension(ctx, kube, cr, &others.Items[i]); err != nil {
-			return err
-		}
-		if err := passSecret(ctx, kube, cr, &others.Items[i]); err != nil {
-			return err
-		}
-	}
-	return nil
+	l := &v1alpha1.ApiKeyList{}
+	err := kube.List(ctx, l, client.MatchingFields{indexNames: cr.Namespace + "/" + keyNameOf(cr)})
+	return l.Items, errors.Wrap(err, "cannot list the successors")
 }
 
 // leaksFor returns all leaks for an ApiKey that may send the deleted one's value.
@@ -123,18 +126,28 @@ func (e *external) refuseSuspendedValue(ctx context.Context) error {
 	return err
 }
 
-// passSuspension suspends the successor of a suspended ApiKey. An emergency suspension is not in Git, so the successor
+// successorsToSuspend returns the successors of a suspended ApiKey. An emergency suspension is not in Git, so they
 // would create the key again. A composed successor is left to its composite, which could not undo the patch.
-func passSuspension(ctx context.Context, kube client.Client, cr, o apiKey) error {
+func successorsToSuspend(ctx context.Context, kube client.Reader, cr apiKey) ([]v1alpha1.ApiKey, error) {
+	if !cr.Spec.Suspended {
+		return nil, nil
+	}
+	sharers, err := sharingValue(ctx, kube, cr)
+	if err != nil {
+		return nil, err
+	}
+	naming, err := namingKey(ctx, kube, cr)
+	naming = slices.DeleteFunc(naming, func(o v1alpha1.ApiKey) bool { return sameSource(cr, &o) })
+	return slices.DeleteFunc(append(sharers, naming...), func(o v1alpha1.ApiKey) bool { return !getsSuspension(ctx, kube, cr, &o) }), err
+}
+
+func getsSuspension(ctx context.Context, kube client.Reader, deleted, o apiKey) bool {
 	isNew := !meta.WasDeleted(o) && !o.Status.Deployed && o.Status.AtProvider.ID == ""
-	if !cr.Spec.Suspended || !namesKeyOf(cr, o) && !(isNew && sameSource(cr, o)) || o.Spec.Suspended || metav1.GetControllerOf(o) != nil {
-		return nil
+	if !namesKeyOf(deleted, o) && !(isNew && sameSource(deleted, o)) || o.Spec.Suspended || metav1.GetControllerOf(o) != nil {
+		return false
 	}
-	if ours, theirs := ownValueOf(ctx, kube, cr), ownValueOf(ctx, kube, o); ours != "" && theirs != "" && ours != theirs {
-		return nil
-	}
-	err := kube.Patch(ctx, o, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`)))
-	return errors.Wrapf(client.IgnoreNotFound(err), "cannot suspend the successor %q", o.Name)
+	ours, theirs := ownValueOf(ctx, kube, deleted), ownValueOf(ctx, kube, o)
+	return ours == "" || theirs == "" || ours == theirs
 }
 
 // passSecret gives the connection Secret to a successor that has taken over the key, or its suspension. The garbage

@@ -106,6 +106,9 @@ type external struct {
 	deletesLeak bool
 	// parentIgnoresKeys is true if the resource of the parent asks for no key.
 	parentIgnoresKeys bool
+
+	// toSuspend are the ApiKeys that a deletion would suspend. Only a preview sets it.
+	toSuspend []v1alpha1.ApiKey
 }
 
 // Setup adds a controller for ApiKeys.

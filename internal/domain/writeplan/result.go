@@ -79,4 +79,6 @@ type Key struct {
 	Closes bool
 	// PassesTo is the ApiKey, of the same namespace, to which a deletion hands the key instead of ending it.
 	PassesTo string
+	// Suspends are the ApiKeys, of the same namespace, that get the suspension of a deleted resource.
+	Suspends []string
 }
