@@ -81,13 +81,15 @@ func TestDefaults(t *testing.T) {
 			}
 			if generation == emulator.Legacy {
 				stories["NotReplacedUnasked"], stories["NotReplacedUnderNever"] = (*world).replaceNothingUnasked, (*world).rotateUnderNever
-				stories["LeakAfterWrongImport"] = (*world).leakAfterWrongImport
+				stories["LeakAfterWrongImport"], stories["LeakOfOverwrite"] = (*world).leakAfterWrongImport, (*world).leakOfOverwrite
+				stories["RenamedByFormerID"] = (*world).renameByFormerID
 				for _, text := range []string{"REDACTED", "scrubbed-by-hand"} {
 					stories["LeakBehind-"+text] = func(w *world) { w.leakBehindOverwrittenSecret(text) }
 				}
 			}
 			if nightly.On() {
-				stories["RotatedOnSchedule"] = (*world).rotateOnSchedule // The shortest schedule is a minute.
+				stories["RotatedOnSchedule"] = (*world).rotateOnSchedule             // The shortest schedule is a minute.
+				stories["DeletedBeforeLateCreate"] = (*world).deleteBeforeLateCreate // The deletion waits for a minute.
 			}
 			o.Generation = generation
 			w := emptyWorld(t, o)

@@ -106,6 +106,31 @@ func (w *world) renameGenerated(k life.Kind) {
 	w.renameTwice(c, value)
 }
 
+// renameByFormerID renames a Subscription whose manifest has the ID from before a rotation.
+func (w *world) renameByFormerID() {
+	c := w.newPlain(w.addAPIByHand(life.Subscriptions))
+	first, formerID := w.admit(c), meta.GetExternalName(w.get(c))
+	w.rotate(c)
+	w.wantRotated(c, first)
+	value := w.published(c)
+	stop := w.keepStatus("the customer", c.parent, value, http.StatusOK)
+
+	next := w.renamed(c)
+	next.adjust = func(o resource.ModernManaged) { meta.SetExternalName(o, formerID) }
+	next.secret = next.name + "-connection"
+	framework.Create(w.t, w.kube, next.manifest())
+	w.awaitAdvice(next, "delete the old one")
+	w.delete(c)
+	w.awaitGone(c.manifest())
+	w.await(func() error {
+		if w.published(next) != value {
+			return fmt.Errorf("the new connection Secret lacks the token: %s", conditionsOf(w.get(next)))
+		}
+		return nil
+	})
+	stop()
+}
+
 // renameTwice expects that no call fails, and that the deletion of the last resource ends the credential.
 func (w *world) renameTwice(c *consumer, value string) {
 	stop := w.keepStatus("the customer", c.parent, value, http.StatusOK)
