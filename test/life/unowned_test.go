@@ -98,6 +98,16 @@ func TestUnownedAccess(t *testing.T) {
 			a.commit(a.c, func(o object) { referTo(o, a.c.api) })
 			a.wantAccess(true)
 		}},
+		"FormerSubscriptionIsBackAtAnObserver": {token, byHand, func(a *adoption) {
+			for _, step := range []func() bool{a.restart, a.deleteAtGateway, a.applyAgain, func() bool { return a.switchPolicies(onlyObserve) }} {
+				step()
+				a.judge()
+			}
+			a.restoreGateway()
+			a.judge()
+			a.expire()
+			a.judge()
+		}},
 		"SecretNamesTheSubscription": {token, byThisCluster, func(a *adoption) {
 			a.judge()
 			a.commit(a.c, dropExternalName)

@@ -43,7 +43,8 @@ func tokenState(s *v1alpha1.Subscription) grant.State {
 		closed       = isInStatus(s) && (at.Missing || isClosed(at.Status))
 		secondClosed = second == nil || isClosed(second.SecondStatus)
 		// A restore of the gateway can bring back the former subscription that a manifest still names.
-		namesUnowned = slices.Contains(s.Status.UnownedIDs, meta.GetExternalName(s))
+		name         = meta.GetExternalName(s)
+		namesUnowned = slices.Contains(s.Status.UnownedIDs, name) || at.Missing && name != at.ID && slices.Contains(s.Status.FormerIDs, name)
 	)
 	switch {
 	case isGone(s), isCopy, answered && check != nil && check.Ended:
