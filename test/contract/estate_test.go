@@ -30,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/yamlfile"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
@@ -181,12 +182,22 @@ func (w *world) allCallsPass(callers []caller) []caller {
 // census counts the gateway's objects of each kind.
 func (w *world) census() map[string]int {
 	n := map[string]int{
-		"plans": len(w.gw.Plans()), "subscriptions": len(w.gw.Subscriptions()), "keys": len(w.gw.APIKeys()), "secrets": len(w.gw.Secrets()),
+		"plans": len(w.gw.Plans()), "subscriptions": len(w.gw.Subscriptions()), "secrets": len(w.gw.Secrets()),
 		"templates": len(w.gw.Templates()), "certificates": len(w.gw.Certificates()), "APIs": len(w.gw.APIs()), "agents": len(w.gw.Artifacts(emulator.Agents)),
 		"GraphQL APIs": len(w.gw.Artifacts(emulator.GraphQLAPIs)),
 	}
 	for _, kind := range aiCollections {
 		n[string(kind)] = len(w.gw.Artifacts(kind))
+	}
+	keys := w.gw.APIKeys()
+	for _, k := range keys {
+		// A key that was handed over keeps its record in a holder (Y3). The two count as one.
+		holds := func(o emulator.APIKey) bool {
+			return o.Parent == k.Parent && gateway.APIKey{Name: o.Name}.NewHolder("").Name == k.Name
+		}
+		if !slices.ContainsFunc(keys, holds) {
+			n["keys"]++
+		}
 	}
 	return n
 }

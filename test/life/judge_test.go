@@ -248,7 +248,10 @@ func (w *world) wantNamedAccessPending(c *consumer) {
 	for _, value := range w.values {
 		s, _ := w.holder(c, value)
 		k, _ := w.Gateway.APIKeyWithValue(value)
-		if (s.ID == name || gateway.APIKeyFamily(k.Name) == name) && w.passes(c, value) {
+		// Once a Subscription has its own subscription, another application's is a customer's, whatever its ID.
+		cr := asSubscription(o)
+		ofAnother := cr != nil && cr.Status.Deployed && cr.Status.AtProvider.ApplicationID != s.ApplicationID
+		if (s.ID == name && !ofAnother || gateway.APIKeyFamily(k.Name) == name) && w.passes(c, value) {
 			w.fail(c, "the manifest ends access, the router admits the caller, and no withdrawal is pending", value)
 		}
 	}

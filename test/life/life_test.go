@@ -129,7 +129,7 @@ func TestShortLives(t *testing.T) {
 		"HurriedOverlap":                      {setup{Keys: true, Overlap: true}, []string{"hurry", "hurry", "fail a write", "hurry"}},
 		"StrangerInBurst":                     {setup{Legacy: true}, []string{"lose a create in a burst", "delete at the gateway"}},
 		"StrangerIsNoSuccessor":               {setup{Legacy: true, Exclusive: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"lose a create in a burst"}},
-		"SecretAfterTakingOverAStranger":      {setup{Legacy: true, Exclusive: true}, []string{"add an unowned subscription", "rename", "rebuild from Git"}},
+		"RenameAndRebuildBesideAStranger":     {setup{Legacy: true, Exclusive: true}, []string{"add an unowned subscription", "rename", "rebuild from Git"}},
 		"TakeoverWithoutDelete":               {setup{Legacy: true, Exclusive: true}, []string{"forbid Delete", "back up", "manage all", report, "restore"}},
 		"FaultInOverlap":                      {setup{Legacy: true, Overlap: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "fail a write", report}},
 		"AdoptionWithRestoredSecret":          {setup{Legacy: true, Own: true, Replacement: v1alpha1.ReplaceNever}, []string{"rotate", "back up", "delete at the gateway", "restore"}},

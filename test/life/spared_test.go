@@ -18,6 +18,7 @@ package life
 
 import (
 	"fmt"
+	"slices"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -133,4 +134,21 @@ func TestWhoseDoubtsAnUntracedLeak(t *testing.T) {
 		a.catchUp()
 		a.wantEndedToBeRefused(a.own())
 	})
+}
+
+// The connection Secret of a rename is no backup, so no unowned subscription can have replaced its token.
+//
+// contract: A14, S45
+func TestExclusiveRenameBesideUnowned(t *testing.T) {
+	for unowned := 1; unowned <= 2; unowned++ {
+		for generation, legacy := range map[string]bool{"Legacy": true, "InPlace": false} {
+			liveOnce(t, fmt.Sprint(generation, unowned), setup{Legacy: legacy, Exclusive: true}, func(w *world, c *consumer) {
+				token := w.published(c)
+				w.take(c, slices.Repeat([]string{"add an unowned subscription"}, unowned)...)
+				if w.take(c, "rename"); !w.passes(c, token) {
+					w.fail(c, "the rename has ended the token", token)
+				}
+			})
+		}
+	}
 }

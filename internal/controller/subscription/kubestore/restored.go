@@ -58,6 +58,16 @@ func (r RestoredSecret) APISeenAt() time.Time { return connectionsecret.APISeenA
 // Predates reports whether a subscription was created after the Secret's token.
 func (r RestoredSecret) Predates(s gateway.Subscription) bool { return s.CreatedAt.After(r.IssuedAt()) }
 
+// Witnessed reports whether the Secret would have got a subscription's token, had that subscription replaced its own.
+// That is so for the Secret of a rename, which has been in the cluster all along.
+func (r RestoredSecret) Witnessed(s gateway.Subscription) bool {
+	if r.secret == nil || r.Abandoned() || r.Token() == "" || s.ID == r.ID || s.ID == r.SecondID {
+		return false
+	}
+	// A restored Secret has an owner too, if a crash has followed its claim.
+	return !r.Predates(s) || s.CreatedAt.After(r.secret.CreationTimestamp.Time)
+}
+
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
 func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (RestoredSecret, error) {
 	r, err := w.ReadSecretIDs(ctx)
