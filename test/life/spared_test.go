@@ -123,16 +123,33 @@ func TestRevocationStaysWithItsAPI(t *testing.T) {
 }
 
 // contract: I1
-func TestWhoseDoubtsAnUntracedLeak(t *testing.T) {
-	spectest.Runs(t, 1)
-	rapid.Check(t, func(t *rapid.T) {
-		a := newAdoption(t, setup{Own: true, Exclusive: true}, byHand)
-		other := a.kind.byHand(a.Gateway, a.c.api, a.newValue())
-		a.commit(a.c, func(o object) { meta.SetExternalName(o, other) })
-		a.catchUp()
-		a.askLeaked(a.own())
-		a.catchUp()
-		a.wantEndedToBeRefused(a.own())
+func TestWhoseDoubtsAWrongImport(t *testing.T) {
+	for name, withdraw := range map[string]func(*adoption){
+		"Leak":       func(a *adoption) { a.askLeaked(a.own()) },
+		"Suspension": func(a *adoption) { a.suspend() },
+	} {
+		t.Run(name, func(t *testing.T) {
+			spectest.Runs(t, 1)
+			rapid.Check(t, func(t *rapid.T) {
+				a := newAdoption(t, setup{Own: true, Exclusive: true}, byHand)
+				other := a.kind.byHand(a.Gateway, a.c.api, a.newValue())
+				a.commit(a.c, func(o object) { meta.SetExternalName(o, other) })
+				a.catchUp()
+				withdraw(a)
+				a.catchUp()
+				a.wantEndedToBeRefused(a.own())
+			})
+		})
+	}
+}
+
+// The check of the subscriptions that a manifest names says nothing of the application's other subscriptions.
+//
+// contract: A17
+func TestUnownedBesideAFormerID(t *testing.T) {
+	liveOnce(t, "Observer", setup{Legacy: true, Imported: true, Policies: "All"}, func(w *world, c *consumer) {
+		const deleted = "delete at the gateway"
+		w.take(c, deleted, "apply the manifest again", "expire or extend", "only observe", deleted, "add an unowned subscription")
 	})
 }
 

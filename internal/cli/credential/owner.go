@@ -253,14 +253,14 @@ func (o Owner) mayLack(v Value) bool {
 		return v.Leak == v1alpha1.LeakReported
 	case !ok || o.OwnSecret == "":
 		return false
-	case v.Leak == v1alpha1.LeakReported && o.State != string(grant.Active):
-		// The subscription is closed, and the provider has not found the token there.
-		return true
 	}
 	// Only an in-place gateway shows an externalRefId. It takes a token in an update, and a legacy gateway only in a create.
-	wasSent := s.Annotations[v1alpha1.AnnotationTokenMemory] != "" || s.Status.AtProvider.ExternalRefID != ""
+	inForce := s.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
+	// Under ownership Exclusive, an import publishes a token without that update. A withdrawal then sends it.
+	isTraced := inForce || v.Leak != "" && v.Leak != v1alpha1.LeakReported
+	wasSent := s.Annotations[v1alpha1.AnnotationTokenMemory] != "" || s.Status.AtProvider.ExternalRefID != "" && isTraced
 	isPublished := v.Secret == o.ConnectionSecret
-	return !wasSent || !isPublished && (v.Role == Staged || s.GetCondition(v1alpha1.TypeTokenInForce).Status != corev1.ConditionTrue)
+	return !wasSent || !isPublished && (v.Role == Staged || !inForce)
 }
 
 // hasOpenAPI reports whether the provider has found that calls pass although a value of the owner has ended.

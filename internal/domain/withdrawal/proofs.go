@@ -47,7 +47,7 @@ func tokenState(s *v1alpha1.Subscription) grant.State {
 		namesUnowned = slices.Contains(s.Status.UnownedIDs, name) || at.Missing && name != at.ID && slices.Contains(s.Status.FormerIDs, name)
 	)
 	switch {
-	case isGone(s), isCopy, answered && check != nil && check.Ended:
+	case isGone(s), isCopy, answered && check != nil && check.Ended && !hasOtherWayIn(s):
 		return grant.Inactive
 	case at.Status == active && !at.Missing, second != nil && second.SecondStatus == active:
 		return grant.Active
