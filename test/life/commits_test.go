@@ -165,6 +165,9 @@ func (w *world) renameWithExternalName() bool {
 	}
 	c.git.SetName(w.newName(c.api))
 	meta.SetExternalName(c.git, meta.GetExternalName(old))
+	if cr := asSubscription(old); cr != nil && cr.Status.AtProvider.Origin != v1alpha1.OriginImported {
+		c.renamedCreated = true
+	}
 	w.Add(clone(c.git))
 	w.prune(old)
 	w.afterRename(c, old)

@@ -169,3 +169,14 @@ func TestExclusiveRenameBesideUnowned(t *testing.T) {
 		}
 	}
 }
+
+// The backup has a suspension, and is older than the subscription that the gateway has.
+//
+// contract: A17
+func TestSuspensionBesideARefusedSuccessor(t *testing.T) {
+	liveOnce(t, "Restore", setup{Imported: true, Policies: "All", Replacement: v1alpha1.ReplaceAllowDowntime}, func(w *world, c *consumer) {
+		const suspend = "suspend or resume"
+		w.answer = new(true)
+		w.take(c, suspend, "back up", suspend, "delete at the gateway", "rename", "restore")
+	})
+}

@@ -137,7 +137,7 @@ func (w *world) rotateAndExpect() bool {
 	}
 	if cr := asSubscription(o); cr != nil && w.Legacy {
 		switch policy, origin := cr.Spec.ReplacementPolicy, cr.Status.AtProvider.Origin; {
-		case policy == v1alpha1.ReplaceNever, policy == "" && origin == v1alpha1.OriginImported:
+		case policy == v1alpha1.ReplaceNever, policy == "" && origin == v1alpha1.OriginImported && !c.renamedCreated:
 			w.expectToPass(c, old, "a subscription was replaced without permission")
 			return true
 		case policy == "" && origin != v1alpha1.OriginCreated:

@@ -122,6 +122,8 @@ type consumer struct {
 	// dismissed are the values for which a user has asked for a successor. ended are those that were withdrawn or
 	// replaced, until somebody asks for their return.
 	dismissed, ended map[string]bool
+	// renamedCreated is true if the resource has taken over, in a rename, a subscription that the provider has created.
+	renamedCreated bool
 	// wasPublished is true if the connection Secret had a value at the last judgement.
 	wasPublished bool
 	// predatesWipe has the values that were restored from a backup of before a wipe of the gateway.

@@ -67,8 +67,15 @@ func (e *external) checkAccess(ctx context.Context, observed error) {
 	at := e.CR.Status.AtProvider
 	namesAnother := at.Missing && meta.GetExternalName(e.CR) != at.ID
 	inStatus := e.CR.Status.Deployed && !namesAnother || e.Found.Outcome == spec.Observed || e.Found.Outcome == spec.Disowned
-	if inStatus || e.Veto.Judge(e.CR, e.Now()).End.Reason == "" {
+	// A refused takeover cannot put its candidates into status.unownedIds, which would rule them out for good.
+	refusedActive := e.Found.ActiveCandidate && observed != nil
+	if inStatus && !refusedActive || e.Veto.Judge(e.CR, e.Now()).End.Reason == "" {
 		e.CR.Status.AccessCheck = nil
+		return
+	}
+	if refusedActive {
+		scheduling.KeepPolling(ctx)
+		withdrawal.SetCheck(e.CR, false)
 		return
 	}
 	b, err := kubestore.LoadBaseline(e.CR)

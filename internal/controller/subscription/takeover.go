@@ -68,6 +68,8 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	if v.Ours == nil {
 		// Warn that the unowned subscriptions may have a leaked token, even if the takeover is refused below.
 		e.leaks.NoteUnowned(unowned)
+		isActive := func(s gateway.Subscription) bool { return s.Status == gateway.SubscriptionActive }
+		e.Found.ActiveCandidate = in.Baseline != nil && in.Desired.ApplicationID != "" && slices.ContainsFunc(unowned, isActive)
 	}
 	named, only := meta.GetExternalName(e.CR), spec.OnlyTakesOver(e.CR, e.Policies)
 	bySecret := v.Ours != nil && v.Ours.ID == secret.ID

@@ -45,6 +45,9 @@ type Findings struct {
 	// Unready says why calls with the published token may fail, whatever the outcome.
 	Unready string
 
+	// ActiveCandidate is true if an active subscription may have replaced the recorded one, and was not taken over.
+	ActiveCandidate bool
+
 	// Token is nil unless a phase has compared or sent the token.
 	Token *TokenFinding
 	// TokenDoubt says why the gateway may no longer have the token. It changes TokenInForce only if that is True.
