@@ -162,7 +162,8 @@ func TestExclusiveRenameBesideUnowned(t *testing.T) {
 			liveOnce(t, fmt.Sprint(generation, unowned), setup{Legacy: legacy, Exclusive: true}, func(w *world, c *consumer) {
 				token := w.published(c)
 				w.take(c, slices.Repeat([]string{"add an unowned subscription"}, unowned)...)
-				if w.take(c, "rename"); !w.passes(c, token) {
+				// The Secret is then younger than the unowned subscriptions, like one from a lost cluster's backup.
+				if w.take(c, "restore the Secrets", "rename"); !w.passes(c, token) {
 					w.fail(c, "the rename has ended the token", token)
 				}
 			})

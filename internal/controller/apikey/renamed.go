@@ -166,7 +166,7 @@ func passSecret(ctx context.Context, kube client.Client, cr, o apiKey) error {
 	if !hasKey && (value{connection: s}).isWithdrawn(cr, nil) {
 		return nil // The Secret is from a backup, and the successor could not tell that a rotation has replaced its value.
 	}
-	return connectionsecret.Give(ctx, kube, s, o, v1alpha1.ApiKeyGroupVersionKind)
+	return connectionsecret.Give(ctx, kube, s, o, v1alpha1.ApiKeyGroupVersionKind, connectionsecret.Change{})
 }
 
 // namesKeyOf reports whether an ApiKey that owns no key yet names a deleted ApiKey's key, and may have its value.

@@ -48,7 +48,7 @@ limitations under the License.
 //	status                   the fields above, with copies of the baseline and the    a restart, and a user's edit of the annotations
 //	                         last create that win over those annotations
 //	the connection Secret's  token-issued-at, rotate-token, api-seen-at,              a rebuild from Git, if the Secret is restored;
-//	annotations              second-subscription                                      the Secret has the only copy of a generated token
+//	annotations              second-subscription, passed-to                           the Secret has the only copy of a generated token
 //	memory                   the token's MAC, an unpublished token, the last          a lost write of status or a stale cache, but
 //	                         updatedAt and status sent, answers to token checks       not a restart
 //

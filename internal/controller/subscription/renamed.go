@@ -148,7 +148,7 @@ func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscrip
 		return err
 	}
 	// Calls are refused until the successor has the Secret, so the Secret does not wait for a retry of the finalizer.
-	return cmp.Or(kubestore.GiveSecret(ctx, kube, s, next), err)
+	return cmp.Or(kubestore.PassSecret(ctx, kube, s, next), err)
 }
 
 // renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same

@@ -106,9 +106,9 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 // withoutStrangers drops the subscriptions that cannot have replaced the recorded subscription. If this process has
 // seen that subscription and has not replaced it, only a user can name a successor.
 func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) []gateway.Subscription {
-	if in.Baseline == nil && spec.GeneratesToken(e.CR) && e.Policies.ShouldCreate() && !e.namesImport() {
+	if in.Baseline == nil && spec.GeneratesToken(e.CR) && e.Policies.ShouldCreate() && !e.namesImport() && secret.IsOfRename(e.CR) {
 		// A renamed Subscription creates its subscription again. Taking over another would end the callers' token.
-		return slices.DeleteFunc(slices.Clone(listed), secret.Witnessed)
+		return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return s.ID != secret.ID && s.ID != secret.SecondID })
 	}
 	if in.Baseline == nil || !e.memory.hadSubscription || secret.Abandoned() {
 		return listed

@@ -166,11 +166,11 @@ func Write(ctx context.Context, kube client.Client, mg resource.ModernManaged, g
 	return s, unwritable(ctx, kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{})), Name(mg))
 }
 
-// Give makes a resource the controller of a connection Secret.
-func Give(ctx context.Context, kube client.Client, secret *corev1.Secret, to resource.ModernManaged, gvk schema.GroupVersionKind) error {
+// Give makes a resource the controller of a connection Secret, in one write with a change.
+func Give(ctx context.Context, kube client.Client, secret *corev1.Secret, to resource.ModernManaged, gvk schema.GroupVersionKind, c Change) error {
 	s := secret.DeepCopy()
 	s.OwnerReferences = slices.DeleteFunc(s.OwnerReferences, func(o metav1.OwnerReference) bool { return o.Controller != nil && *o.Controller })
-	_, err := Write(ctx, kube, to, gvk, s, Change{})
+	_, err := Write(ctx, kube, to, gvk, s, c)
 	return err
 }
 

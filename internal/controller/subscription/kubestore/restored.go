@@ -58,14 +58,14 @@ func (r RestoredSecret) APISeenAt() time.Time { return connectionsecret.APISeenA
 // Predates reports whether a subscription was created after the Secret's token.
 func (r RestoredSecret) Predates(s gateway.Subscription) bool { return s.CreatedAt.After(r.IssuedAt()) }
 
-// Witnessed reports whether the Secret would have got a subscription's token, had that subscription replaced its own.
-// That is so for the Secret of a rename, which has been in the cluster all along.
-func (r RestoredSecret) Witnessed(s gateway.Subscription) bool {
-	if r.secret == nil || r.Abandoned() || r.Token() == "" || s.ID == r.ID || s.ID == r.SecondID {
+// IsOfRename reports whether the Secret has the generated token of a Subscription that is, or was until its
+// deletion, in this cluster. Unlike a backup, such a Secret has the latest token.
+func (r RestoredSecret) IsOfRename(cr *v1alpha1.Subscription) bool {
+	if r.secret == nil || r.Abandoned() || r.Token() == "" {
 		return false
 	}
-	// A restored Secret has an owner too, if a crash has followed its claim.
-	return !r.Predates(s) || s.CreatedAt.After(r.secret.CreationTimestamp.Time)
+	// The resource also controls a restored Secret, if a crash has followed its claim.
+	return !metav1.IsControlledBy(r.secret, cr) || r.secret.Annotations[annotationPassedTo] == string(cr.UID)
 }
 
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
@@ -107,7 +107,7 @@ func (w Writer) ClaimSecret(ctx context.Context, r RestoredSecret) (bool, error)
 	if metav1.IsControlledBy(r.secret, w.CR) {
 		return false, nil
 	}
-	return true, GiveSecret(ctx, w.Kube, r.secret, w.CR)
+	return true, connectionsecret.Give(ctx, w.Kube, r.secret, w.CR, v1alpha1.SubscriptionGroupVersionKind, connectionsecret.Change{})
 }
 
 // ClaimSecretWithoutToken claims a Secret and removes its tokens, in one write. After a crash between two writes,
@@ -118,9 +118,13 @@ func (w Writer) ClaimSecretWithoutToken(ctx context.Context, r RestoredSecret) e
 	return err
 }
 
-// GiveSecret makes a Subscription the controller of a connection Secret.
-func GiveSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, to *v1alpha1.Subscription) error {
-	return connectionsecret.Give(ctx, kube, secret, to, v1alpha1.SubscriptionGroupVersionKind)
+// annotationPassedTo, on a connection Secret, is the UID of the Subscription that got the Secret in a rename.
+const annotationPassedTo = v1alpha1.Group + "/passed-to"
+
+// PassSecret gives the connection Secret of a deleted Subscription to its successor.
+func PassSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, to *v1alpha1.Subscription) error {
+	change := connectionsecret.Change{Annotations: map[string]string{annotationPassedTo: string(to.UID)}}
+	return connectionsecret.Give(ctx, kube, secret, to, v1alpha1.SubscriptionGroupVersionKind, change)
 }
 
 // AddFinalizer gives the successor of a deleted Subscription its finalizer, before the runtime would.
