@@ -81,7 +81,7 @@ func TestDefaults(t *testing.T) {
 			}
 			if generation == emulator.Legacy {
 				stories["NotReplacedUnasked"], stories["NotReplacedUnderNever"] = (*world).replaceNothingUnasked, (*world).rotateUnderNever
-				stories["LeakAfterWrongImport"], stories["LeakOfOverwrite"] = (*world).leakAfterWrongImport, (*world).leakOfOverwrite
+				stories["LeakAfterWrongImport"] = (*world).leakAfterWrongImport
 				stories["RenamedByFormerID"] = (*world).renameByFormerID
 				for _, text := range []string{"REDACTED", "scrubbed-by-hand"} {
 					stories["LeakBehind-"+text] = func(w *world) { w.leakBehindOverwrittenSecret(text) }

@@ -24,7 +24,6 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
@@ -145,21 +144,4 @@ func (w *world) withdrawBesidePendingPlan(leaks bool) {
 		}
 	})
 	w.awaitStatus(c.parent, token, http.StatusForbidden)
-}
-
-// leakOfOverwrite reports a value that has only overwritten the connection Secret. The callers' token must stay.
-func (w *world) leakOfOverwrite() {
-	c, text := w.newPlain(w.addAPIByHand(life.Subscriptions)), w.newName("a-value-that-the-gateway-never-got")
-	stop := w.keepStatus("the callers' token", c.parent, w.admit(c), http.StatusOK)
-	framework.Edit(w.t, w.kube, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.secretName()}}, func(s *corev1.Secret) {
-		s.Data[c.SecretKey()] = []byte(text)
-	})
-	w.awaitAdvice(c, "legacy gateway")
-	w.editConsumer(c, life.Report(text))
-	w.awaitSubscription(c, "unready with an ended leak", func(cr *v1alpha1.Subscription) bool {
-		ended := len(cr.Status.Leaks) == 1 && cr.Status.Leaks[0].State == v1alpha1.LeakRemoved
-		return ended && cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse
-	})
-	w.wantStatus("the reported value", c.parent, text, c.parent.refusal())
-	stop()
 }

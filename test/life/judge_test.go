@@ -275,7 +275,9 @@ func (w *world) expectOthersSpared(c *consumer, reported string) {
 		// Nothing proves the published token of such a subscription, so its successor gets the spec's token (S50).
 		spared = []string{w.own()}
 	}
-	if slices.Contains(spared, reported) && !w.gatewayHas(c, reported) {
+	// A report of what has overwritten a generated token means that token (see TestLeakOfAScrubbedSecret).
+	scrubbed := reported == w.published(c) && slices.Contains(w.overwrites, reported)
+	if slices.Contains(spared, reported) && !w.gatewayHas(c, reported) && !scrubbed {
 		spared = w.values // The provider can ask the gateway about this value, and so knows that it is no other.
 	}
 	for _, value := range spared {

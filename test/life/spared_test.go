@@ -60,10 +60,10 @@ func (w *world) take(c *consumer, names ...string) {
 	}
 }
 
-// The value that overwrites a generated token has not reached the gateway, so its leak is not the token's.
+// A user scrubs the Secret of a leaked token, and then reports what that Secret has, as the plugin does for a name.
 //
 // contract: S50
-func TestLeakOfAnUnappliedOverwrite(t *testing.T) {
+func TestLeakOfAScrubbedSecret(t *testing.T) {
 	for name, s := range map[string]setup{
 		"OverlapWithoutDelete": {Overlap: true},
 		"Legacy":               {Legacy: true},
@@ -73,13 +73,11 @@ func TestLeakOfAnUnappliedOverwrite(t *testing.T) {
 			if s.Overlap {
 				w.take(c, "forbid Delete")
 			}
+			token := w.published(c)
 			w.overwritePublished()
 			w.judge()
-			if s.Legacy {
-				w.restart() // Only the gateway can tell now.
-			}
-			if w.take(c, "report the latest value"); isReady(w.get(c)) {
-				w.fail(c, "the resource is Ready with a leaked value in its Secret")
+			if w.take(c, "report the latest value"); w.passes(c, token) {
+				w.fail(c, "the token outlives the report of its Secret's value", token)
 			}
 		})
 	}

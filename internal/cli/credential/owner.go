@@ -254,10 +254,10 @@ func (o Owner) mayLack(v Value) bool {
 	case !ok || o.OwnSecret == "":
 		return false
 	}
-	// Only an in-place gateway shows an externalRefId. It takes a token in an update, and a legacy gateway only in a create.
 	inForce := s.GetCondition(v1alpha1.TypeTokenInForce).Status == corev1.ConditionTrue
-	// Under ownership Exclusive, an import publishes a token without that update. A withdrawal then sends it.
+	// Under ownership Exclusive, an import publishes a token without sending it. Only a withdrawal then shows a mistake.
 	isTraced := inForce || v.Leak != "" && v.Leak != v1alpha1.LeakReported
+	// Only an in-place gateway shows an externalRefId. It takes a token in an update, and a legacy gateway only in a create.
 	wasSent := s.Annotations[v1alpha1.AnnotationTokenMemory] != "" || s.Status.AtProvider.ExternalRefID != "" && isTraced
 	isPublished := v.Secret == o.ConnectionSecret
 	return !wasSent || !isPublished && (v.Role == Staged || !inForce)

@@ -128,7 +128,7 @@ func (e *external) outlastEarlierCreate(ctx context.Context, d deletion) error {
 	if wait <= 0 {
 		return nil
 	}
-	if _, err := e.updater.Put(ctx, d.id, gateway.SubscriptionUpdate{Status: gateway.SubscriptionInactive}); err != nil {
+	if _, err := e.updater.Put(ctx, d.id, gateway.SubscriptionUpdate{Status: spec.Suspended(e.CR.Status.AtProvider.Status)}); err != nil {
 		return nil //nolint:nilerr // The delete has to end access then.
 	}
 	return scheduling.RetryAfter(errors.Errorf("subscription %q is suspended; its delete waits until an earlier create has expired, which the gateway did not answer and may still carry out", d.id), wait)

@@ -92,7 +92,7 @@ func (e *external) inheritStatus(ctx context.Context) error {
 	for i := range others {
 		o := &others[i]
 		// A user's token may serve several APIs. In a rebuild, the status of one API's subscription must stay with that API.
-		ofItsOwn := e.owners.MayOwn(o) && !sameAPIAndApplication(o, e.CR)
+		ofItsOwn := e.owners.HasFound(o) && !sameAPIAndApplication(o, e.CR)
 		if o.GetUID() != e.CR.GetUID() && !ofItsOwn && wouldSendToken(ctx, e.Kube, o, e.CR) {
 			return kubestore.StoreKeptStatus(ctx, e.Kube, e.CR, withdrawal.KeptStatus(o))
 		}

@@ -262,11 +262,12 @@ func (r *Reservations) Reserved(h Object, except types.UID, now time.Time) bool 
 	return slices.ContainsFunc(r.byID[h.ID], func(o reservation) bool { return o.uid != except && o.covers(h) && !o.expired(now) })
 }
 
-// Any reports whether a managed resource has a reservation that it has not released.
-func (r *Reservations) Any(uid types.UID) bool {
+// HasFound reports whether a managed resource has reserved an object that it has observed, and not only an ID.
+func (r *Reservations) HasFound(uid types.UID, now time.Time) bool {
 	r.mu.Lock()
 	defer r.mu.Unlock()
-	return len(r.byUID[uid]) > 0
+	isFound := func(o reservation) bool { return o.uid == uid && !o.CreatedAt.IsZero() && !o.expired(now) }
+	return slices.ContainsFunc(r.byUID[uid].UnsortedList(), func(id string) bool { return slices.ContainsFunc(r.byID[id], isFound) })
 }
 
 // Release ends a reservation, because the create failed or the cache shows the record.

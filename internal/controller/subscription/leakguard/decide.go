@@ -106,8 +106,9 @@ func (f facts) weigh(verdictFor func(verdict.Holders) verdict.Verdict, candidate
 // published token in this phase. Otherwise it should have the new or the old token of a replacement.
 func (f facts) judge(s *gateway.Subscription, verdictFor func(verdict.Holders) verdict.Verdict, servesPublished bool) finding {
 	switch {
-	case servesPublished && f.Generated && f.leaked(f.Spec) && (!f.MayBeUnsent || s == nil):
-		// The subscription gets a new token whichever token it has, so no answer would change anything.
+	case servesPublished && f.Generated && f.leaked(f.Spec):
+		// A generated token that has leaked is replaced wherever it is, so no answer would change anything. That also
+		// goes for a value that has only overwritten the token: a user may scrub the Secret, and then report its content.
 		return finding{leaked: true}
 	case s == nil:
 		return finding{}

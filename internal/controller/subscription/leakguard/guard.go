@@ -166,7 +166,7 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 		s.Response = decide(f)
 	}
 	in.TokenLeaked = f.leaked(f.Spec)
-	s.Replaces = s.PublishedLeaked || f.Generated && in.TokenLeaked && !f.MayBeUnsent
+	s.Replaces = s.PublishedLeaked || f.Generated && in.TokenLeaked
 	s.SpecIsGood = !f.Generated && f.Spec.Value != "" && !in.TokenLeaked
 	if s.PublishedLeaked && s.SpecIsGood {
 		// The spec's token may count as applied since a takeover, and has to be sent after all.

@@ -152,7 +152,7 @@ func (j *Judge) AwaitPredecessor(ctx context.Context) error {
 		return err
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name names subscription %q, which Subscription %q has replaced; "+
-		"if you have renamed that Subscription, delete the old one, which hands its subscription over; otherwise remove the annotation, and delete the replaced subscription if the gateway has it", id, slices.Min(names))
+		"if you have renamed that Subscription and kept its API, application and management policies, delete the old one, which hands its subscription over; otherwise remove the annotation, and delete the replaced subscription if the gateway has it", id, slices.Min(names))
 }
 
 // A HandOver is what a deleted Subscription leaves to its successor.

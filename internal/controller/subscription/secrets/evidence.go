@@ -61,8 +61,6 @@ type Verdicts struct {
 	// Overwritten is true if somebody has put another value in place of the generated token, and no policy lets a
 	// legacy gateway get that value.
 	Overwritten bool
-	// MayBeUnsent is true if the gateway need not get such a value at once, and so may still have the generated token.
-	MayBeUnsent bool
 }
 
 // Weigh gathers the evidence on each token in the resource's Secrets, and returns the verdicts. An unreadable Secret
@@ -119,11 +117,7 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		}
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
-	if describesOwned := k.describesOwned(secret, seen.Owned); spec.GeneratesToken(k.CR) {
-		v.Overwritten = describesOwned && !replaceable.Always(k.CR) && v.Spec.Owned == verdict.Lacks
-		// On an in-place gateway, only an overlap needs the policy Delete.
-		v.MayBeUnsent = describesOwned || k.Gateway.UpdatesToken() && spec.Overlaps(k.CR) && !k.Policies.ShouldDelete()
-	}
+	v.Overwritten = spec.GeneratesToken(k.CR) && !replaceable.Always(k.CR) && k.describesOwned(secret, seen.Owned) && v.Spec.Owned == verdict.Lacks
 	return v, nil
 }
 
