@@ -192,6 +192,8 @@ func (w *world) wantReadyToWork(c *consumer) {
 		w.fail(c, "the resource is Ready, and its spec grants access, but the gateway does not")
 	case w.Legacy && slices.Contains(w.overwrites, value) && doubtsToken(o) && (!mayCheck(o) || slices.Contains(c.unprovable, value)):
 		// Only a token check tells this edit from a new label on the Secret (S28).
+	case slices.Contains(w.overwrites, value) && doubtsToken(o) && !may(o, xpv2.ManagementActionUpdate):
+		// On an in-place gateway, only an update does.
 	case v.active && value != "" && !w.hasForeignSecret(c) && !c.reported[value] && !w.secretWorks(c):
 		w.fail(c, "the resource is Ready, and a call with its Secret's URL, header and value is refused", value)
 	case w.Legacy && c.hadValue[value] && value == w.own() && o.GetCondition(v1alpha1.TypeTokenInForce).Reason == "Unknown":
