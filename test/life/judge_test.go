@@ -113,6 +113,7 @@ func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 	v, message := w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message
 	advices := []string{
 		"no resource owns", "delete that subscription", "delete the unused subscriptions", "delete that key at the gateway", "to end access, delete the key at the gateway",
+		"the provider has lost the token in a restart", // The leak also ends once the API has no other subscription (S50).
 	}
 	asks := slices.ContainsFunc(advices, func(advice string) bool { return strings.Contains(message, advice) })
 	if len(leak.Record(v.leaks).Open()) == 0 || !asks {

@@ -78,7 +78,14 @@ func (g *Guard) ObserveAbsent(ctx context.Context, in spec.Inputs) {
 	g.found, g.unproven = State{}, ""
 	// A pending create may yet bring a leaked token to the gateway, and a second subscription may still have one.
 	mayHaveToken := g.records.PendingHere(in) || kubestore.SecondID(g.CR) != ""
-	if len(g.CR.Status.Leaks) == 0 || mayHaveToken || in.Desired.APIProblem != nil {
+	if len(g.CR.Status.Leaks) == 0 || in.Desired.APIProblem != nil {
+		return
+	}
+	if mayHaveToken {
+		if g.records.PendingHere(in) && g.records.UntilSettled() <= 0 && len(leak.Record(g.CR.Status.Leaks).Open()) > 0 {
+			// After a restore, the record of an old create stays for as long as a problem blocks the next create.
+			g.unproven = g.describeUnowned(ctx, in)
+		}
 		return
 	}
 	f, err := g.gatherFacts(ctx, in, secrets.Seen{})
