@@ -21,6 +21,7 @@ import (
 	"fmt"
 	"slices"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -149,6 +150,10 @@ func (w *world) wantOnlyIssuedURLsOpen() {
 // values that have ended: those that a spec has withdrawn, and those that other values have replaced.
 func (w *world) wantEndedValuesRefused(c *consumer) {
 	current, withdrawn := w.inSecrets(c), w.isWithdrawn(c)
+	if cr, ok := w.get(c).(v1alpha1.Credential); ok && !may(cr, xpv2.ManagementActionUpdate) {
+		// An observer keeps its value in the old Secret after a rename of that Secret.
+		current = append(current, string(w.secret(cr.CredentialStatus().ConnectionSecretName).Data[w.kind.SecretKey()]))
+	}
 	for _, value := range w.values {
 		passes := w.passesAsOurs(c, value)
 		if passes && c.ended[value] {

@@ -106,6 +106,7 @@ func TestShortLives(t *testing.T) {
 		"RefusedTakeover":                  {setup{Legacy: true, Replacement: v1alpha1.ReplaceZeroDowntime}, []string{"rotate", "restore", report}},
 		"ObserverAfterGatewayRestore":      {setup{}, []string{"rotate", "only observe", "restore the gateway"}},
 		"ObserverOfKeyAfterGatewayRestore": {setup{Keys: true}, []string{"rotate", "only observe", "restore the gateway"}},
+		"ObserverWithARenamedSecret":       {setup{Keys: true}, []string{"only observe", renameSecret, "delete at the gateway", "forbid Delete"}},
 		"RestoredObserver":                 {setup{}, []string{"only observe", "back up", "manage all", "rotate", "restore"}},
 
 		"ResumeWhileOverlapIsClosed":          {setup{Own: true, Overlap: true}, []string{"rotate", report, "back up", "expire or extend", "restore the Secrets", "expire or extend"}},
