@@ -100,7 +100,7 @@ func (w *world) wantHeldValueToWork(c *consumer) {
 	o, value := w.get(c), w.currentValue(c)
 	applied := isReady(o) && o.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionTrue && !w.kind.view(o).closed
 	// Narrower policies may hold back an end that the user has asked for.
-	heldBack := !mayDelete(o) && c.dismissed[value]
+	heldBack := !mayDelete(o) && (c.dismissed[value] || w.stalled(c) != nil)
 	if c.held = ""; applied && !heldBack && !c.reported[value] && w.passesAsOurs(c, value) && !w.isTaken(c, value) {
 		c.held = value
 	}

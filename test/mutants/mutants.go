@@ -702,7 +702,7 @@ var mutants = []mutant{
 	{
 		name: "restored-token-is-created", promise: "S53",
 		pkg: subscription, fn: "external.observeRestoredToken", edit: returns("nil", "nil"),
-		test: "TestShortLives", testPkg: life,
+		test: "TestARestoredTokenThatTheGatewayLacksIsReplaced",
 	},
 	{
 		name: "restored-gateway-costs-token", promise: "S53",

@@ -123,6 +123,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 		return e.locateUnderAwaited(ctx, l.spec, desired)
 	}
 	if l.spec.refusal != nil {
+		e.recheckWatched(ctx)
 		return l, l.spec.refusal
 	}
 	if !translate.IsAPIKeyName(desired.Name) {
@@ -131,6 +132,16 @@ func (e *external) locate(ctx context.Context) (location, error) {
 	l, err = e.read(ctx, location{id: desired, spec: l.spec})
 	e.noteAddress(l)
 	return l, err
+}
+
+// recheckWatched keeps status true about a key that the resource has only observed, while its spec leads elsewhere.
+func (e *external) recheckWatched(ctx context.Context) {
+	if id := idInStatus(e.cr); e.cr.Status.AtProvider.CreationStamp != nil {
+		keys, err := e.Gateway.ObserveAPIKeys(ctx, e.Read, id.Parent, id.Name)
+		if err == nil && len(keys) == 0 || gateway.ReasonOf(err) == gateway.ReasonMissingDependency {
+			e.showNoKey()
+		}
+	}
 }
 
 // read adds the key, and the action that follows, to a location.
