@@ -700,9 +700,19 @@ var mutants = []mutant{
 		test: "TestShortLives", testPkg: life,
 	},
 	{
+		name: "rename-imports-a-former-id", promise: "A14",
+		pkg: subscription + "/owner", fn: "Judge.AwaitPredecessor", edit: returns("nil"),
+		test: "TestRenameByAFormerID", testPkg: life,
+	},
+	{
+		name: "delete-outruns-a-late-create", promise: "S33",
+		pkg: subscription, fn: "external.outlastEarlierCreate", edit: returns("nil"),
+		test: "TestDeleteAfterRepeatedCreate",
+	},
+	{
 		name: "restored-token-is-created", promise: "S53",
 		pkg: subscription, fn: "external.observeRestoredToken", edit: returns("nil", "nil"),
-		test: "TestARestoredTokenThatTheGatewayLacksIsReplaced",
+		test: "TestSnapshotFromBeforeALeak",
 	},
 	{
 		name: "restored-gateway-costs-token", promise: "S53",
