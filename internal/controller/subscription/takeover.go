@@ -66,10 +66,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 		return in, nil, err
 	}
 	if v.Ours == nil {
-		// Warn that the unowned subscriptions may have a leaked token, even if the takeover is refused below.
-		e.leaks.NoteUnowned(unowned)
-		isActive := func(s gateway.Subscription) bool { return s.Status == gateway.SubscriptionActive }
-		e.Found.ActiveCandidate = in.Baseline != nil && in.Desired.ApplicationID != "" && slices.ContainsFunc(unowned, isActive)
+		e.noteCandidates(in, unowned)
 	}
 	named, only := meta.GetExternalName(e.CR), spec.OnlyTakesOver(e.CR, e.Policies)
 	bySecret := v.Ours != nil && v.Ours.ID == secret.ID
@@ -101,6 +98,13 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	}
 	in, err = e.claimForCreate(ctx, in, secret, unowned)
 	return in, nil, err
+}
+
+// noteCandidates records that a leaked or withdrawn token may work in an unowned subscription, also if the takeover is refused.
+func (e *external) noteCandidates(in spec.Inputs, unowned []gateway.Subscription) {
+	e.leaks.NoteUnowned(unowned)
+	isActive := func(s gateway.Subscription) bool { return s.Status == gateway.SubscriptionActive }
+	e.Found.ActiveCandidate = in.Baseline != nil && in.Desired.ApplicationID != "" && slices.ContainsFunc(unowned, isActive)
 }
 
 // withoutStrangers drops the subscriptions that cannot have replaced the recorded subscription. If this process has
