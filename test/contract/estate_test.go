@@ -193,7 +193,7 @@ func (w *world) census() map[string]int {
 	for _, k := range keys {
 		// A key that was handed over keeps its record in a holder (Y3). The two count as one.
 		holds := func(o emulator.APIKey) bool {
-			return o.Parent == k.Parent && gateway.APIKey{Name: o.Name}.NewHolder("").Name == k.Name
+			return o.Parent == k.Parent && gateway.APIKey{Name: o.Name, CreatedAt: o.CreatedAt}.NewHolder("").Name == k.Name
 		}
 		if !slices.ContainsFunc(keys, holds) {
 			n["keys"]++
