@@ -266,10 +266,13 @@ func (c *chaos) check() {
 		applied, ready := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 		h := c.handle(mg)
 		a, there := c.Gateway.API(h)
+		annotated := meta.GetExternalName(mg) == h && lifecycletest.BaselineID(mg) == h
+		// Removed annotations return with the API. While a conflict holds its create back, status names it.
+		awaitsAPI := !there && len(mg.Annotations) == 0
 		switch at := mg.Status.AtProvider.ID; {
 		case ready && !mg.Status.Deployed:
 			c.T.Errorf("%s is ready and owns nothing", mg.Name)
-		case mg.Status.Deployed && (at != h || meta.GetExternalName(mg) != h || lifecycletest.BaselineID(mg) != h):
+		case mg.Status.Deployed && (at != h || !annotated && !awaitsAPI):
 			c.T.Errorf("%s should own %s and owns %s: %v", mg.Name, h, at, mg.Annotations)
 		case mg.Status.Deployed && owners[h] != "":
 			c.T.Errorf("%s and %s both own %s", mg.Name, owners[h], h)

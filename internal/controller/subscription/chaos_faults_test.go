@@ -22,6 +22,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"k8s.io/apimachinery/pkg/api/equality"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
@@ -70,8 +71,10 @@ func (c *chaos) actDuringReconcile(t *rapid.T) {
 }
 
 // endedByEdit reports whether an edit has ended a reconcile before its status. That edit has a reconcile of its own.
+// A real API server counts the start of a deletion as a generation too.
 func endedByEdit(before, after *v1alpha1.Subscription) bool {
-	return before != nil && after.Generation != before.Generation && equality.Semantic.DeepEqual(after.Status, before.Status)
+	return before != nil && (after.Generation != before.Generation || meta.WasDeleted(after) != meta.WasDeleted(before)) &&
+		equality.Semantic.DeepEqual(after.Status, before.Status)
 }
 
 // failCreate reconciles a Subscription once, and reports whether a create has met the fault.
