@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"net/http"
 	"strconv"
+	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -28,11 +29,36 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
+
+// Under Exclusive, a new Subscription may take over a subscription of its application. A renamed one must not.
+//
+// contract: A14, S45
+func TestExclusiveRenameKeepsTheToken(t *testing.T) {
+	nightly.Only(t, "TestExclusiveRenameBesideUnowned, which needs no process")
+	w, _ := legacyWorld(t)
+	framework.Edit(t, w.kube, &configs.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}, func(c *configs.ClusterProviderConfig) {
+		c.Spec.Ownership = configs.OwnershipExclusive
+	})
+	old := w.newPlain(w.addAPIByHand(life.Subscriptions))
+	value := w.admit(old)
+	unowned, _ := w.addByHand(old.parent, old.spec.Application, "")
+	stop := w.keepStatus("the unowned subscription", old.parent, unowned, http.StatusOK)
+
+	next := w.renamed(old)
+	w.applyThenPrune(old.manifest(), next.manifest())
+	stop()
+	if w.published(next) != value {
+		t.Error("the connection Secret lacks its former token")
+	}
+	w.wantStatus("the customer", next.parent, value, http.StatusOK)
+}
 
 func (w *world) renameExportedAPI(k life.Kind) {
 	p := w.addAPIByHand(k)

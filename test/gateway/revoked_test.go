@@ -41,6 +41,11 @@ func TestRevocationSurvivesRebuild(t *testing.T) {
 		p := w.addAPIByHand(life.Subscriptions)
 		revoked, active := w.newOwn(p), w.newOwn(p)
 		w.admit(active)
+		// The revocation must not pass to another API's subscription with the same token.
+		sharing := w.newPlain(w.addAPIByHand(life.Subscriptions))
+		sharing.spec.OwnSecret = revoked.spec.OwnSecret
+		w.admit(sharing)
+		stopSharing := w.keepStatus("the token at another API", sharing.parent, revoked.own, http.StatusOK)
 		stopRevoked, stopActive := w.admitAndRevoke(revoked), w.keepStatus("the active token", p, active.own, http.StatusOK)
 		found := &v1alpha1.Subscription{}
 		w.read(revoked.name, found)
@@ -49,7 +54,7 @@ func TestRevocationSurvivesRebuild(t *testing.T) {
 			framework.Edit(t, w.kube, &configs.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}, func(c *configs.ClusterProviderConfig) {
 				c.Spec.Ownership = ownership
 			})
-			for _, c := range []*consumer{revoked, active} {
+			for _, c := range []*consumer{revoked, active, sharing} {
 				w.editSubscription(c, func(cr *v1alpha1.Subscription) { cr.Finalizers = nil })
 				framework.Delete(t, w.kube, c.manifest())
 				framework.DeleteIfExists(t, w.kube, w.secretOf(c))
@@ -62,6 +67,8 @@ func TestRevocationSurvivesRebuild(t *testing.T) {
 			w.awaitAdvice(revoked, "set the annotation crossplane.io/external-name")
 			w.editSubscription(revoked, func(cr *v1alpha1.Subscription) { meta.SetExternalName(cr, id) })
 		}
+		w.awaitDone(sharing.manifest())
+		stopSharing()
 		w.resumeOnlyOnRequest(revoked, stopRevoked)
 		stopActive()
 	}
