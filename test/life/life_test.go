@@ -147,6 +147,7 @@ func TestShortLives(t *testing.T) {
 		"DeletedWithAnOpenLeak":               {setup{}, []string{recreate}},
 		"DeletedWithALeakedOwnToken":          {setup{Own: true}, []string{recreate}},
 		"DeletedWithALeakedOwnKey":            {setup{Keys: true, Own: true}, []string{recreate}},
+		"RebuildByAReplacedID":                {setup{Legacy: true, ExternalRefID: true}, []string{renameImport, report, "rebuild from Git", report}},
 		"SuccessorIsRenamed":                  {setup{Own: true}, []string{recreate, "rename"}},
 		"SuccessorOfKeyIsRenamed":             {setup{Keys: true, Own: true}, []string{recreate, "rename"}},
 		"PredecessorComesBack":                {setup{Own: true, Shared: true, Exclusive: true, Imported: true}, []string{recreate, "wait", "restore the gateway"}},

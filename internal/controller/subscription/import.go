@@ -82,8 +82,7 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 	case err != nil:
 		return nil, err
 	case !exists && idProblem != nil:
-		return nil, rules.Problemf(v1alpha1.ReasonConflict, "the gateway has no subscription %q, which the annotation crossplane.io/external-name names, and spec.forProvider.externalRefId asks for another ID; "+
-			"to import your subscription, correct the annotation. If the gateway was rebuilt, remove the annotation to get a new subscription", id).Final()
+		return nil, e.refuseOtherID(ctx, in, id)
 	case !exists:
 		// Status may describe this subscription, from the time when the resource only observed it.
 		kubestore.ReportMissing(e.CR, e.CR.Status.AtProvider.ID == id)
@@ -234,22 +233,46 @@ func (e *external) listForImport(ctx context.Context, api, id string) ([]gateway
 	return e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api})
 }
 
+// refuseOtherID refuses an external-name that names no subscription, and that externalRefId keeps a create from using.
+func (e *external) refuseOtherID(ctx context.Context, in spec.Inputs, id string) error {
+	unowned, err := e.describeUnowned(ctx, in, id)
+	if err != nil {
+		return err
+	}
+	remedy := "to import your subscription, correct the annotation. If the gateway was rebuilt, remove the annotation to get a new subscription"
+	if unowned != "" {
+		// That subscription may have replaced the named one, and a create would leave its token working.
+		remedy = unowned + "; correct the annotation to import that subscription, or delete that subscription at the gateway and remove the annotation"
+	}
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has no subscription %q, which the annotation crossplane.io/external-name names, and spec.forProvider.externalRefId asks for another ID; %s", id, remedy).Final()
+}
+
 // refuseMistyped refuses to create a subscription under an external-name that was probably
 // meant for an import: no externalRefId asks for the ID, and the application has a subscription
 // on the API that no resource owns. A create would give the application a second live token.
 func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string) error {
-	d := in.Desired
 	// The result of a pending create looks unowned too, and is recovered next.
-	if d.ExternalRefID != "" || e.records.PendingHere(in) || e.records.PendingElsewhere() {
+	if in.Desired.ExternalRefID != "" || e.records.PendingHere(in) || e.records.PendingElsewhere() {
 		return nil
 	}
+	unowned, err := e.describeUnowned(ctx, in, id)
+	if unowned == "" {
+		return err
+	}
+	return rules.Problemf(v1alpha1.ReasonAdoptionRefused, "the gateway has no subscription with the ID %q, which the annotation crossplane.io/external-name names, but %s; "+
+		"correct the annotation to import that subscription, or set spec.forProvider.externalRefId to the same ID to create a second subscription", id, unowned)
+}
+
+// describeUnowned says that the application has a subscription on the API that no resource owns, or returns "".
+func (e *external) describeUnowned(ctx context.Context, in spec.Inputs, id string) (string, error) {
+	d := in.Desired
 	if err := e.CheckAPI(ctx, d); err != nil {
-		// The create waits for a missing API, which has no subscriptions.
-		return resource.Ignore(remote.IsProblem, err)
+		// A missing API has no subscriptions.
+		return "", resource.Ignore(remote.IsProblem, err)
 	}
 	listed, err := e.ListAPI(ctx, d.APIID)
 	if err != nil {
-		return err
+		return "", err
 	}
 	unowned, hint := false, ""
 	for _, s := range spec.OfApplication(listed, d.ApplicationID) {
@@ -259,7 +282,7 @@ func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string
 		}
 		taken, err := e.owners.Loses(ctx, in, owner.Candidate, &s)
 		if err != nil {
-			return err
+			return "", err
 		}
 		unowned = unowned || !taken
 		if similar && !taken {
@@ -267,7 +290,7 @@ func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string
 		}
 	}
 	if !unowned {
-		return nil
+		return "", nil
 	}
 	// The gateway's cache follows only the subscriptions that resources own.
 	scheduling.KeepPolling(ctx)
@@ -275,8 +298,7 @@ func (e *external) refuseMistyped(ctx context.Context, in spec.Inputs, id string
 	if d.ApplicationID != "" {
 		application = fmt.Sprintf("of application %q", d.ApplicationID)
 	}
-	return rules.Problemf(v1alpha1.ReasonAdoptionRefused, "the gateway has no subscription with the ID %q, which the annotation crossplane.io/external-name names, but API %q has a subscription %s that no resource owns%s; "+
-		"correct the annotation to import that subscription, or set spec.forProvider.externalRefId to the same ID to create a second subscription", id, d.APIID, application, hint)
+	return fmt.Sprintf("API %q has a subscription %s that no resource owns%s", d.APIID, application, hint), nil
 }
 
 // lateInitializeAgain restores the late-initialised plan and status of an import, and reports whether it did.
