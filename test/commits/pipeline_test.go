@@ -38,6 +38,7 @@ import (
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/resourceversion"
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
@@ -255,7 +256,7 @@ func (p *pipeline) checkStatus(c commit) error {
 		case c.waits:
 			ok = result.Status == status.InProgressStatus && conditionOf(now, gatewayv1alpha1.TypeApplied).Status == corev1.ConditionFalse
 		default:
-			ok = result.Status == status.CurrentStatus && isAtRest(o, now)
+			ok = result.Status == status.CurrentStatus && isAtRest(o, now) && !p.hasOutdatedToken(now)
 		}
 		if !ok {
 			conditions, _, _ := unstructured.NestedSlice(now.Object, "status", "conditions")
@@ -278,6 +279,14 @@ func isAtRest(applied, now *unstructured.Unstructured) bool {
 	rotated := applied.GetAnnotations()[gatewayv1alpha1.AnnotationRotateToken] == field(now, "status.atProvider.handledRotation")
 	return rotated && synced.Status == corev1.ConditionTrue && synced.ObservedGeneration == now.GetGeneration() &&
 		conditionOf(now, xpv2.TypeReady).Status == corev1.ConditionTrue
+}
+
+// hasOutdatedToken reports whether status is from before the last edit of the token's Secret, which starts no generation.
+func (p *pipeline) hasOutdatedToken(now *unstructured.Unstructured) bool {
+	return slices.ContainsFunc(p.applied, func(o *unstructured.Unstructured) bool {
+		order, _ := resourceversion.CompareResourceVersion(field(now, "status.atProvider.token.resourceVersion"), o.GetResourceVersion())
+		return string(o.GetUID()) == field(now, "status.atProvider.token.uid") && order < 0
+	})
 }
 
 func (p *pipeline) checkGone(pruned manifests) error {
