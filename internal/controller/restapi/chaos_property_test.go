@@ -267,7 +267,7 @@ func (c *chaos) check() {
 		h := c.handle(mg)
 		a, there := c.Gateway.API(h)
 		annotated := meta.GetExternalName(mg) == h && lifecycletest.BaselineID(mg) == h
-		// Removed annotations return with the API. While a conflict holds its create back, status names it.
+		// The provider restores removed annotations only when it creates a missing API again. Until then, status has the handle.
 		awaitsAPI := !there && len(mg.Annotations) == 0
 		switch at := mg.Status.AtProvider.ID; {
 		case ready && !mg.Status.Deployed:

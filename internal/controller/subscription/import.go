@@ -233,7 +233,7 @@ func (e *external) listForImport(ctx context.Context, api, id string) ([]gateway
 	return e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api})
 }
 
-// refuseOtherID refuses an external-name that names no subscription, and that externalRefId keeps a create from using.
+// refuseOtherID refuses an external-name that names no subscription while externalRefId asks for another ID.
 func (e *external) refuseOtherID(ctx context.Context, in spec.Inputs, id string) error {
 	unowned, err := e.describeUnowned(ctx, in, id)
 	if err != nil {
