@@ -20,8 +20,6 @@ import (
 	"context"
 	"time"
 
-	"k8s.io/apimachinery/pkg/util/sets"
-
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -53,20 +51,7 @@ func (g *Gateway) absenceProof(since time.Time) gateway.AbsenceProof {
 	}
 }
 
-// absentFromSnapshot decodes a kind's list once, however many new artifacts a preview has.
 func (g *Gateway) absentFromSnapshot(ctx context.Context, kind gateway.Kind, handle string) (bool, error) {
-	kept, _ := g.gate.listed.Load(kind)
-	handles, ok := kept.(sets.Set[string])
-	if !ok {
-		listed, err := g.ListArtifacts(ctx, kind)
-		if err != nil {
-			return false, err
-		}
-		handles = sets.New[string]()
-		for i := range listed {
-			handles.Insert(listed[i].Metadata.Name)
-		}
-		g.gate.listed.Store(kind, handles)
-	}
-	return !handles.Has(handle), nil
+	table, err := g.knownArtifacts(ctx, kind)
+	return err == nil && table.Lacks(routing.ID{Kind: kind, Handle: handle}), err
 }

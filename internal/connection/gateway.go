@@ -158,7 +158,7 @@ type gate struct {
 	census    census
 	apiCensus apiCensus
 	search    secretSearch
-	// listed has the lists of subscriptions by filter and the handles of artifacts by kind, if
+	// listed has the lists of subscriptions by filter and a table of artifacts by kind, if
 	// Options.Snapshot is true.
 	listed sync.Map
 	// succeeded is true once any call has succeeded.

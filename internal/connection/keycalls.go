@@ -74,9 +74,11 @@ func (g *Gateway) KeyCall(ctx context.Context, p Parent, maxAge time.Duration) (
 }
 
 // ReportSpec takes an artifact that its own resource has read or written. If callers now need another path or
-// header, it enqueues the artifact's ApiKeys, also those that name it by ID from another namespace.
+// header, it enqueues the artifact's ApiKeys, also those that name it by ID from another namespace. A soft delete
+// and its end enqueue the Subscriptions too.
 func ReportSpec[S gateway.ArtifactSpec[S]](g *Gateway, observed *gateway.Artifact[S]) {
 	p, asked := Parent{Kind: gateway.ArtifactsOf[S](g.Client).Kind(), Handle: observed.Metadata.Name}, false
+	g.reportSoftDelete(p, translate.IsSoftDeletedArtifact(observed))
 	if g.withFamily(p, func(f *family) { asked = f.call.asked }); !asked {
 		return
 	}

@@ -47,9 +47,9 @@ type parentKey struct {
 // A family is a parent that has children.
 type family struct {
 	ParentHistory
-	missing  bool
-	children sets.Set[Subscriber]
-	call     keyCall
+	missing, softDeleted bool
+	children             sets.Set[Subscriber]
+	call                 keyCall
 }
 
 // A child is a managed resource whose gateway object goes with a parent.

@@ -54,6 +54,8 @@ type routeReader struct {
 	pausedUntil sync.Map
 	// lacked has the kinds that the gateway did not have at their last list.
 	lacked sync.Map
+	// hidden has the kinds whose last list the gateway did not show to these credentials.
+	hidden sync.Map
 }
 
 func newRouteTable(o *Options) *routing.Table[routeWatcher] {
@@ -108,11 +110,13 @@ func (r *routeReader) list(ctx context.Context, due func(gateway.Kind) bool) err
 		// The response reaches the table through observe.
 		_, err := r.client.ListRouted(ctx, kind)
 		r.lacked.Delete(kind)
+		r.hidden.Delete(kind)
 		if gateway.LacksKind(err) {
 			r.lacked.Store(kind, true)
 		}
 		switch {
 		case gateway.IsHidden(err):
+			r.hidden.Store(kind, true)
 			r.pausedUntil.Store(kind, r.o.Now().Add(routeListPolls*r.o.DriftInterval))
 		case err != nil:
 			r.pausedUntil.Store(kind, r.o.Now().Add(r.o.DriftInterval))

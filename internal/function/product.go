@@ -193,7 +193,7 @@ func (c productFacts) decideAPIs() decision {
 			continue
 		}
 		c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
-		if r := c.Observed[name]; a.ExternalName != "" || hasOtherHandle(r) || waitsForCallers(r) && grant.KeepsWhileUsed(r.Object) {
+		if r := c.Observed[name]; a.ExternalName != "" || hasOtherHandle(r) || waitsForCallers(r) {
 			keepWhileUsed(v.Composed[name].Object)
 		}
 	}

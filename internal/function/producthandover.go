@@ -45,11 +45,9 @@ func hasOtherHandle(api *resource) bool {
 	return ownedHandle(api) != "" && ownedHandle(api) != api.Object.GetName()
 }
 
-// waitsForCallers reports whether a RestApi is deleted, and the provider keeps its API while that is in use. Without
-// the annotation, it keeps the API undeployed, for the tokens and keys that nobody can create again.
+// waitsForCallers reports whether a RestApi is deleted, and the provider keeps its API while that is in use.
 func waitsForCallers(api *resource) bool {
-	return api != nil && meta.WasDeleted(api.Object) &&
-		(grant.KeepsWhileUsed(api.Object) || text(api.Object.Object, "status", "atProvider", "state") == string(v1alpha1.DeploymentStateUndeployed))
+	return api != nil && meta.WasDeleted(api.Object) && grant.KeepsWhileUsed(api.Object)
 }
 
 // explainWait returns the provider's account of who uses the API, and of how to end the wait.

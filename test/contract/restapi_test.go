@@ -24,7 +24,6 @@ import (
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
-	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/types"
@@ -229,18 +228,27 @@ func TestRestApiDeletionIsTold(t *testing.T) {
 		w.ready(a)
 		w.gw.AddSubscription(emulator.Subscription{APIHandle: "books"}, "some-token")
 		framework.Delete(w.t, w.kube, a)
-		w.says(a, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse, gatewayv1alpha1.AnnotationDeleteCredentials)
+		framework.Gone(w.t, w.kube, patience, a)
 		if w.gw.LetThrough("books", "some-token") || len(w.gw.Subscriptions()) != 1 {
 			w.t.Errorf("want the calls to end, and the subscription to stay: %+v", w.gw.Subscriptions())
 		}
-		framework.Edit(w.t, w.kube, a, func(a *gatewayv1alpha1.RestApi) { a.Annotations[gatewayv1alpha1.AnnotationDeleteCredentials] = "true" })
+		wantEvent := func(reason string) {
+			framework.Eventually(w.t, patience, "the event "+reason, func() error {
+				if got := w.events(a); !slices.Contains(got, reason) {
+					return fmt.Errorf("events %v", got)
+				}
+				return nil
+			})
+		}
+		wantEvent("SoftDeleted")
+
+		a = w.api("books")
+		a.Annotations = map[string]string{gatewayv1alpha1.AnnotationDeleteCredentials: "true"}
+		framework.Create(w.t, w.kube, a)
+		w.ready(a)
+		framework.Delete(w.t, w.kube, a)
 		framework.Gone(w.t, w.kube, patience, a)
-		framework.Eventually(w.t, patience, "an event names the deleted subscriptions", func() error {
-			if got := w.events(a); !slices.Contains(got, "DeletesSubscriptions") {
-				return fmt.Errorf("events %v", got)
-			}
-			return nil
-		})
+		wantEvent("DeletesSubscriptions")
 	})
 }
 

@@ -51,7 +51,7 @@ func TestDefaults(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			stories := map[string]func(*world){
 				"DeletedLlmProviderIsKept": func(w *world) { w.keepDeletedAPI(gateway.KindLLMProvider, life.Keys) },
-				"DeletedAPIWaitsForImport": (*world).deleteAPIOfImport,
+				"DeletedAPIKeepsImport":    (*world).deleteAPIOfImport,
 				"RenamedExportedPlan":      (*world).renameExportedPlans,
 				"RevokedAndRenamed":        (*world).renameRevoked,
 				"RotatedOnRequest":         (*world).rotateOnRequest,
@@ -67,6 +67,8 @@ func TestDefaults(t *testing.T) {
 				"DeletedAPIIsKept":            func(w *world, k life.Kind) { w.keepDeletedAPI(gateway.KindRestAPI, k) },
 				"DeletedAPIEndsOnRequest":     (*world).deleteCredentials,
 				"DeletedAPIGoesAtOnce":        (*world).deleteAPIWithoutLoss,
+				"RenamedWithSameDisplayName":  (*world).renameWithSameDisplayName,
+				"RenamedWithOtherDisplayName": (*world).renameWithOtherDisplayName,
 				"RenamedExportedAPI":          (*world).renameExportedAPI,
 				"RenamedImport":               (*world).renameImport,
 				"RenamedGenerated":            (*world).renameGenerated,

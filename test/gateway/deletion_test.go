@@ -18,11 +18,10 @@ package gateway
 
 import (
 	"net/http"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -30,30 +29,16 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
 
-// deleteAndWait deletes an API with a credential that nobody can make again. Its calls must end, and the deletion wait.
-func (w *world) deleteAndWait(p *parent, value string) {
+// softDelete deletes an API with a credential that nobody can make again. Its calls must end, and its resource go.
+func (w *world) softDelete(p *parent, value string) {
 	w.t.Helper()
 	w.awaitStatus(p, value, http.StatusOK)
-	api := p.manifest()
-	framework.Delete(w.t, w.kube, api)
+	framework.Delete(w.t, w.kube, p.manifest())
+	w.awaitGone(p.manifest())
 	w.awaitStatus(p, value, http.StatusNotFound)
 	if _, err := w.client.GetAPIKeyParent(w.ctx, p.APIKeyParent); err != nil {
 		w.t.Fatalf("the %s and its credentials are gone: %v", p, err)
 	}
-	w.awaitResource(api, "waiting with both ways out", func() bool {
-		said := conditionsOf(api)
-		return strings.Contains(said, "Observe") && strings.Contains(said, v1alpha1.AnnotationDeleteCredentials)
-	})
-}
-
-// bringBack takes the message's first way out.
-func (w *world) bringBack(p *parent) {
-	w.t.Helper()
-	framework.Edit(w.t, w.kube, p.manifest(), func(o v1alpha1.Managed) {
-		o.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve})
-	})
-	w.awaitGone(p.manifest())
-	w.apply(p.manifest())
 }
 
 func (w *world) keepDeletedAPI(kind gateway.Kind, k life.Kind) {
@@ -61,13 +46,13 @@ func (w *world) keepDeletedAPI(kind gateway.Kind, k life.Kind) {
 	byHand, _ := w.addByHand(p, "by-hand", "")
 	kept, ended := w.admit(w.newPlain(p)), w.newPlain(p)
 	endedValue := w.admit(ended)
-	w.deleteAndWait(p, byHand)
+	w.softDelete(p, byHand)
 
 	// A withdrawal while the API is undeployed must hold when the API returns.
 	w.suspend(ended)
 	w.await(func() error { return w.unsettled(ended) })
 
-	w.bringBack(p)
+	w.apply(p.manifest())
 	w.wantStatus("the credential that was made by hand", p, byHand, http.StatusOK)
 	w.wantStatus("the generated credential", p, kept, http.StatusOK)
 	w.wantStatus("the suspended credential", p, endedValue, p.refusal())
@@ -77,8 +62,8 @@ func (w *world) deleteAPIOfImport() {
 	p := w.addAPI(gateway.KindRestAPI, life.Subscriptions)
 	c, value := w.newImport(p)
 	w.apply(c.manifest())
-	w.deleteAndWait(p, value)
-	w.bringBack(p)
+	w.softDelete(p, value)
+	w.apply(p.manifest())
 	w.awaitDone(c.manifest())
 	w.wantStatus("the imported token", p, value, http.StatusOK)
 }
@@ -86,10 +71,11 @@ func (w *world) deleteAPIOfImport() {
 func (w *world) deleteCredentials(k life.Kind) {
 	p := w.addAPI(gateway.KindRestAPI, k)
 	byHand, _ := w.addByHand(p, "by-hand", "")
-	w.deleteAndWait(p, byHand)
-	framework.Edit(w.t, w.kube, p.manifest(), func(o v1alpha1.Managed) {
-		meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationDeleteCredentials: "true"})
-	})
+	w.softDelete(p, byHand)
+	consenting := p.manifest()
+	meta.AddAnnotations(consenting, map[string]string{v1alpha1.AnnotationDeleteCredentials: "true"})
+	w.apply(consenting)
+	framework.Delete(w.t, w.kube, consenting)
 	w.awaitGone(p.manifest())
 	w.apply(p.manifest())
 	w.wantStatus("the deleted credential", p, byHand, p.refusal())
@@ -109,6 +95,61 @@ func (w *world) deleteAPIWithoutLoss(k life.Kind) {
 	for _, value := range values {
 		w.awaitStatus(p, value, http.StatusOK)
 	}
+}
+
+// renameWithSameDisplayName renames the RestApi of a customer who was made by hand, without the external name.
+func (w *world) renameWithSameDisplayName(k life.Kind) {
+	p := w.addAPI(gateway.KindRestAPI, k)
+	byHand, _ := w.addByHand(p, "by-hand", "")
+	next := p.manifest()
+	next.SetName(w.newName(w.prefix))
+	stop := w.keepStatus("the customer", p, byHand, http.StatusOK)
+	w.applyThenPrune(p.manifest(), next)
+	w.applyThenPrune(next, p.manifest())
+	stop()
+}
+
+// renameWithOtherDisplayName soft-deletes the old API. The managed credentials follow the new one, and the revert.
+func (w *world) renameWithOtherDisplayName(k life.Kind) {
+	p := w.addAPI(gateway.KindRestAPI, k)
+	byHand, _ := w.addByHand(p, "by-hand", "")
+	consumers, values := []*consumer{w.newPlain(p), w.newOwn(p)}, []string{}
+	for _, c := range consumers {
+		c.adjust = byReference
+		values = append(values, w.admit(c))
+	}
+	rename := func(from, to *parent) {
+		framework.Create(w.t, w.kube, to.manifest())
+		for _, c := range consumers {
+			before := c.manifest()
+			c.parent, c.spec.Parent = to, to.Handle
+			framework.Must(w.t, w.kube.Patch(w.ctx, c.manifest(), client.MergeFrom(before)))
+		}
+		framework.Delete(w.t, w.kube, from.manifest())
+		w.awaitGone(from.manifest())
+		w.awaitDone(to.manifest())
+		for _, c := range consumers {
+			w.awaitDone(c.manifest())
+		}
+	}
+
+	next := w.newParent(gateway.KindRestAPI, k, 1)
+	next.former, w.created = p.Handle, append(w.created, next.APIKeyParent)
+	rename(p, next)
+	for _, value := range values {
+		w.awaitStatus(next, value, http.StatusOK)
+	}
+	w.wantStatus("the credential that was made by hand", next, byHand, next.refusal())
+	// The old API must not bring back a credential that has ended since it left.
+	w.suspend(consumers[1])
+	w.await(func() error { return w.unsettled(consumers[1]) })
+
+	ended := consumers[1]
+	consumers = consumers[:1]
+	rename(next, p)
+	w.awaitStatus(p, values[0], http.StatusOK)
+	w.wantStatus("the credential that was made by hand", p, byHand, http.StatusOK)
+	w.wantStatus("the suspended credential of "+ended.name, p, values[1], p.refusal())
 }
 
 // byReference makes a consumer name its API's resource, so that it need not wait for its next poll.

@@ -775,13 +775,23 @@ var mutants = []mutant{
 	// A deletion destroys nothing that somebody still needs.
 	{
 		name: "deletion-destroys-credentials", promise: "R18",
-		pkg: lifecycle, fn: "external.checkCredentials", edit: returns("nil", "nil"),
-		test: "TestADeletionWaitsOnlyForIrreplaceableCredentials", testPkg: restAPI,
+		pkg: lifecycle, fn: "scope.checkCredentials", edit: returns("nil", "nil"),
+		test: "TestOnlyIrreplaceableCredentialsKeepAnAPI", testPkg: restAPI,
 	},
 	{
-		name: "waiting-deletion-serves-calls", promise: "R18",
-		pkg: lifecycle, fn: "external.takeOffline", edit: returns("nil"),
-		test: "TestADeletionWaitsOnlyForIrreplaceableCredentials", testPkg: restAPI,
+		name: "soft-deleted-api-serves-calls", promise: "R18",
+		pkg: lifecycle, fn: "external.sendUndeploy", edit: returns("true", "nil"),
+		test: "TestOnlyIrreplaceableCredentialsKeepAnAPI", testPkg: restAPI,
+	},
+	{
+		name: "other-namespace-takes-soft-deleted-api", promise: "R18",
+		pkg: lifecycle, fn: "handleScheme.isSoftDeletedHere", edit: returns("id.SoftDeleted"),
+		test: "TestUndeployTravelsAlone", testPkg: restAPI,
+	},
+	{
+		name: "imported-token-leaves-soft-deleted-api", promise: "R18",
+		pkg: subscription, fn: "external.whyTokenStays", edit: returns(`""`),
+		test: "TestManagedCredentialsLeaveASoftDeletedAPI", testPkg: restAPI,
 	},
 	{
 		name: "prune-deletes-renamed-object", promise: "A14",

@@ -48,7 +48,8 @@ const (
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
 	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a RestApi, or of another
-	// kind that has keys, destroy subscriptions and keys that nobody can create again.
+	// kind that has keys, destroy subscriptions and keys that nobody can create again. The only other
+	// value is "false". An APIProduct passes the annotation on to its RestApis.
 	AnnotationDeleteCredentials = Group + "/delete-credentials"
 	// AnnotationTokenIssuedAt, on a connection Secret, is the time of its generated token.
 	AnnotationTokenIssuedAt = Group + "/token-issued-at"
@@ -69,6 +70,10 @@ const (
 // AnnotationOwner is an annotation on an API at the gateway. It names the owning managed
 // resource as cluster/namespace/name.
 const AnnotationOwner = "apiplatform.crossplane.io/owner"
+
+// AnnotationSoftDeleted, with the value "true", is an annotation on an undeployed API at the gateway. The
+// provider has left that API there for its subscriptions and keys, after the deletion of its managed resource.
+const AnnotationSoftDeleted = "apiplatform.crossplane.io/soft-deleted"
 
 // AnnotationInputs is an annotation on an API, MCP proxy, LLM provider or LLM proxy at the
 // gateway. It names the secrets and other objects that it was built from, with their versions.

@@ -136,8 +136,9 @@ func (d *deletions) callersOf(ctx context.Context, it *item) (users []gatewayObj
 
 // irreplaceableOf returns nothing if it cannot tell. The result then lists all that the deletion may take along.
 func (d *deletions) irreplaceableOf(ctx context.Context, it *item, parent gateway.APIKeyParent) irreplaceable.Credentials {
-	finder := irreplaceable.Finder{Kube: d.overlay, Cache: d.overlay, Gateway: it.connection, Endpoint: it.mg.CommonStatus().Endpoint}
-	all, lost, err := finder.Find(ctx, parent)
+	finder := irreplaceable.Finder{Kube: d.overlay, Cache: d.overlay, Gateway: it.connection, Endpoint: it.mg.CommonStatus().Endpoint, Now: d.options.Clock.Now()}
+	found, err := finder.Find(ctx, parent)
+	all, lost := found.All, found.Lost
 	if seesAllOwners := d.stored != nil && d.stored.OnlyNamespace == ""; err == nil && (seesAllOwners || lost.IsEmpty()) {
 		return lost
 	}
@@ -166,7 +167,7 @@ func (d *deletions) noteOffline(it *item, holders map[gatewayObject]*item) {
 		it.note(waits + " for that of " + staying)
 		return
 	}
-	it.note(waits + ", because it would destroy what nobody can create again: " + staying + "; " + remedy.IrreplaceableCredentials(gateway.Kind(it.Kind), it.mg, it.handle))
+	it.note(waits + ", because it would destroy what nobody can create again: " + staying + "; " + remedy.RestoreSoftDeleted(gateway.APIKeyParent{Kind: gateway.Kind(it.Kind), Handle: it.handle}))
 }
 
 func undeploy(mg managedResource) {

@@ -129,12 +129,3 @@ func (e *external) postPlaceholder(ctx context.Context, id gateway.APIKeyID, del
 	}
 	return err
 }
-
-// planLeaving deletes the placeholders under a parent or name that the spec no longer has.
-func (e *external) planLeaving(ctx context.Context, l location) (step, error) {
-	s, until := e.planRepair(ctx, step{location: l, exists: true})
-	if s.reason != "" {
-		return s, nil
-	}
-	return s, rules.WaitFor(until.Sub(e.Now()), "waiting for the gateway's router to drop the former key")
-}

@@ -50,7 +50,7 @@ type location struct {
 	current string
 	// pending is true if the outcome of the last create is unknown.
 	pending bool
-	// leaving is true if the spec names another key, and only placeholders are left of this one.
+	// leaving is true if the spec names another key, and this one is being deleted.
 	leaving bool
 
 	spec resolvedParent
@@ -98,13 +98,20 @@ func (e *external) locate(ctx context.Context) (location, error) {
 	e.noteAddress(l)
 	desired := gateway.APIKeyID{Parent: l.spec.APIKeyParent, Name: cmp.Or(meta.GetExternalName(e.cr), l.id.Name, e.cr.GetName())}
 	if l.id.Name != "" {
-		if l, err = e.read(ctx, l); err != nil || l.id == desired || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.mustEnd(l) {
+		if l, err = e.read(ctx, l); err != nil || l.action == elsewhere || meta.WasDeleted(e.cr) || l.action == manage && e.mustEnd(l) {
 			return l, err
 		}
-		if l.leaving = l.action == manage && len(translate.WithoutPlaceholders(l.keys)) == 0; l.leaving {
+		if l.id == desired {
+			l.spec.problem = e.explainSoftDeletedParent(ctx, l)
+			return l, nil
+		}
+		if l.leaving = l.action == manage && len(translate.WithoutPlaceholders(l.keys)) == 0 || l.action == create && e.hasRepairLeft(l); l.leaving {
 			return l, nil
 		}
 		if l.action == manage {
+			if l.leaving, err = e.leavesParent(ctx, l, desired); l.leaving || err != nil {
+				return l, err
+			}
 			return l, rules.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; "+
 				"restore them, or apply the change as a new ApiKey, and then delete this one. A generated key is replaced", l.id)
 		}

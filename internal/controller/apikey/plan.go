@@ -117,6 +117,9 @@ func describe(cr apiKey, s step) writeplan.Step {
 		expiry := statusTime(translate.APIKeyExpiry(cr.Spec.ForProvider, issued))
 		update.Changes = append(update.Changes, writeplan.Field(translate.APIKeyFieldExpiry, cr.Status.AtProvider.ExpiresAt, expiry))
 	}
+	if s.leaving {
+		update.Notes = []string{writeplan.FollowsNote}
+	}
 	if slices.Contains(s.differences, translate.APIKeyFieldRecord) {
 		update.Notes = []string{writeplan.OwnerNote}
 	}

@@ -22,13 +22,13 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
@@ -47,7 +47,6 @@ var (
 	_ lifecycle.Diagnoser[managed, object]       = adapter{}
 	_ lifecycle.DeleteChecker[object]            = adapter{}
 	_ lifecycle.UseChecker[object]               = adapter{}
-	_ lifecycle.NamesakeFinder[managed, object]  = adapter{}
 )
 
 func templates() artifact.Links[managed] {
@@ -118,14 +117,17 @@ func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provena
 // failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
 	proxies, err := a.Gateway.LLMProxies().List(ctx)
-	users := translate.ProviderUsers(observed.Metadata.Name, proxies)
+	usersAmong := func(proxies []gateway.LLMProxy) []string {
+		return translate.ProviderUsers(observed.Metadata.Name, proxies)
+	}
+	users := usersAmong(proxies)
 	if err != nil || len(users) == 0 {
 		return nil, err
 	}
-	if len(translate.ProviderUsers(observed.Metadata.Name, slices.DeleteFunc(proxies, a.isEnded(ctx)))) == 0 {
-		// Those proxies can wait for days, and need no provider meanwhile. The provider's own callers must not pass until then.
-		err = fmt.Errorf("the LLM provider is undeployed, and its deletion waits for that of its LLM proxies: %s; see the conditions of their LlmProxies", strings.Join(users, ", "))
-		return nil, scheduling.RetryAfter(lifecycle.Offline(err), a.Options.PollInterval)
+	softDeleted := remedy.SoftDeletedUsers(translate.SoftDeletedUsers(proxies, usersAmong))
+	if len(usersAmong(slices.DeleteFunc(proxies, func(p gateway.LLMProxy) bool { return translate.IsSoftDeletedArtifact(&p) }))) == 0 {
+		// Those proxies may come back, and serve no calls until then. The provider's own callers must not pass meanwhile.
+		return nil, lifecycle.Keep(errors.New("the gateway cannot delete it while an LLM proxy uses it" + softDeleted))
 	}
 	err = fmt.Errorf("the LLM provider is in use by LLM proxies at the gateway: %s; delete them or give them another provider, "+
 		"or keep the LLM provider: create an LlmProvider with another metadata.name and the annotation crossplane.io/external-name: %s in this namespace, or remove Delete from spec.managementPolicies",
@@ -134,27 +136,7 @@ func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Even
 	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
 }
 
-// isEnded returns the test of whether an LLM proxy is undeployed, and its LlmProxy deleted.
-func (a adapter) isEnded(ctx context.Context) func(gateway.Artifact[gateway.LLMProxySpec]) bool {
-	return func(proxy gateway.Artifact[gateway.LLMProxySpec]) bool {
-		owner, ok := record.ParseOwner(proxy.Metadata.Annotations[v1alpha1.AnnotationOwner])
-		mg := &v1alpha1.LlmProxy{}
-		return ok && owner.Cluster == a.Options.ClusterID && !proxy.Routed().Deployed &&
-			a.Kube.Get(ctx, client.ObjectKey{Namespace: owner.Namespace, Name: owner.Name}, mg) == nil && meta.WasDeleted(mg)
-	}
-}
-
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
 	proxies, err := a.Gateway.LLMProxies().List(ctx)
 	return len(translate.ProviderUsers(observed.Metadata.Name, proxies)) > 0, err
-}
-
-func (a adapter) Namesake(ctx context.Context, mg managed) (*object, error) {
-	listed, err := a.Gateway.LLMProviders().List(ctx)
-	for i := range listed {
-		if spec, p := listed[i].Spec.Summary(), mg.Spec.ForProvider; spec.DisplayName == p.DisplayName && spec.Version == p.Version {
-			return &listed[i], nil
-		}
-	}
-	return nil, err
 }

@@ -19,7 +19,6 @@ limitations under the License.
 package llmprovider
 
 import (
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	ctrl "sigs.k8s.io/controller-runtime"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -61,8 +60,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.LlmProvider] {
 			GroupVersionKind: v1alpha1.LlmProxyGroupVersionKind,
 			New:              func() client.Object { return &v1alpha1.LlmProxy{} },
 			Uses: func(o client.Object) string {
-				// A deleted proxy that is undeployed no longer keeps its provider online.
-				if proxy, ok := o.(*v1alpha1.LlmProxy); ok && !(meta.WasDeleted(proxy) && proxy.CommonStatus().Undeployed) {
+				if proxy, ok := o.(*v1alpha1.LlmProxy); ok {
 					return proxy.Status.AtProvider.Provider
 				}
 				return ""

@@ -25,8 +25,10 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -136,22 +138,21 @@ func (a adapter) Validate(_ context.Context, mg managed, desired body, observed 
 // CheckDelete blocks the deletion of a template that an LLM provider uses. The gateway would delete the template,
 // and then fail at its next start. The LLM providers are listed live, and a failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
-	users, err := a.users(ctx, observed)
+	providers, err := a.Gateway.LLMProviders().List(ctx)
+	usersAmong := func(providers []gateway.LLMProvider) []string {
+		return translate.TemplateUsers(observed.Metadata.Name, providers)
+	}
+	users := usersAmong(providers)
 	if err != nil || len(users) == 0 {
 		return nil, err
 	}
 	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
-		"or remove Delete from spec.managementPolicies to leave the template at the gateway", strings.Join(users, ", "))
+		"or remove Delete from spec.managementPolicies to leave the template at the gateway%s", strings.Join(users, ", "), remedy.SoftDeletedUsers(translate.SoftDeletedUsers(providers, usersAmong)))
 	// Poll, because no watch event reports the deletion of an LLM provider that has no managed resource.
 	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
 }
 
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
-	users, err := a.users(ctx, observed)
-	return len(users) > 0, err
-}
-
-func (a adapter) users(ctx context.Context, observed *object) ([]string, error) {
 	providers, err := a.Gateway.LLMProviders().List(ctx)
-	return translate.TemplateUsers(observed.Metadata.Name, providers), err
+	return len(translate.TemplateUsers(observed.Metadata.Name, providers)) > 0, err
 }

@@ -92,7 +92,9 @@ func TestConflictDoesNotBlameTheResourceItself(t *testing.T) {
 	framework.Must(t, h.Kube.Update(t.Context(), lost))
 	framework.Must(t, h.Kube.Delete(t.Context(), lost))
 
+	// Without an external name, the resource would find the handle by itself.
 	api := libraryAt("shop", "library", "/library")
+	meta.SetExternalName(api, "new")
 	h.Add(api)
 	api, _ = h.Reconcile(api)
 	const want = `(the handle "old", from an earlier RestApi of this name); set the annotation crossplane.io/external-name to that handle`

@@ -66,6 +66,8 @@ type chaos struct {
 
 	// chosen are the handles that users set as external names.
 	chosen map[types.UID]string
+	// inherited are the handles that resources without an external name have found by their display name.
+	inherited map[types.UID]string
 	// creator is the resource that created or took over each API, and made is each resource's
 	// latest API.
 	creator map[string]types.UID
@@ -77,7 +79,8 @@ type chaos struct {
 func newChaos(t *rapid.T) *chaos {
 	c := &chaos{
 		Chaos:  fixture.StartChaos(t, emulator.Options{}, "r1", "r2", "r3", "r4"),
-		chosen: map[types.UID]string{}, creator: map[string]types.UID{}, made: map[types.UID]string{}, handmade: map[string]emulator.API{},
+		chosen: map[types.UID]string{}, inherited: map[types.UID]string{},
+		creator: map[string]types.UID{}, made: map[types.UID]string{}, handmade: map[string]emulator.API{},
 	}
 	c.Redraw, c.Disguise, c.Forbids, c.Reconciled = redraw, c.disguise, c.forbids, c.reconciled
 	// No resource asks for lonely. The resource r4 asks for r4 by its name.
@@ -127,6 +130,9 @@ func (c *chaos) handle(mg restAPI) string {
 	if h := c.chosen[mg.UID]; h != "" {
 		return h
 	}
+	if h := c.inherited[mg.UID]; h != "" {
+		return h
+	}
 	return mg.Name
 }
 
@@ -161,6 +167,11 @@ func (c *chaos) forbids(mg restAPI, r emulator.Request) string {
 }
 
 func (c *chaos) reconciled(mg restAPI, done []emulator.Record) {
+	// As after a rebuild, a resource takes the API that has its display name, and whose annotation names it as the owner.
+	if a, ok := c.Gateway.API(lifecycletest.BaselineID(mg)); ok && c.made[mg.UID] == "" && c.inherited[mg.UID] == "" &&
+		a.Annotations[v1alpha1.AnnotationOwner] == "cluster-1/"+mg.Namespace+"/"+mg.Name {
+		c.inherited[mg.UID] = a.Handle
+	}
 	for _, r := range done {
 		h := r.ID
 		if h == "" {

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/artifact"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -69,6 +70,10 @@ func (a adapter) Withdrawal(ctx context.Context, mg *v1alpha1.RestApi, observed 
 
 func (a adapter) Undeploy(observed *connection.ObservedRestAPI) *lifecycle.Withdrawal[connection.ObservedRestAPI] {
 	return artifact.Undeploy(a.Env, apiOf(observed), a.putWithdrawal)
+}
+
+func (a adapter) SoftDelete(observed *connection.ObservedRestAPI, owner string) *lifecycle.Withdrawal[connection.ObservedRestAPI] {
+	return artifact.Undeploy(a.Env, translate.MarkSoftDeleted(observed.RestAPI, owner), a.putWithdrawal)
 }
 
 // putWithdrawal sends a body that takes no other object's route. The route guard is left out, so that it goes on

@@ -160,6 +160,9 @@ func (e *external) setOutcome(ctx context.Context, f spec.Findings) {
 	switch {
 	case meta.WasDeleted(e.CR):
 		conditions.Set(e.CR, xpv2.Deleting())
+	case e.softDeletedAPI != nil && (f.Outcome == spec.Applied || f.Outcome == spec.Observed) && e.CR.Status.AtProvider.Status == gateway.SubscriptionActive:
+		// A subscription whose access has ended stays Ready, so that no tool rolls that change back.
+		e.softDeletedAPI.SetConditions(e.CR)
 	case f.Outcome == spec.Applied:
 		conditions.Set(e.CR, e.applied(ctx), xpv2.Available())
 	case f.Outcome == spec.Replacing:

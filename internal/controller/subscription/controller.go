@@ -70,6 +70,8 @@ type external struct {
 
 	// observation is set by Observe, and only read afterwards.
 	observation observation
+	// softDeletedAPI is set if Observe has found the subscription on an API that serves no calls.
+	softDeletedAPI *rules.Problem
 	// reportedTokenLost is true once this reconcile has removed a restored token, and said so.
 	reportedTokenLost bool
 }

@@ -19,13 +19,24 @@ package subscription
 import (
 	"context"
 	"maps"
+	"slices"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // followRenamedAPI returns the inputs to recreate a subscription with.
-// A renamed RestApi has another handle, and the gateway has deleted the subscription with the old API. The
+// A renamed RestApi has another handle, and the subscription was deleted with the old API, or by leaveAPI. The
 // Subscription then follows its reference, or its consumers could never use their token again.
 func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.Inputs, error) {
 	p, was, is := e.CR.Spec.ForProvider, in.Baseline.Fields[spec.FieldAPIID], in.Desired.APIID
@@ -34,7 +45,12 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.I
 		return in, nil //nolint:nilerr // The create reports an API that does not resolve.
 	}
 	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: was}); !gateway.IsAPIMissing(err) {
-		return in, err
+		if err != nil {
+			return in, err
+		}
+		if softDeleted, err := e.Gateway.ConfirmSoftDeleted(ctx, remote.APIParent(was)); !softDeleted {
+			return in, err
+		}
 	}
 	if in.Desired.APIRefusal != nil {
 		in.Desired.APIProblem = in.Desired.APIRefusal
@@ -46,4 +62,79 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.I
 	moved.Fields[spec.FieldAPIID] = is
 	in.Baseline = &moved
 	return in, nil
+}
+
+// observeSoftDeletedAPI is the phase for a subscription whose API may be soft-deleted. If the reference now leads to a
+// renamed API, the subscription is deleted, so that followRenamedAPI creates it there. Otherwise the phase only
+// explains why calls fail.
+func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *observation) {
+	d, api := in.Desired, remote.APIParent(in.Baseline.Fields[spec.FieldAPIID])
+	unresolved := d.APIProblem != nil && d.APIProblem.Reason == v1alpha1.ReasonAPIMissing
+	leadsElsewhere := d.APIProblem == nil && d.APIID != api.Handle && e.CR.Spec.ForProvider.APIID == nil
+	suspected := unresolved || leadsElsewhere || e.Previous.Reason == v1alpha1.ReasonAPIMissing
+	// A revocation waits for no read, and has to get through before the API can return.
+	if e.updater.NeedsRevoking(d, live) || !e.Gateway.IsSoftDeleted(ctx, api, suspected) {
+		return in, nil
+	}
+
+	if leadsElsewhere && d.APIRefusal == nil {
+		obstacle := e.whyTokenStays(ctx, in, api)
+		if obstacle == "" {
+			ids := slices.DeleteFunc([]string{kubestore.SecondID(e.CR), live.ID}, func(id string) bool { return id == "" })
+			return in, &observation{exists: true, strays: &strays{onFormerAPI: ids}}
+		}
+		scheduling.KeepPolling(ctx)
+		in.Immutable = rules.Problemf(v1alpha1.ReasonImmutableField, "%s now leads to the API %q, but the subscription stays on its former API, because %s; %s",
+			spec.APIField(e.CR), d.APIID, obstacle, remedy.OnSoftDeleted(api))
+	} else {
+		scheduling.KeepPolling(ctx)
+		e.softDeletedAPI = rules.Problemf(v1alpha1.ReasonAPIMissing, "%s", remedy.OnSoftDeleted(api))
+	}
+	return in, nil
+}
+
+// whyTokenStays returns "" if the subscription can be deleted from its soft-deleted API, and then be created with
+// the same token on the API of the spec.
+func (e *external) whyTokenStays(ctx context.Context, in spec.Inputs, former connection.Parent) string {
+	if !e.Policies.ShouldCreate() || !e.Policies.ShouldUpdate() || !e.Policies.ShouldDelete() {
+		return "a move needs the management policies Create, Update and Delete"
+	}
+	const noToken = "no Secret is known to have its token"
+	// After such an edit of the Secret, the gateway has not been shown to have the Secret's token.
+	seen := e.CR.Status.AtProvider.SeenToken
+	if name, _ := spec.TokenSource(e.CR); name == "" || seen != nil && seen.Check != "" {
+		return noToken
+	}
+	if t, _ := secrets.ReadAnyToken(ctx, e.Kube, e.CR); t.Value == "" || savedtext.IsPlaceholder(t.Value.Reveal()) {
+		return noToken
+	}
+
+	plan := in.Desired.Plan
+	if plan.Problem != nil {
+		return plan.Problem.Message
+	}
+	const unread = "a read of the gateway has failed, which the provider repeats"
+	if plan.ID != "" {
+		if why, err := references.WhyClosedAt(ctx, e.Gateway.Client, in.Desired.APIID, plan.ID); err != nil {
+			return unread
+		} else if why != "" {
+			return why
+		}
+	}
+	if softDeleted, _ := e.Gateway.ConfirmSoftDeleted(ctx, former); !softDeleted {
+		return unread
+	}
+	return ""
+}
+
+// leaveAPI deletes the resource's subscriptions from a soft-deleted API. They would otherwise work again with that API,
+// where no revocation reaches them.
+func (e *external) leaveAPI(ctx context.Context, ids []string) error {
+	for _, id := range ids {
+		if err := e.records.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {
+			return err
+		}
+		e.EndReadLag()
+	}
+	return nil
 }

@@ -179,6 +179,10 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 	e.memory.hadSubscription = true
 	e.updater.NoteStatus(in.Desired, live)
 
+	if in, o = e.observeSoftDeletedAPI(ctx, in, live); o != nil {
+		return o, nil
+	}
+
 	given := in
 	if in, o, err = e.observeToken(ctx, given, live); o != nil || err != nil {
 		return o, err

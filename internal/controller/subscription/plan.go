@@ -126,6 +126,8 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{"the provider first asks the gateway which token it has, and may then replace the token"}})
 	case o.strays != nil && len(o.strays.former.ids) > 0:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{"a replaced subscription is back at the gateway, and gets the status " + o.strays.former.status + " too"}})
+	case o.strays != nil && len(o.strays.onFormerAPI) > 0:
+		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{writeplan.FollowsNote}})
 	case o.strays != nil && !o.strays.revived:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
 	case o.strays != nil:

@@ -55,6 +55,8 @@ type strays struct {
 	revived   bool
 	// former are replaced subscriptions that are back, and that a withdrawal has to reach.
 	former formerWithdrawal
+	// onFormerAPI are the subscriptions that the resource gives up, to follow a renamed API.
+	onFormerAPI []string
 }
 
 // observeToken is the phase that suspends a subscription whose token has leaked, and that asks the gateway
@@ -193,7 +195,7 @@ func (e *external) observeStrays(ctx context.Context) *observation {
 }
 
 func (e *external) deleteStrays(ctx context.Context, s strays) error {
-	err := cmp.Or(e.withdrawFormer(ctx, s.former), e.leaks.DeleteRevived(ctx), e.DeleteAll(ctx, s.leftovers))
+	err := cmp.Or(e.withdrawFormer(ctx, s.former), e.leaks.DeleteRevived(ctx), e.DeleteAll(ctx, s.leftovers), e.leaveAPI(ctx, s.onFormerAPI))
 	if err == nil {
 		scheduling.ReconcileAt(ctx, e.Now().Add(leakguard.Pause))
 	}

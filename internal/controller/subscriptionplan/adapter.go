@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -175,8 +176,21 @@ func (a adapter) Delete(ctx context.Context, observed *gateway.SubscriptionPlan)
 	}
 	// Kubernetes cannot clear a deletion timestamp, and applying the manifest again changes nothing that the provider
 	// could see. So after a revert in Git, only a person can say that this resource is to go without its plan.
-	return lifecycle.InUse(errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan, even if its manifest is applied again; %s",
-		conditions.Count(n, "subscription"), a.Reader.KeepDeletedPlan(a.Read.Subscriber.Name)))
+	return lifecycle.InUse(errors.Errorf("the plan is in use by %s and is deleted once they are gone or have another plan, even if its manifest is applied again; %s%s",
+		conditions.Count(n, "subscription"), a.Reader.KeepDeletedPlan(a.Read.Subscriber.Name), remedy.SoftDeletedUsers(a.softDeletedUsers(ctx, observed))))
+}
+
+// softDeletedUsers returns the soft-deleted APIs with a subscription to a plan. They only improve a message, so a
+// failed list does not matter.
+func (a adapter) softDeletedUsers(ctx context.Context, observed *gateway.SubscriptionPlan) (users []gateway.APIKeyParent) {
+	for _, api := range a.Gateway.SoftDeleted(ctx, gateway.KindRestAPI) {
+		// A subscription has only the internal ID of its API, so each API needs its own list.
+		listed, _ := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.Handle})
+		if slices.ContainsFunc(listed, func(s gateway.Subscription) bool { return s.SubscriptionPlanID == observed.ID }) {
+			users = append(users, api)
+		}
+	}
+	return users
 }
 
 func (a adapter) InUse(ctx context.Context, observed *gateway.SubscriptionPlan) (bool, error) {

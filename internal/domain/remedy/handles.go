@@ -96,19 +96,8 @@ func (r Reader) HeldByProduct(holder *v1alpha1.RestApi) string {
 func KeptAPI(api metav1.Object, handle string) string {
 	return fmt.Sprintf("to keep the API without a resource, set spec.managementPolicies of RestApi %q to [Observe]. "+
 		"If the namespace stays, you can instead give the handle %q to another RestApi there, or to a product's API as its externalName. "+
-		"To delete the API and end every token and key for good, run %s", api.GetName(), handle, deleteCredentials("gwapi", api))
-}
-
-// IrreplaceableCredentials ends the wait of a deleted resource whose artifact has tokens or keys that nobody can
-// create again.
-func IrreplaceableCredentials(kind gateway.Kind, mg metav1.Object, handle string) string {
-	return fmt.Sprintf("the provider undeploys it meanwhile. To bring it back with its callers, set spec.managementPolicies of %[1]s %[2]q to [Observe], "+
-		"and then apply the manifest again. After a rename, give the new %[1]s the same provider config and the annotation crossplane.io/external-name: %[3]s instead. "+
-		"To delete it and end those tokens and keys for good, run %[4]s", kind, mg.GetName(), handle, deleteCredentials(strings.ToLower(string(kind))+"."+v1alpha1.Group, mg))
-}
-
-func deleteCredentials(resource string, mg metav1.Object) string {
-	return shell.Command("kubectl annotate %s %s -n %s --overwrite %s=true", resource, mg.GetName(), mg.GetNamespace(), v1alpha1.AnnotationDeleteCredentials)
+		"To delete the API and end every token and key for good, run %s", api.GetName(), handle,
+		shell.Command("kubectl annotate gwapi %s -n %s --overwrite %s=true", api.GetName(), api.GetNamespace(), v1alpha1.AnnotationDeleteCredentials))
 }
 
 // LostHandle is for an object that an earlier resource of the same name has made under another handle.

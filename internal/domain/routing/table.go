@@ -35,6 +35,7 @@ type Table[W comparable] struct {
 	// seq increases when a request begins or a write ends, and so orders them.
 	seq       uint64
 	artifacts map[ID]entry
+	named     map[uniqueName]ID
 	lists     map[gateway.Kind]Mark
 	reserved  []*reservation
 	watches   map[W]*watch
@@ -46,7 +47,7 @@ type Table[W comparable] struct {
 // NewTable returns an empty table.
 func NewTable[W comparable](notify func(W)) *Table[W] {
 	return &Table[W]{
-		notify: notify, artifacts: map[ID]entry{}, lists: map[gateway.Kind]Mark{}, watches: map[W]*watch{},
+		notify: notify, artifacts: map[ID]entry{}, named: map[uniqueName]ID{}, lists: map[gateway.Kind]Mark{}, watches: map[W]*watch{},
 		holders: newIndex[ID](), claimants: newIndex[*watch](),
 	}
 }
@@ -56,6 +57,12 @@ type entry struct {
 	gateway.Routed
 
 	seq uint64
+}
+
+// A uniqueName is the display name and version of an artifact of a kind.
+type uniqueName struct {
+	kind gateway.Kind
+	name string
 }
 
 // A Mark is a moment in a table's order of events.
@@ -91,6 +98,42 @@ func (t *Table[W]) Lacks(id ID) bool {
 	return !shown && !slices.ContainsFunc(t.reserved, func(r *reservation) bool { return IDOf(r.Routed) == id })
 }
 
+// Get returns an artifact as the last request has shown it, or zero.
+func (t *Table[W]) Get(id ID) gateway.Routed {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.artifacts[id].Routed
+}
+
+// Named returns the artifact with a display name and version, or zero.
+func (t *Table[W]) Named(kind gateway.Kind, name string) gateway.Routed {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	return t.artifacts[t.named[uniqueName{kind, name}]].Routed
+}
+
+// Select returns the artifacts that match, in no order.
+func (t *Table[W]) Select(matches func(gateway.Routed) bool) (found []gateway.Routed) {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	for _, e := range t.artifacts {
+		if matches(e.Routed) {
+			found = append(found, e.Routed)
+		}
+	}
+	return found
+}
+
+// rename keeps the index of names up to date. The new name is empty for a deleted artifact.
+func (t *Table[W]) rename(id ID, from, to string) {
+	if was := (uniqueName{id.Kind, from}); t.named[was] == id {
+		delete(t.named, was)
+	}
+	if to != "" {
+		t.named[uniqueName{id.Kind, to}] = id
+	}
+}
+
 // StoreList records all artifacts of a kind, from a request that began at a mark.
 func (t *Table[W]) StoreList(kind gateway.Kind, began Mark, listed []gateway.Routed) {
 	t.change(func(changed changes) {
@@ -106,6 +149,7 @@ func (t *Table[W]) StoreList(kind gateway.Kind, began Mark, listed []gateway.Rou
 				changed.add(id, e.Routes, nil)
 				changed.addSpellings(id, e.Spellings, nil)
 				t.holders.move(id, e.Routes, nil)
+				t.rename(id, e.Name, "")
 				delete(t.artifacts, id)
 			}
 		}
@@ -128,6 +172,7 @@ func (t *Table[W]) store(changed changes, id ID, e entry) {
 		changed.add(id, was.Routes, e.Routes)
 		changed.addSpellings(id, was.Spellings, e.Spellings)
 		t.holders.move(id, was.Routes, e.Routes)
+		t.rename(id, was.Name, e.Name)
 		t.artifacts[id] = e
 	}
 }

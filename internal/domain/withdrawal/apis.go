@@ -41,7 +41,7 @@ func ofArtifact(mg v1alpha1.Managed) string {
 	// A create deploys the artifact, whatever its spec says.
 	provenOffline := isGone(mg) || status.ID == "" && check != nil && check.Ended && !hasPendingCreate(mg)
 	mayServe := HasObject(mg) && !provenOffline
-	// A deletion that waits for irreplaceable credentials has ended the calls by an undeploy.
+	// A deletion that has to wait may have ended the calls by an undeploy.
 	undeployed := status.Undeployed && !hasPendingCreate(mg)
 	return cmp.Or(describe("serve calls", mayOwn(mg) && !undeployed, deletion(mg).Cause),
 		describe("serve calls", status.UndeployPending && mayServe, "spec.forProvider.deploymentState is undeployed"))

@@ -17,6 +17,8 @@ limitations under the License.
 package withdrawal
 
 import (
+	"fmt"
+
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -26,6 +28,14 @@ import (
 // DeletesCredentials reports whether the deletion of an artifact may destroy credentials that nobody can create again.
 func DeletesCredentials(mg metav1.Object) bool {
 	return mg.GetAnnotations()[v1alpha1.AnnotationDeleteCredentials] == "true"
+}
+
+// CheckDeleteCredentials returns an error if the annotation delete-credentials has a value that means neither yes nor no.
+func CheckDeleteCredentials(mg metav1.Object) error {
+	if value, isSet := mg.GetAnnotations()[v1alpha1.AnnotationDeleteCredentials]; isSet && value != "true" && value != "false" {
+		return fmt.Errorf(`the annotation %s is %.40q; set it to "true" or "false", or remove it`, v1alpha1.AnnotationDeleteCredentials, value)
+	}
+	return nil
 }
 
 // IsKept reports whether the API of a product goes on serving its callers after its RestApi is deleted.

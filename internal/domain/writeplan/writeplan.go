@@ -83,6 +83,9 @@ type Step struct {
 // OwnerNote is for a step that changes the owner of an object.
 const OwnerNote = "the resource becomes the owner of the existing object"
 
+// FollowsNote is for a step that takes a token or key away from an API that the spec no longer leads to.
+const FollowsNote = "the token or key leaves its former API, and follows the spec to the renamed one; calls fail in between"
+
 // An Action is what a step does.
 type Action string
 

@@ -24,6 +24,7 @@ import (
 	"k8s.io/utils/ptr"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/routeguard"
@@ -47,6 +48,11 @@ func (a Adapter[M, P, S]) Undeploy(observed *gateway.Artifact[S]) *lifecycle.Wit
 	return Undeploy(a.Env, observed, func(ctx context.Context, w gateway.ArtifactWrite[S]) (*gateway.Artifact[S], error) {
 		return a.put(ctx, w, observed)
 	})
+}
+
+// SoftDelete implements lifecycle.Withdrawer.
+func (a Adapter[M, P, S]) SoftDelete(observed *gateway.Artifact[S], owner string) *lifecycle.Withdrawal[gateway.Artifact[S]] {
+	return a.Undeploy(translate.MarkSoftDeleted(*observed, owner))
 }
 
 // IsUndeployed reports whether an artifact that the spec undeploys is known to be undeployed.

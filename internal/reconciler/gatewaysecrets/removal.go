@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -44,11 +45,12 @@ func DecideRemoval(handle string, documents []gateway.Document, deleting bool) (
 	if len(known) == 0 {
 		return Removal{handle: handle, possibleUsers: possible}, nil
 	}
-	remedy := "delete them or give them another secret"
+	wayOut := "delete them or give them another secret"
 	if deleting {
-		remedy += ", or remove Delete from spec.managementPolicies to leave the secret at the gateway"
+		wayOut += ", or remove Delete from spec.managementPolicies to leave the secret at the gateway"
 	}
-	return Removal{}, fmt.Errorf("the secret %q is in use at the gateway, which could not start without it: %s; %s", handle, strings.Join(known, ", "), remedy)
+	return Removal{}, fmt.Errorf("the secret %q is in use at the gateway, which could not start without it: %s; %s%s", handle, strings.Join(known, ", "), wayOut,
+		remedy.SoftDeletedUsers(translate.SoftDeletedSecretUsers(handle, documents)))
 }
 
 // Warning returns the event for a secret that is to be left at the gateway, or nil.

@@ -36,6 +36,7 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -60,6 +61,8 @@ type Set struct {
 	// artifact at the gateway has.
 	own      map[string]*ownSecret
 	recorded translate.Inputs
+	// formerOwner is set if another resource has soft-deleted the artifact, and left its secrets for it.
+	formerOwner string
 	// overwrites is set if Write changes a secret that the artifact at the gateway uses.
 	overwrites *ownSecret
 }
@@ -166,6 +169,9 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 	var desired lifecycle.Desired[gateway.ArtifactWrite[S]]
 	if observed != nil {
 		s.recorded = translate.ReadInputs(observed.Metadata.Annotations)
+		if owner, ok := record.ParseOwner(observed.Metadata.Annotations[v1alpha1.AnnotationOwner]); ok && owner != s.env.OwnerOf(s.mg) && translate.IsSoftDeletedArtifact(observed) {
+			s.formerOwner = translate.SecretOwner(gateway.Kind(s.kind), owner)
+		}
 	} else {
 		// A gateway that has lost the artifact may have lost its secrets too. With a cached secret, it
 		// would refuse the create, and the artifact would stay down until the next poll of secrets.
@@ -255,7 +261,7 @@ func (s *Set) observeOwn(ctx context.Context, slot int, handle, recorded string)
 	if err != nil {
 		return s.explain(ctx, own.field, err)
 	}
-	if !s.mayWrite(observed) {
+	if !mayWrite(s.owner, observed) {
 		return rules.Problemf(v1alpha1.ReasonConflict, "%s: the secret %q at the gateway has another owner; delete that secret, or name another Secret or key", own.field, handle)
 	}
 	own.observed = observed
@@ -280,12 +286,12 @@ func decideRevision(observed *gateway.ManagedSecret, value gateway.Secret, recor
 }
 
 // mayWrite accepts a secret without an owner, since any client's update erases the description.
-func (s *Set) mayWrite(observed *gateway.ManagedSecret) bool {
+func mayWrite(writer string, observed *gateway.ManagedSecret) bool {
 	if observed == nil {
 		return true
 	}
 	_, owner := translate.SplitSecretDescription(observed.Description)
-	return owner == "" || owner == s.owner
+	return owner == "" || owner == writer
 }
 
 // checkOwned lets an artifact use only a secret that the ManagedSecret has written itself. A tenant

@@ -107,8 +107,13 @@ func (s *Set) Inputs() string {
 	return fmt.Sprint(versions, s.inputs.Objects)
 }
 
-// Prune removes the resource's secrets that are not in the set.
+// Prune removes the resource's secrets that are not in the set, and those of a soft-deleted artifact's former owner.
 func (s *Set) Prune(ctx context.Context) error {
+	if s.formerOwner != "" && len(s.recorded.Secrets) > 0 {
+		if err := s.remove(ctx, s.formerOwner, func(handle string) bool { return s.recorded.Secrets[handle] != "" }); err != nil {
+			return err
+		}
+	}
 	if slices.Equal(s.listed(), s.handles()) {
 		return nil
 	}
@@ -127,18 +132,22 @@ func Remove(ctx context.Context, env lifecycle.Env, mg resource.Managed) error {
 	return s.removeUnused(ctx)
 }
 
-// removeUnused finds the secrets by their prefix, since users can edit the annotation.
 func (s *Set) removeUnused(ctx context.Context) error {
-	prefix := s.prefix()
+	return s.remove(ctx, s.owner, func(handle string) bool { return s.own[handle] == nil })
+}
+
+// remove finds an owner's secrets by their prefix, since users can edit the annotation.
+func (s *Set) remove(ctx context.Context, owner string, matches func(handle string) bool) error {
+	prefix := translate.SecretPrefixOf(owner)
 	former, err := s.env.Gateway.SecretsByHandle(ctx, s.env.Read, func(handle string) bool {
-		return strings.HasPrefix(handle, prefix) && s.own[handle] == nil
+		return strings.HasPrefix(handle, prefix) && matches(handle)
 	})
 	if err != nil {
 		return err
 	}
 	var unused []string
 	for _, secret := range former {
-		if s.mayWrite(secret) && !translate.IsRetiredSecret(secret) {
+		if mayWrite(owner, secret) && !translate.IsRetiredSecret(secret) {
 			unused = append(unused, secret.Name)
 		}
 	}

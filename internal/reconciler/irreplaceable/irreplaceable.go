@@ -25,6 +25,7 @@ import (
 	"context"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
@@ -78,10 +79,20 @@ type Finder struct {
 	Gateway     *connection.Gateway
 	// Endpoint is the gateway's, as status has it.
 	Endpoint string
+	Now      time.Time
 }
 
-// Find returns all credentials of an artifact, and those of them that nobody can create again.
-func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (all, lost Credentials, err error) {
+// A Finding says what the deletion of an artifact would destroy.
+type Finding struct {
+	// Lost are those of All that nobody can create again.
+	All, Lost Credentials
+	// Managed is true if a resource manages each lost credential, so that the same commit may be deleting them too.
+	// Ending is true if it has begun to.
+	Managed, Ending bool
+}
+
+// Find compares the credentials of an artifact with their resources.
+func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (found Finding, err error) {
 	// Read the cluster first. A resource that is deleted together with the artifact could otherwise disappear after
 	// the gateway has listed its credential, which would then look unowned.
 	subscriptions, keys := &v1alpha1.SubscriptionList{}, &v1alpha1.ApiKeyList{}
@@ -91,15 +102,19 @@ func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (all, los
 	}
 	for _, l := range lists {
 		if err := f.Kube.List(ctx, l, client.MatchingFields{indexOf(parent.Kind): parent.Handle}); err != nil {
-			return all, lost, errors.Wrap(err, "cannot list the Subscriptions and ApiKeys")
+			return found, errors.Wrap(err, "cannot list the Subscriptions and ApiKeys")
 		}
 	}
-	if all, err = List(ctx, f.Gateway, parent); err != nil {
-		return all, lost, err
+	if found.All, err = List(ctx, f.Gateway, parent); err != nil {
+		return found, err
 	}
-	if lost.Subscriptions, err = f.lostSubscriptions(ctx, all.Subscriptions, subscriptions.Items); err != nil {
-		return all, lost, err
+	var ofSubscriptions, ofKeys owners
+	if found.Lost.Subscriptions, err = f.lostSubscriptions(ctx, found.All.Subscriptions, subscriptions.Items, &ofSubscriptions); err != nil {
+		return found, err
 	}
-	lost.Keys, err = f.lostKeys(ctx, all.Keys, keys.Items)
-	return all, lost, err
+	unexpired := slices.DeleteFunc(slices.Clone(found.All.Keys), func(k gateway.APIKey) bool { return k.ExpiresAt != nil && !f.Now.Before(*k.ExpiresAt) })
+	found.Lost.Keys, err = f.lostKeys(ctx, unexpired, keys.Items, &ofKeys)
+	found.Managed = ofSubscriptions.credentials == len(found.Lost.Subscriptions) && ofKeys.credentials == len(found.Lost.Keys)
+	found.Ending = ofSubscriptions.deleted || ofKeys.deleted
+	return found, err
 }

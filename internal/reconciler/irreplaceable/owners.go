@@ -55,13 +55,23 @@ func isEnding(mg v1alpha1.Managed) bool {
 	return meta.WasDeleted(mg) && mg.CommonStatus().Origin != v1alpha1.OriginImported
 }
 
-func (f Finder) lostSubscriptions(ctx context.Context, listed []gateway.Subscription, owners []v1alpha1.Subscription) ([]gateway.Subscription, error) {
+// owners counts the lost credentials that a resource manages, and notes whether one of those resources is deleted.
+type owners struct {
+	credentials int
+	deleted     bool
+}
+
+func (o *owners) add(mg metav1.Object, credentials int) {
+	o.credentials, o.deleted = o.credentials+credentials, o.deleted || meta.WasDeleted(mg)
+}
+
+func (f Finder) lostSubscriptions(ctx context.Context, listed []gateway.Subscription, resources []v1alpha1.Subscription, ofLost *owners) ([]gateway.Subscription, error) {
 	byID, covered := make(map[string]gateway.Subscription, len(listed)), sets.New[string]()
 	for _, s := range listed {
 		byID[s.ID] = s
 	}
-	for i := range owners {
-		cr, at := &owners[i], &owners[i].Status.AtProvider
+	for i := range resources {
+		cr, at := &resources[i], &resources[i].Status.AtProvider
 		s, exists := byID[at.ID]
 		// Another endpoint may lead to the same gateway.
 		isHere := at.Endpoint == f.Endpoint || exists && ownerindex.Candidate{ObjectCreatedAt: at.CreationStamp}.HasObserved(s.CreatedAt)
@@ -79,6 +89,8 @@ func (f Finder) lostSubscriptions(ctx context.Context, listed []gateway.Subscrip
 			return nil, err
 		} else if has {
 			covered.Insert(at.ID)
+		} else {
+			ofLost.add(cr, 1)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(listed), func(s gateway.Subscription) bool { return covered.Has(s.ID) }), nil
@@ -103,14 +115,14 @@ func (f Finder) hasToken(ctx context.Context, cr *v1alpha1.Subscription) (bool, 
 	return value != "", err
 }
 
-func (f Finder) lostKeys(ctx context.Context, listed []gateway.APIKey, owners []v1alpha1.ApiKey) ([]gateway.APIKey, error) {
+func (f Finder) lostKeys(ctx context.Context, listed []gateway.APIKey, resources []v1alpha1.ApiKey, ofLost *owners) ([]gateway.APIKey, error) {
 	families, covered := map[string][]gateway.APIKey{}, sets.New[string]()
 	for _, k := range listed {
 		family := gateway.APIKeyFamily(k.Name)
 		families[family] = append(families[family], k)
 	}
-	for i := range owners {
-		cr, at := &owners[i], &owners[i].Status.AtProvider
+	for i := range resources {
+		cr, at := &resources[i], &resources[i].Status.AtProvider
 		own := slices.DeleteFunc(slices.Clone(families[gateway.APIKeyFamily(at.ID)]), func(k gateway.APIKey) bool { return !(gateway.APIKeyID{Name: at.ID}).Covers(k.Name) })
 		isHere := at.Endpoint == f.Endpoint || slices.ContainsFunc(own, func(k gateway.APIKey) bool {
 			return ownerindex.Candidate{ObjectCreatedAt: at.CreationStamp}.HasObserved(k.CreatedAt)
@@ -122,11 +134,13 @@ func (f Finder) lostKeys(ctx context.Context, listed []gateway.APIKey, owners []
 		if err != nil {
 			return nil, err
 		}
+		if !has {
+			ofLost.add(cr, len(own))
+			continue
+		}
 		// The other keys of an ApiKey belong to a rotation, which has created them or is about to end them.
 		for _, k := range own {
-			if has {
-				covered.Insert(k.Name)
-			}
+			covered.Insert(k.Name)
 		}
 	}
 	return slices.DeleteFunc(slices.Clone(listed), func(k gateway.APIKey) bool { return covered.Has(k.Name) }), nil

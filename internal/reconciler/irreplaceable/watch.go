@@ -49,7 +49,7 @@ func handleOf(o client.Object, kind gateway.Kind) string {
 }
 
 // Watch gives a kind with keys the indexes that a Finder needs. It also retries a waiting deletion when a
-// Subscription or ApiKey of the artifact goes or changes. waiting returns the deleted resources that have a handle.
+// Subscription or ApiKey of the artifact goes. waiting returns the deleted resources that have a handle.
 func Watch[M resource.ModernManaged](k *scheduling.Kind[M], waiting func(ctx context.Context, handle string) []reconcile.Request) {
 	kind, others := gateway.Kind(k.GroupVersionKind.Kind), k.Index
 	owners := []client.Object{&v1alpha1.ApiKey{}}
@@ -78,19 +78,9 @@ func Watch[M resource.ModernManaged](k *scheduling.Kind[M], waiting func(ctx con
 				return waiting(ctx, handle)
 			}
 			return nil
-		}, predicate.Funcs{CreateFunc: func(event.CreateEvent) bool { return false }, UpdateFunc: mayHaveValue})
+		}, predicate.Funcs{
+			CreateFunc: func(event.CreateEvent) bool { return false },
+			UpdateFunc: func(event.UpdateEvent) bool { return false },
+		})
 	}
-}
-
-// mayHaveValue reports whether an update can make a resource's credential one that can be created again. The poll
-// notices the rest, such as a restored Secret.
-func mayHaveValue(e event.UpdateEvent) bool {
-	was, ok := e.ObjectOld.(v1alpha1.Managed)
-	is, _ := e.ObjectNew.(v1alpha1.Managed)
-	if !ok {
-		return false
-	}
-	before, after := was.CommonStatus(), is.CommonStatus()
-	isNew := before.ID != after.ID || !before.CreationStamp.Equal(after.CreationStamp)
-	return isNew || manages(was) != manages(is) || isEnding(was) != isEnding(is) || *before.ObservedGeneration != *after.ObservedGeneration
 }

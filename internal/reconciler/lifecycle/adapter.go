@@ -139,6 +139,9 @@ type Identity struct {
 	// GatewayID is empty if the gateway does not put its ID into objects of this kind.
 	GatewayID string
 
+	// SoftDeleted is true for an artifact that its deleted owner has left at the gateway.
+	SoftDeleted bool
+
 	CreatedAt, UpdatedAt time.Time
 }
 
@@ -193,6 +196,9 @@ type Withdrawer[M resource.ModernManaged, O any] interface {
 	MayWithdraw(mg M) bool
 	// Undeploy returns the withdrawal that ends all calls, whatever the spec says.
 	Undeploy(observed *O) *Withdrawal[O]
+
+	// SoftDelete is Undeploy, and also marks the object as soft-deleted by an owner.
+	SoftDelete(observed *O, owner string) *Withdrawal[O]
 }
 
 // A Withdrawal is an update that ends access, and otherwise repeats the object that the gateway has.
@@ -239,15 +245,8 @@ type Keeper[M resource.ModernManaged, O any] interface {
 	CheckUnused(ctx context.Context, mg M, observed *O) error
 }
 
-// A NamesakeFinder lets a renamed resource find its predecessor's object by the unique name in the spec, so
-// that the user need not set the external name.
-type NamesakeFinder[M resource.ModernManaged, O any] interface {
-	// Namesake returns the object that has the unique name in a spec, or nil.
-	Namesake(ctx context.Context, mg M) (*O, error)
-}
-
 // A DeleteChecker runs before an object is deleted.
 type DeleteChecker[O any] interface {
-	// CheckDelete returns an error to block the deletion, or a warning to record before it.
+	// CheckDelete returns an error to block the deletion, or a warning to record before it. See InUse and Keep.
 	CheckDelete(ctx context.Context, observed *O) (*event.Event, error)
 }

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
@@ -45,7 +46,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		// as drift.
 		in.Owner = o.identity.Owner
 	}
-	desired, err := e.adapter.Desired(ctx, mg, in)
+	desired, err := e.desired(ctx, mg, in)
 	if err != nil {
 		if _, hasConsumers := any(mg).(v1alpha1.KeyParent); hasConsumers && o.action == manage {
 			// Connection Secrets follow what the gateway has, which status lacks after a restore or a lost response.
@@ -107,6 +108,16 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 		e.Recorder.Event(mg, events.Drifted(differences))
 	}
 	return s, nil
+}
+
+// desired is the adapter's Desired, with the problem of an invalid annotation delete-credentials. No CRD can
+// validate an annotation.
+func (e *external[M, O, D]) desired(ctx context.Context, mg M, in Input[O]) (Desired[D], error) {
+	desired, err := e.adapter.Desired(ctx, mg, in)
+	if invalid := withdrawal.CheckDeleteCredentials(mg); invalid != nil && e.parent(in.Handle).Kind.HasKeys() {
+		desired.Unresolved = rules.Problemf(v1alpha1.ReasonRefused, "%v", invalid).Final()
+	}
+	return desired, err
 }
 
 func (e *external[M, O, D]) input(mg M, o observation[M, O], origin v1alpha1.Origin) Input[O] {

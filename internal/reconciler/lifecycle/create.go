@@ -68,7 +68,7 @@ func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observa
 		o.attempt = nil
 		return e.manage(ctx, mg, o)
 	}
-	if e.scheme.adoptsInObserve() {
+	if e.scheme.adoptsInObserve() && !e.restores(o) {
 		return e.manage(ctx, mg, o)
 	}
 
@@ -86,6 +86,11 @@ func (e *external[M, O, D]) prepareAdoption(ctx context.Context, mg M, o observa
 	return s, err
 }
 
+// restores reports whether the policy Create allows an update, because that brings a soft-deleted object back.
+func (e *external[M, O, D]) restores(o observation[M, O]) bool {
+	return o.action == adopt && o.identity.SoftDeleted && e.Policies.ShouldCreate()
+}
+
 // adoption returns the step that adopts an object. A missing owner annotation is a difference too.
 func (e *external[M, O, D]) adoption(o observation[M, O], desired Desired[D]) (step[M, O, D], error) {
 	differences, err := e.adapter.Diff(desired.State, o.object)
@@ -95,7 +100,7 @@ func (e *external[M, O, D]) adoption(o observation[M, O], desired Desired[D]) (s
 // desiredInFull returns the desired state for a create or an adoption, or a problem while a reference is
 // unresolved. An incomplete object might allow more than the spec does: an API without plans allows every plan.
 func (e *external[M, O, D]) desiredInFull(ctx context.Context, mg M, o observation[M, O], origin v1alpha1.Origin) (Desired[D], error) {
-	desired, err := e.adapter.Desired(ctx, mg, e.input(mg, o, origin))
+	desired, err := e.desired(ctx, mg, e.input(mg, o, origin))
 	if err != nil {
 		return desired, err
 	}
@@ -167,6 +172,12 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 	if err != nil {
 		return err
 	}
+	if e.def.NameField == "" && o.key != s.key && o.action != refuse {
+		// The resource inherits another handle than the one that its desired state was built for.
+		e.closeUnlessKept(mg, s)
+		return scheduling.RetryAfter(errors.Errorf("the %s %q has the same displayName and version, and is taken over next", e.def.Noun, o.key), 0)
+	}
+
 	switch o.action {
 	case manage:
 		if s.earlierCreate || o.foundBy == byAttempt {

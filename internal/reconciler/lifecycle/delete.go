@@ -19,6 +19,7 @@ package lifecycle
 import (
 	"cmp"
 	"context"
+	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
@@ -27,6 +28,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
@@ -97,8 +99,16 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 	done := e.excludeNewUsers()
 	defer done()
 	warning, err := e.checkDelete(ctx, mg, s)
+	var keep keepError
+	keeps := errors.As(err, &keep)
 	// Look for a successor last, so that it has no time to take the object over between the look and the write.
-	if err := cmp.Or(e.awaitSuccessor(ctx, mg, s.identity.ID), err); err != nil {
+	if err := e.awaitSuccessor(ctx, mg, s.identity.ID, keeps); err != nil {
+		return err
+	}
+	if keeps {
+		return e.softDelete(ctx, mg, keep)
+	}
+	if err != nil {
 		return err
 	}
 	if warning != nil {
@@ -132,7 +142,12 @@ func (e *external[M, O, D]) checkDelete(ctx context.Context, mg M, s step[M, O, 
 		return nil, k.CheckUnused(ctx, mg, s.object)
 	}
 	if c, ok := e.adapter.(DeleteChecker[O]); ok {
-		if warning, err = c.CheckDelete(ctx, s.object); err != nil {
+		warning, err = c.CheckDelete(ctx, s.object)
+		if keep := (keepError{}); errors.As(err, &keep) && withdrawal.DeletesCredentials(mg) {
+			// After a soft delete, the manifest would bring back the keys that the user has asked to end.
+			return nil, scheduling.RetryAfter(Offline(fmt.Errorf("the %s is undeployed, and its deletion waits, because %w", e.def.Noun, keep.error)), e.Options.PollInterval)
+		}
+		if err != nil {
 			return nil, err
 		}
 	}

@@ -115,6 +115,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 		takeover:     s.def.Adopts(mg) && (s.Policies.ShouldCreate() || s.Policies.ShouldUpdate()),
 		observeOnly:  s.ObserveOnly(),
 		mayNotUpdate: !s.Policies.ShouldUpdate(),
+		mayCreate:    s.Policies.ShouldCreate(),
 		deleting:     meta.WasDeleted(mg),
 	}
 	f.unconfirmed = !*s.def.Status(mg).Deployed
@@ -142,6 +143,7 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 			recorded = o.baseline.Owner
 		}
 		f.present, f.ownedBy = true, classify(o.identity.Owner, s.OwnerOf(mg), recorded)
+		f.softDeleted = s.isSoftDeletedHere(o.identity)
 		f.otherCluster = s.OtherCluster(o.identity.Owner)
 		f.sameCreation = s.def.Status(mg).CreationStamp == nil || o.identity.CreatedAt.IsZero() || s.isOriginal(mg, o)
 		f.sameGateway = f.sameGateway || seen

@@ -66,12 +66,15 @@ type handleFacts struct {
 	rival bool
 	// succeeds is true if the rival is being deleted, and this resource takes over its object.
 	succeeds bool
+	// softDeleted is true if a resource of the same cluster and namespace has soft-deleted the object.
+	softDeleted bool
 	// sameCreation is false if the creation time shows that the object was replaced.
 	sameCreation bool
 
 	takeover     bool
 	observeOnly  bool
 	mayNotUpdate bool
+	mayCreate    bool
 	deleting     bool
 }
 
@@ -92,8 +95,12 @@ func (f handleFacts) decide() decision {
 
 func (f handleFacts) decidePresent() decision {
 	owned := f.recorded != "" && f.sameGateway
+	returns := f.softDeleted && (f.ownedBy == self || !f.rival && !f.elsewhere())
 	switch {
-	case f.ownedBy == self:
+	case returns && f.mayNotUpdate && f.mayCreate:
+		// The update that deploys the object again takes the place of a create.
+		return decision{action: adopt}
+	case f.ownedBy == self, returns:
 		return decision{action: manage}
 	case f.succeeds:
 		return decision{action: adopt}
@@ -155,6 +162,9 @@ func (f handleFacts) decideObserveOnly() decision {
 func (f handleFacts) decideDeleting() decision {
 	switch {
 	case f.ownedBy == self || f.ownedBy == nobody && f.recorded != "" && f.sameGateway && f.sameCreation && !f.rival:
+		return decision{action: manage}
+	case f.softDeleted && f.recorded != "" && f.sameGateway && !f.rival:
+		// The resource took the object back, and no update has put its name into the owner annotation yet.
 		return decision{action: manage}
 	case f.elsewhere():
 		return refusal(v1alpha1.ReasonGatewayChanged, f.gatewayChanged())

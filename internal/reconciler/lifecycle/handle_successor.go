@@ -17,11 +17,16 @@ limitations under the License.
 package lifecycle
 
 import (
+	"cmp"
 	"context"
 	"slices"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
@@ -50,20 +55,25 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 	if successor.Follows(mg, predecessor, id.ID) && !o.gatewayFacts().elsewhere() {
 		return true, nil
 	}
-	checker, ok := s.adapter.(UseChecker[O])
-	if !ok || !s.maySucceed(mg, o) {
+	if !s.maySucceed(mg, o) {
 		return false, nil
 	}
-	if k, ok := s.adapter.(Keeper[M, O]); ok && !k.KeepsWhileUsed(predecessor) {
-		// The predecessor does not wait, so its delete could arrive after the takeover.
+	keeper, isKeeper := s.adapter.(Keeper[M, O])
+	kept := isKeeper && keeper.KeepsWhileUsed(predecessor)
+	// Only its handle passes a product's API on. Any other RestApi does not wait for its users, so its delete could
+	// arrive after the takeover.
+	if checker, ok := s.adapter.(UseChecker[O]); ok && (!isKeeper || kept && id.ID == cmp.Or(meta.GetExternalName(mg), mg.GetName())) {
+		// If the object is unused, the predecessor is about to delete it, which frees the handle.
+		if used, err := checker.InUse(ctx, object); used || err != nil {
+			return err == nil, rules.Unavailable(err)
+		}
+	}
+	if name := s.def.nameOf(mg); kept || name == "" || name != s.def.nameOf(predecessor) || !successor.IsNeighbour(mg, predecessor) {
 		return false, nil
 	}
-	// If the object is unused, the predecessor is about to delete it, which frees the handle.
-	used, err := checker.InUse(ctx, object)
-	if err != nil {
-		return false, rules.Unavailable(err)
-	}
-	return used, nil
+	// The predecessor waits for mg if it would otherwise soft-delete the artifact.
+	_, err = s.checkCredentials(ctx, predecessor, id.ID)
+	return errors.As(err, new(keepError)), nil
 }
 
 // maySucceed reports whether a resource can take over a predecessor's object: it has no object yet, is not
@@ -72,27 +82,60 @@ func (s handleScheme[M, O, D]) maySucceed(mg M, o observation[M, O]) bool {
 	return o.baseline == nil && !meta.WasDeleted(mg) && s.Policies.ShouldUpdate()
 }
 
-// inheritedHandle looks for the object that has the unique name in mg's spec. It returns that object's
-// handle if mg takes it over from a predecessor, or if its owner annotation already names mg, as after a
-// rebuild of the cluster. Otherwise it returns "".
+// inheritedHandle looks for the artifact that has the display name and version in mg's spec. It returns that artifact's
+// handle if mg takes it over from a predecessor, if it is soft-deleted in mg's namespace, or if its owner annotation
+// already names mg, as after a rebuild of the cluster. Otherwise it returns "".
 func (s handleScheme[M, O, D]) inheritedHandle(ctx context.Context, mg M, o observation[M, O]) (string, error) {
-	finder, ok := s.adapter.(NamesakeFinder[M, O])
-	if !ok || !s.maySucceed(mg, o) || meta.GetExternalName(mg) != "" {
+	kind := gateway.Kind(s.def.GroupVersionKind.Kind)
+	if !kind.HasKeys() || !s.maySucceed(mg, o) || meta.GetExternalName(mg) != "" {
 		return "", nil
 	}
-	namesake, err := finder.Namesake(ctx, mg)
-	if err != nil {
-		return "", rules.Unavailable(err)
+	listed, err := s.Gateway.Namesake(ctx, kind, s.def.Name(mg))
+	handle := listed.Metadata.Name
+	if err != nil && !gateway.IsHidden(err) {
+		return "", rules.ReadFailed(ctx, err)
 	}
-	if namesake == nil {
+	if handle == mg.GetName() || s.Neighbour(listed.Metadata.Annotations[v1alpha1.AnnotationOwner]) == "" && !s.hasDeletedOwner(ctx, handle) {
 		return "", nil
 	}
-	id := s.adapter.Identify(namesake)
-	if id.Owner == s.OwnerOf(mg).String() {
-		return id.ID, nil
+
+	isOwn := func(object *O) bool {
+		return object != nil && s.adapter.Identify(object).Owner == s.OwnerOf(mg).String()
+	}
+	// After a rebuild, mg may own an artifact under its own name, which must not be left serving without a resource.
+	own, err := s.get(ctx, o.read, mg.GetName())
+	if err != nil || isOwn(own) {
+		return "", err
+	}
+	namesake, err := s.get(ctx, o.read, handle)
+	if err != nil || namesake == nil {
+		return "", err
+	}
+	if isOwn(namesake) || s.isSoftDeletedHere(s.adapter.Identify(namesake)) {
+		return handle, nil
 	}
 	if passes, err := s.succeeds(ctx, mg, o, namesake); !passes {
 		return "", err
 	}
-	return id.ID, nil
+	return handle, nil
+}
+
+// hasDeletedOwner finds the predecessor that lacks the management policy Update, and so has written no owner annotation.
+func (s handleScheme[M, O, D]) hasDeletedOwner(ctx context.Context, handle string) bool {
+	owners, _ := s.list(ctx, indexOwns, handle) // The cache has the index, so the list cannot fail.
+	return slices.ContainsFunc(owners, func(owner M) bool { return meta.WasDeleted(owner) })
+}
+
+// get returns nil if the gateway has no object with the handle.
+func (s handleScheme[M, O, D]) get(ctx context.Context, read connection.ReadOptions, handle string) (*O, error) {
+	object, err := s.adapter.Get(ctx, read, handle)
+	if gateway.IsAbsent(err) {
+		return nil, nil
+	}
+	return object, rules.Unavailable(err)
+}
+
+// isSoftDeletedHere reports whether a resource of this cluster and namespace has soft-deleted an artifact.
+func (s handleScheme[M, O, D]) isSoftDeletedHere(id Identity) bool {
+	return id.SoftDeleted && s.Neighbour(id.Owner) != ""
 }

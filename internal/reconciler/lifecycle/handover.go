@@ -22,6 +22,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
@@ -30,6 +31,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
@@ -39,13 +41,36 @@ import (
 // the same object, the old resource waits in Delete until the new one has taken the object over. It then finds that
 // the object has another owner, and leaves. handle_successor.go and name_successor.go have the new resource's part.
 
-// indexClaims finds resources by the result of successor.Claim.
-const indexClaims = "lifecycle.claims"
+const (
+	// indexClaims finds resources by the result of successor.Claim.
+	indexClaims = "lifecycle.claims"
+	// indexNames finds a deleted artifact's resource by the unique name at the gateway, and a resource that may inherit a
+	// handle by the unique name in its spec.
+	indexNames = "lifecycle.names"
+)
 
-// awaitSuccessor returns an error while another resource is to take over the object of a deleted resource.
-func (s scope[M]) awaitSuccessor(ctx context.Context, mg M, id string) error {
+// nameOf returns the key of a resource in indexNames, or "".
+func (d *Definition[M]) nameOf(mg M) string {
+	switch {
+	case !gateway.Kind(d.GroupVersionKind.Kind).HasKeys():
+		return ""
+	case meta.WasDeleted(mg):
+		return d.Status(mg).Name
+	case successor.MayInheritHandle(mg):
+		return d.Name(mg)
+	}
+	return ""
+}
+
+// awaitSuccessor returns an error while another resource is to take over the object of a deleted resource. If the
+// object is not going to be deleted, the same display name and version make a successor too.
+func (s scope[M]) awaitSuccessor(ctx context.Context, mg M, id string, byName bool) error {
 	claimants, err := s.list(ctx, indexClaims, id)
 	claimants = slices.DeleteFunc(claimants, func(next M) bool { return !successor.Follows(next, mg, id) })
+	if err == nil && len(claimants) == 0 && byName {
+		claimants, err = s.list(ctx, indexNames, s.def.nameOf(mg))
+		claimants = slices.DeleteFunc(claimants, func(next M) bool { return meta.WasDeleted(next) || !successor.IsNeighbour(next, mg) })
+	}
 	if err != nil || len(claimants) == 0 {
 		return err
 	}
@@ -69,14 +94,23 @@ func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube clien
 		}
 		return nil
 	})
+	rules.AddIndex(k, indexNames, func(mg M) []string {
+		if name := def.nameOf(mg); name != "" {
+			return []string{name}
+		}
+		return nil
+	})
 	type claim struct {
-		id, owned string
-		config    connection.Ref
-		undeploys bool
+		id, owned, name string
+		config          connection.Ref
+		undeploys       bool
 	}
 	claimOf := func(o client.Object) (c claim) {
 		if mg, ok := o.(v1alpha1.Managed); ok {
-			c = claim{successor.Claim(mg), mg.CommonStatus().ID, scheduling.ConfigOf(mg), mg.CommonStatus().UndeployPending}
+			c = claim{id: successor.Claim(mg), owned: mg.CommonStatus().ID, config: scheduling.ConfigOf(mg), undeploys: mg.CommonStatus().UndeployPending}
+		}
+		if mg, ok := o.(M); ok && !meta.WasDeleted(mg) {
+			c.name = def.nameOf(mg)
 		}
 		return c
 	}
@@ -86,6 +120,9 @@ func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube clien
 			if id != "" {
 				requests = append(requests, beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: id})...)
 			}
+		}
+		if c.name != "" {
+			requests = append(requests, beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexNames: c.name})...)
 		}
 		// A deleted resource's own changes need no further reconcile.
 		return slices.DeleteFunc(requests, func(r reconcile.Request) bool { return r.NamespacedName == client.ObjectKeyFromObject(o) })

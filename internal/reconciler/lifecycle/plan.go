@@ -60,7 +60,7 @@ func decideSteps(f planFacts) (steps []writeplan.Step) {
 // planned returns a step with its plan.
 func (e *external[M, O, D]) planned(mg M, s step[M, O, D]) step[M, O, D] {
 	s.plan = writeplan.Plan{ID: s.identity.ID, Steps: decideSteps(planFacts{
-		action: s.action, deleting: meta.WasDeleted(mg), differs: len(s.differences) > 0, mayUpdate: e.Policies.ShouldUpdate(),
+		action: s.action, deleting: meta.WasDeleted(mg), differs: len(s.differences) > 0, mayUpdate: e.Policies.ShouldUpdate() || e.restores(s.observation),
 		acquires: s.baseline == nil, takeover: s.foundBy == byName && !s.inherits && !e.def.Adopts(mg),
 	})}
 	if s.action == create && e.def.NameField == "" {

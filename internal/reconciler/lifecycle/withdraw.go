@@ -59,10 +59,44 @@ func (e *external[M, O, D]) Withdraw(ctx context.Context, mg M) error {
 	if w == nil {
 		return err
 	}
-	return e.sendWithdrawal(ctx, mg, o, w)
+	return e.sendWithdrawal(ctx, mg, o, w, false)
 }
 
-func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observation[M, O], w *Withdrawal[O]) error {
+// takeOffline undeploys the artifact of a resource whose deletion waits.
+func (e *external[M, O, D]) takeOffline(ctx context.Context, mg M) error {
+	// A read does not prove an undeploy: see UndeployIsUnanswered.
+	if ours, ok := resource.Managed(mg).(v1alpha1.Managed); !ok || ours.CommonStatus().Undeployed && !isDeployed(e.seen.object) {
+		return nil
+	}
+	_, err := e.sendUndeploy(ctx, mg, Withdrawer[M, O].Undeploy)
+	return err
+}
+
+// sendUndeploy sends an undeploy in place of a DELETE. That would have ended the calls and erased all fields, so the
+// undeploy needs neither the management policy Update nor spec.unknownFields.
+func (e *external[M, O, D]) sendUndeploy(ctx context.Context, mg M, undeploy func(Withdrawer[M, O], *O) *Withdrawal[O]) (sent bool, _ error) {
+	w, ok := e.adapter.(Withdrawer[M, O])
+	if !ok {
+		return false, nil
+	}
+	// The update replaces the whole object, and a successor may have taken it since the last read.
+	o, err := e.observeOwn(ctx, mg, e.seen, e.Read.Live())
+	if err != nil || o.action != manage || o.object == nil {
+		return false, err
+	}
+	if *e.def.Status(mg).Deployed = true; isDeployed(o.object) {
+		e.adapter.SetAtProvider(mg, o.object, e.provenance(o, e.scheme.origin(mg, o.attempt)))
+	}
+	err = e.sendWithdrawal(ctx, mg, o, undeploy(w, o.object), true)
+	return err == nil, err
+}
+
+func isDeployed[O any](object *O) bool {
+	artifact, ok := any(object).(interface{ Routed() gateway.Routed })
+	return ok && object != nil && artifact.Routed().Deployed
+}
+
+func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observation[M, O], w *Withdrawal[O], replacesDelete bool) error {
 	origin := e.scheme.origin(mg, o.attempt)
 	if len(w.Erases) > 0 {
 		e.warnOfErasure(mg, o, w.Erases)
@@ -70,7 +104,7 @@ func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observat
 	rest := fmt.Sprintf("the rest of the %s is unchanged", e.def.Noun)
 	updated, err := w.Send(ctx)
 	// The bare update also erases the fault policies that the resource does not manage.
-	if w.SendBare != nil && e.rejection(err) != nil && (e.offline || e.checkErasure(mg, o, origin) == nil) {
+	if w.SendBare != nil && e.rejection(err) != nil && (replacesDelete || e.checkErasure(mg, o, origin) == nil) {
 		if paths := e.unknownFields(mg, o.object); len(paths) > len(w.Erases) {
 			e.warnOfErasure(mg, o, paths)
 		}
@@ -78,7 +112,7 @@ func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observat
 		updated, err = w.SendBare(ctx)
 	}
 	if err != nil {
-		return e.withdrawalFailed(mg, w, err)
+		return e.withdrawalFailed(mg, w, err, replacesDelete)
 	}
 	e.Recorder.Event(mg, event.Normal(events.ReasonUpdated, fmt.Sprintf("Sent an update that only ends %s; %s", w.Ends, rest)))
 	e.adapter.SetAtProvider(mg, updated, e.provenance(o, origin))
@@ -87,14 +121,14 @@ func (e *external[M, O, D]) sendWithdrawal(ctx context.Context, mg M, o observat
 
 // withdrawalFailed leaves out the gateway's message. It can quote a secret, whose value may be unknown here and
 // so cannot be redacted.
-func (e *external[M, O, D]) withdrawalFailed(mg M, w *Withdrawal[O], err error) error {
+func (e *external[M, O, D]) withdrawalFailed(mg M, w *Withdrawal[O], err error, replacesDelete bool) error {
 	if w.SendBare == nil || e.rejection(err) == nil {
 		return fmt.Errorf("an update that only ends %s has failed too; the provider retries, and the gateway's log has the cause", w.Ends)
 	}
 	remedy := "correct the other problem, so that the whole spec can be applied, or delete the resource with the annotation " +
 		v1alpha1.AnnotationDeleteCredentials + `: "true", which also deletes any keys and subscriptions`
 	switch {
-	case e.offline:
+	case replacesDelete:
 		// This deletion never finishes by itself.
 		remedy = "to end the calls, which still pass, set the annotation " + v1alpha1.AnnotationDeleteCredentials + `: "true", which deletes the keys and subscriptions too`
 	case meta.WasDeleted(mg):

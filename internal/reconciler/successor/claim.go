@@ -48,6 +48,13 @@ func Claim(mg resource.ModernManaged) string {
 	return id
 }
 
+// MayInheritHandle reports whether a resource leaves its handle open, and has no object yet. It can then take over the
+// artifact that has the display name and version of its spec.
+func MayInheritHandle(mg resource.ModernManaged) bool {
+	ours, ok := mg.(v1alpha1.Managed)
+	return ok && meta.GetExternalName(mg) == "" && !*ours.CommonStatus().Deployed && mg.GetAnnotations()[v1alpha1.AnnotationBaseline] == "" && Claim(mg) != ""
+}
+
 func ownsOther(mg v1alpha1.Managed, id string) bool {
 	// The cache's index calls this at each watch event, so the usual case parses no annotation.
 	if status := mg.CommonStatus(); *status.Deployed && status.ID != "" {

@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -63,59 +64,105 @@ func (f *Fixture[T]) runHandMadeKey(t *testing.T, paths ArtifactFields) {
 		})
 	}
 	run("ManifestReturns", func(s keyScenario[T]) {
-		s.wantDeletionWaits()
-		s.Edit(s.mg, f.Policies(observe))
-		s.wantResourceGone()
-		s.wantKey(true)
+		s.wantSoftDeleted()
 		s.wantBackWith(s.manifest)
 	})
-	run("SuccessorComesLater", func(s keyScenario[T]) {
-		s.wantDeletionWaits()
+	run("ReturnsWithTheHandle", func(s keyScenario[T]) {
+		s.wantSoftDeleted()
 		f.called("successor")(s.manifest)
 		meta.SetExternalName(s.manifest, f.Name)
 		s.wantBackWith(s.manifest)
-		s.wantResourceGone()
 	})
-	run("ConsentWhileTerminating", func(s keyScenario[T]) {
-		s.wantDeletionWaits()
-		s.Edit(s.mg, consent[T]("yes"))
+	run("ReturnsWithTheDisplayName", func(s keyScenario[T]) {
+		s.wantSoftDeleted()
+		s.provider.Restart()
+		f.called("successor")(s.manifest)
+		s.wantBackWith(s.manifest)
+	})
+	run("RenamedWithTheDisplayName", func(s keyScenario[T]) {
+		s.provider.Around = func(_ string, _ client.ObjectKey, reconcile func()) {
+			reconcile()
+			s.wantCall(http.StatusOK)
+		}
+		f.called("successor")(s.manifest)
+		s.applyAgain(s.manifest)
+		s.Delete(s.mg)
+		s.wantResourceGone()
+		s.wantServedBy(s.manifest)
+	})
+	run("OtherNamespace", func(s keyScenario[T]) {
+		s.wantSoftDeleted()
+		secret := backendSecret()
+		secret.Namespace = otherTeam
+		s.Add(secret)
+		s.manifest.SetNamespace(otherTeam)
+		meta.SetExternalName(s.manifest, f.Name)
+		s.applyAgain(s.manifest)
+		s.provider.RunOnePoll()
+		s.WantCondition(s.Get(s.manifest), v1alpha1.TypeApplied, corev1.ConditionFalse, "Takeover")
+		s.wantCall(http.StatusNotFound)
+
+		s.Edit(s.manifest, f.Adopt)
 		s.provider.Run(atOnce)
+		s.wantCall(http.StatusOK)
 		s.wantKey(true)
-		s.Edit(s.mg, consent[T]("true"))
-		s.wantResourceGone()
-		s.wantKey(false)
-		s.WantObjects()
 	})
-	run("ConsentBeforehand", func(s keyScenario[T]) {
+	run("Consent", func(s keyScenario[T]) {
 		s.Edit(s.mg, consent[T]("true"))
 		s.Delete(s.mg)
 		s.wantResourceGone()
 		s.wantKey(false)
 	})
-	run("KeyIsDeletedByHand", func(s keyScenario[T]) {
-		s.wantDeletionWaits()
+	run("ConsentAfterwards", func(s keyScenario[T]) {
+		s.wantSoftDeleted()
+		consent[T]("true")(s.manifest)
+		s.applyAgain(s.manifest)
+		s.set("deploymentState", `"undeployed"`)
+		s.provider.Run(atOnce)
+		s.wantCall(http.StatusNotFound)
+		s.Delete(s.mg)
+		s.wantResourceGone()
+		s.wantKey(false)
+		s.WantObjects()
+		if left := s.Gateway.Secrets(); len(left) > 0 {
+			s.t.Errorf("the gateway keeps the secrets %v", left)
+		}
+	})
+	run("InvalidConsent", func(s keyScenario[T]) {
+		s.Edit(s.mg, consent[T]("yes"))
+		s.provider.Run(atOnce)
+		s.WantCondition(s.Get(s.mg), v1alpha1.TypeApplied, corev1.ConditionFalse, `is "yes"; set it to "true" or "false"`)
+		s.wantSoftDeleted()
+	})
+	run("KeysAreHidden", func(s keyScenario[T]) {
+		s.Gateway.Inject(emulator.Always(emulator.Match{Kind: emulator.APIKeys, Lists: true}, emulator.Denied(http.StatusForbidden)))
+		s.wantSoftDeleted()
+	})
+	run("ListFailsOnce", func(s keyScenario[T]) {
 		s.Gateway.Do(http.MethodDelete, "/"+string(f.Collection)+"/"+f.Name+"/api-keys/by-hand", nil)
-		s.provider.RunOnePoll()
+		s.Gateway.Inject(emulator.FailOnce(emulator.Match{Kind: emulator.APIKeys, Lists: true}, emulator.Status(http.StatusInternalServerError, "boom")))
+		s.Delete(s.mg)
 		s.wantResourceGone()
 		s.WantObjects()
 	})
-	run("KeysAreUnknown", func(s keyScenario[T]) {
-		s.Gateway.Inject(emulator.Always(emulator.Match{Kind: emulator.APIKeys, Lists: true}, emulator.Denied(http.StatusForbidden)))
-		s.wantDeletionWaits()
+	run("ListKeepsFailing", func(s keyScenario[T]) {
+		s.Gateway.Inject(emulator.Always(emulator.Match{Kind: emulator.APIKeys, Lists: true}, emulator.Status(http.StatusInternalServerError, "boom")))
+		s.Delete(s.mg)
+		s.provider.Run(atOnce)
+		s.wantCall(http.StatusNotFound)
+		s.provider.RunOnePoll()
+		s.wantResourceGone()
+		s.wantKey(true)
 	})
 	run("NoUpdatePolicy", func(s keyScenario[T]) {
 		s.Edit(s.mg, f.Policies(observe, create, remove))
-		s.wantDeletionWaits()
+		s.wantSoftDeleted()
+		f.Policies(observe, create, remove)(s.manifest)
+		s.wantBackWith(s.manifest)
 	})
 	run("BackendSecretGoesToo", func(s keyScenario[T]) {
 		s.deleteSecret()
-		s.wantDeletionWaits()
-	})
-	run("DeployedAgainByHand", func(s keyScenario[T]) {
-		s.wantDeletionWaits()
-		s.editByHand(f.Name, func(doc fields) { s.setJSON(doc, "spec.deploymentState", `"deployed"`) })
-		s.provider.RunOnePoll()
-		s.wantOffline()
+		s.wantSoftDeleted()
 	})
 	run("LostAnswer", func(s keyScenario[T]) {
 		puts := emulator.Match{Method: http.MethodPut, Kind: f.Collection}
@@ -126,7 +173,8 @@ func (f *Fixture[T]) runHandMadeKey(t *testing.T, paths ArtifactFields) {
 		}
 		answer()
 		s.provider.RunOnePoll()
-		s.wantOffline()
+		s.wantResourceGone()
+		s.wantCall(http.StatusNotFound)
 	})
 }
 
@@ -134,25 +182,15 @@ func consent[T resource.ModernManaged](value string) func(T) {
 	return func(mg T) { meta.AddAnnotations(mg, map[string]string{v1alpha1.AnnotationDeleteCredentials: value}) }
 }
 
-func (s keyScenario[T]) wantDeletionWaits() {
+func (s keyScenario[T]) wantSoftDeleted() {
 	s.t.Helper()
 	s.Delete(s.mg)
-	s.provider.Run(atOnce)
-	s.wantOffline()
-	writes, version := s.GatewayWrites(), s.Get(s.mg).GetResourceVersion()
-	if s.provider.Run(5 * scenario.Poll); s.GatewayWrites() != writes || s.Get(s.mg).GetResourceVersion() != version {
-		s.t.Errorf("the provider goes on writing while the deletion waits")
-	}
-}
-
-func (s keyScenario[T]) wantOffline() {
-	s.t.Helper()
+	s.wantResourceGone()
 	s.wantKey(true)
 	s.wantCall(http.StatusNotFound)
-	got := s.Get(s.mg)
-	s.WantCondition(got, v1alpha1.TypeApplied, corev1.ConditionFalse, "[Observe]", v1alpha1.AnnotationDeleteCredentials+"=true")
-	if reason := got.GetCondition(v1alpha1.TypeApplied).Reason; reason != xpv2.ReasonDeleting || s.provider.PendingWithdrawals() != 0 {
-		s.t.Errorf("want the reason Deleting and no pending withdrawal, got %s and %d", reason, s.provider.PendingWithdrawals())
+	s.WantEvents("SoftDeleted", 1)
+	if err := s.Gateway.CanRestart(); err != nil {
+		s.t.Errorf("the gateway cannot restart: %v", err)
 	}
 }
 
@@ -170,13 +208,27 @@ func (s keyScenario[T]) wantResourceGone() {
 	}
 }
 
-func (s keyScenario[T]) wantBackWith(manifest T) {
-	s.t.Helper()
+// applyAgain creates a resource from a copy of an earlier one.
+func (s keyScenario[T]) applyAgain(manifest T) {
 	manifest.SetResourceVersion("")
 	manifest.SetUID("uid-applied-again")
 	s.Add(manifest)
+}
+
+func (s keyScenario[T]) wantBackWith(manifest T) {
+	s.t.Helper()
+	s.applyAgain(manifest)
 	s.provider.Run(atOnce)
-	s.WantReady(s.Get(manifest))
+	s.wantServedBy(manifest)
+}
+
+func (s keyScenario[T]) wantServedBy(mg T) {
+	s.t.Helper()
+	s.WantReady(s.Get(mg))
 	s.wantCall(http.StatusOK)
 	s.wantKey(true)
+	s.WantObjects(s.f.Name)
+	if secrets := s.Gateway.Secrets(); len(secrets) != 1 {
+		s.t.Errorf("want only the secret of the present owner, got %v", secrets)
+	}
 }

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/restapi"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscriptionplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -58,7 +59,7 @@ type library struct {
 func startLibrary(t *testing.T, generation emulator.Generation) library {
 	t.Helper()
 	m := scenario.NewManager(t, scenario.Options{Gateway: emulator.Options{Generation: generation}},
-		scenario.Scheduled(restapi.Kind), scenario.Scheduled(subscription.Kind), scenario.Scheduled(apikey.Kind))
+		scenario.Scheduled(restapi.Kind), scenario.Scheduled(subscription.Kind), scenario.Scheduled(apikey.Kind), scenario.Scheduled(subscriptionplan.Kind))
 	l := library{m, t, libraryManifest()}
 	l.apply(l.api)
 	return l
@@ -136,19 +137,31 @@ func (l library) addKeyByHand() *v1alpha1.ApiKey {
 	return k
 }
 
-// wantWait checks that calls have ended, and that the deletion waits for the given credentials.
-func (l library) wantWait(credentials string) {
+// wantSoftDeleted checks that the resource is gone, that calls have ended, and that the API stays for the given reason.
+func (l library) wantSoftDeleted(reason string) {
 	l.t.Helper()
 	l.Run(atOnce)
 	if _, exists := l.Gateway.API("library"); !exists {
 		l.t.Fatal("the API is deleted with its credentials")
 	}
-	framework.Must(l.t, l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(l.api), l.api))
-	if message := l.api.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(message, "destroy "+credentials+" that") {
-		l.t.Errorf("want a wait for %s, got %q", credentials, message)
+	if l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(l.api), l.api) == nil {
+		l.t.Fatalf("the RestApi stays: %s", l.api.GetCondition(xpv2.TypeSynced).Message)
+	}
+	if warnings := l.Events.Messages("SoftDeleted"); len(warnings) == 0 || !strings.Contains(warnings[len(warnings)-1], reason) {
+		l.t.Errorf("want a warning with %q, got %q", reason, warnings)
 	}
 	if got := l.Gateway.CallWith(emulator.RestAPIs, "library", customersToken).Status; got != http.StatusNotFound {
 		l.t.Errorf("a call gets %d, want 404", got)
+	}
+}
+
+// wantApplied checks the reason and the message of a resource's condition Applied.
+func (l library) wantApplied(mg resource.Managed, reason xpv2.ConditionReason, text string) {
+	l.t.Helper()
+	framework.Must(l.t, l.Kube.Get(l.t.Context(), client.ObjectKeyFromObject(mg), mg))
+	got, isReady := mg.GetCondition(v1alpha1.TypeApplied), mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
+	if got.Reason != reason || !strings.Contains(got.Message, text) || isReady != (reason == v1alpha1.ReasonApplied) {
+		l.t.Errorf("%T %s: want %s with %q, got %s (Ready: %t): %s", mg, mg.GetName(), reason, text, got.Reason, isReady, got.Message)
 	}
 }
 
@@ -162,14 +175,14 @@ func (l library) wantGone() {
 }
 
 // contract: R18
-func TestADeletionWaitsOnlyForIrreplaceableCredentials(t *testing.T) {
+func TestOnlyIrreplaceableCredentialsKeepAnAPI(t *testing.T) {
 	ownToken := func(s *v1alpha1.Subscription) *v1alpha1.Subscription {
 		s.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: "own"}
 		return s
 	}
 	for name, tc := range map[string]struct {
-		prepare  func(library)
-		waitsFor string
+		prepare func(library)
+		keptFor string
 	}{
 		"Unowned": {func(l library) { l.subscribeByHand(); l.addKeyByHand() }, "1 subscription and 1 key"},
 		"Revoked": {func(l library) {
@@ -203,6 +216,11 @@ func TestADeletionWaitsOnlyForIrreplaceableCredentials(t *testing.T) {
 				l.t.Fatal("no overlap has begun")
 			}
 		}},
+		"ExpiredKey": {prepare: func(l library) {
+			key := gateway.APIKeyWrite{Name: "expired", Value: customersKey, ExpiresAt: new(l.Now().Add(time.Minute))}
+			framework.Must(l.t, l.Connection().PostAPIKey(l.t.Context(), gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: "library"}, key))
+			l.Run(2 * time.Minute)
+		}},
 		"Leftovers": {prepare: func(l library) {
 			l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library", ApplicationID: "token-check-1", Status: gateway.SubscriptionInactive}, customersToken)
 			parent := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: "library"}
@@ -215,8 +233,8 @@ func TestADeletionWaitsOnlyForIrreplaceableCredentials(t *testing.T) {
 				l := startLibrary(t, generation)
 				tc.prepare(l)
 				l.Gateway.ResetJournal()
-				if l.delete(l.api); tc.waitsFor != "" {
-					l.wantWait(tc.waitsFor)
+				if l.delete(l.api); tc.keptFor != "" {
+					l.wantSoftDeleted("destroy " + tc.keptFor + " that")
 					return
 				}
 				l.Step(v1alpha1.RestApiKind)
@@ -233,14 +251,48 @@ func TestADeletionWaitsOnlyForIrreplaceableCredentials(t *testing.T) {
 // contract: R18
 func TestADeletedAPIComesBackWithItsTokens(t *testing.T) {
 	l := startLibrary(t, emulator.Legacy)
-	imported := l.subscribeByHand()
-	l.apply(imported)
+	imported, key, byHandle, keyByHandle := l.subscribeByHand(), newKey(), newSubscription(), newKey()
+	byHandle.Name, byHandle.Spec.WriteConnectionSecretToReference.Name = "by-handle", "other-token"
+	byHandle.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: new("library")}
+	keyByHandle.Name, keyByHandle.Spec.WriteConnectionSecretToReference.Name = "by-handle", "other-key"
+	keyByHandle.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, ID: new("library")}
+	l.apply(imported, key, byHandle, keyByHandle)
+	wantCustomers := func(ofTokens, ofKeys xpv2.ConditionReason, text string) {
+		t.Helper()
+		l.wantApplied(imported, ofTokens, text)
+		l.wantApplied(byHandle, ofTokens, text)
+		l.wantApplied(key, ofKeys, text)
+		l.wantApplied(keyByHandle, ofKeys, text)
+	}
+
 	l.delete(l.api)
-	l.wantWait("1 subscription")
-	l.edit(l.api, func() { l.api.Spec.ManagementPolicies = xpv2.ManagementPolicies{xpv2.ManagementActionObserve} })
-	l.apply(libraryManifest())
-	if !l.Gateway.LetThrough("library", customersToken) || len(l.Gateway.Subscriptions()) != 1 {
+	l.wantSoftDeleted("1 subscription")
+	wantCustomers(v1alpha1.ReasonAPIMissing, v1alpha1.ReasonParentMissing, `the RestApi of API "library" was deleted`)
+	l.Restart()
+	l.RunOnePoll()
+	wantCustomers(v1alpha1.ReasonAPIMissing, v1alpha1.ReasonParentMissing, `the RestApi of API "library" was deleted`)
+
+	l.Add(libraryManifest())
+	l.Run(atOnce)
+	wantCustomers(v1alpha1.ReasonApplied, v1alpha1.ReasonApplied, "")
+	if !l.Gateway.LetThrough("library", customersToken) || len(l.Gateway.Subscriptions()) != 2 {
 		t.Errorf("the customer's token is refused, or the gateway has other subscriptions: %v", l.Gateway.Subscriptions())
+	}
+}
+
+// contract: R18
+func TestAPlanNamesTheSoftDeletedAPIThatUsesIt(t *testing.T) {
+	l := startLibrary(t, emulator.Legacy)
+	plan := &v1alpha1.SubscriptionPlan{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "gold"}}
+	plan.Spec.ManagementPolicies, plan.Spec.ForProvider.PlanName = xpv2.ManagementPolicies{xpv2.ManagementActionAll}, "Gold"
+	l.apply(plan)
+	l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library", SubscriptionPlanID: plan.Status.AtProvider.ID}, customersToken)
+	l.delete(l.api, plan)
+	l.wantSoftDeleted("1 subscription")
+	l.RunOnePoll()
+	framework.Must(t, l.Kube.Get(t.Context(), client.ObjectKeyFromObject(plan), plan))
+	if got := plan.GetCondition(xpv2.TypeSynced).Message; !strings.Contains(got, `soft-deleted RestApi "library"`) || !strings.Contains(got, "DELETE /rest-apis/library") {
+		t.Errorf("the plan says %q", got)
 	}
 }
 

@@ -1,0 +1,59 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package remedy
+
+import (
+	"fmt"
+	"net/url"
+	"slices"
+	"strings"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+)
+
+// RestoreSoftDeleted says how a soft-deleted API serves its callers again.
+func RestoreSoftDeleted(api gateway.APIKeyParent) string {
+	return fmt.Sprintf("to bring it back with its tokens and keys, apply its manifest again in the same namespace, "+
+		"or give a new %s there the annotation crossplane.io/external-name: %s", api.Kind, api.Handle)
+}
+
+// DeleteSoftDeleted says how to delete a soft-deleted API. The request also works while the API's namespace is Terminating.
+func DeleteSoftDeleted(api gateway.APIKeyParent) string {
+	return fmt.Sprintf(`to delete it with its tokens and keys, apply its manifest with deploymentState: undeployed and the annotation %s: "true", and delete that resource; `+
+		"or send DELETE /%s/%s to the gateway's management API", v1alpha1.AnnotationDeleteCredentials, api.Kind.Path(), url.PathEscape(api.Handle))
+}
+
+// SoftDeletedUsers ends the message of a deletion that waits for the users of a plan, template or secret. It is
+// empty if none of them is soft-deleted.
+func SoftDeletedUsers(users []gateway.APIKeyParent) string {
+	if len(users) == 0 {
+		return ""
+	}
+	// The order of a list may change, and the message must not.
+	first := slices.MinFunc(users, func(a, b gateway.APIKeyParent) int { return strings.Compare(a.Path(), b.Path()) })
+	more := ""
+	if len(users) > 1 {
+		more = fmt.Sprintf(", like %d more", len(users)-1)
+	}
+	return fmt.Sprintf(". The soft-deleted %s %q uses it%s; %s", first.Kind, first.Handle, more, DeleteSoftDeleted(first))
+}
+
+// OnSoftDeleted is the message of a Subscription or ApiKey whose API is soft-deleted.
+func OnSoftDeleted(api gateway.APIKeyParent) string {
+	return fmt.Sprintf("the %s of API %q was deleted, so the API is soft-deleted and its calls get 404; %s", api.Kind, api.Handle, RestoreSoftDeleted(api))
+}
