@@ -166,7 +166,7 @@ type GraphQLApiStatus struct {
 // have ApiKeys, but no Subscriptions. The API's handle, its unique name on the gateway, is the
 // crossplane.io/external-name annotation or, if that is unset, metadata.name. The handle
 // cannot be changed. Deleting a GraphQLApi also deletes the API's keys on the gateway. If
-// nobody could create one of them again, the API is only undeployed and the deletion waits,
+// nobody could create one of them again, the API is only undeployed and stays at the gateway,
 // unless the annotation gateway.apiplatform.crossplane.io/delete-credentials is "true".
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion

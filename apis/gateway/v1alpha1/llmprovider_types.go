@@ -149,6 +149,7 @@ type LlmProviderStatus struct {
 // the gateway, is the crossplane.io/external-name annotation or, if that is unset,
 // metadata.name. The handle is a lower-case DNS name and cannot be changed. An LLM provider
 // is not deleted while an LLM proxy on the gateway names it. Its API keys are deleted with it.
+// If nobody could create one of them again, it is only undeployed and stays at the gateway.
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status

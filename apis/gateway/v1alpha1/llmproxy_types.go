@@ -183,7 +183,8 @@ type LlmProxyStatus struct {
 // An LlmProxy gives an application its own path, policies and API keys in front of LLM
 // providers. Its handle, its unique name on the gateway, is the crossplane.io/external-name
 // annotation or, if that is unset, metadata.name. The handle is a lower-case DNS name and
-// cannot be changed. The proxy's API keys are deleted with it.
+// cannot be changed. The proxy's API keys are deleted with it. If nobody could create one of
+// them again, it is only undeployed and stays at the gateway.
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status

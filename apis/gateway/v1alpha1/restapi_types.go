@@ -630,7 +630,7 @@ type RestApiStatus struct { //nolint:revive // Named as the gateway names it.
 // name on the gateway, is the crossplane.io/external-name annotation or, if that
 // is unset, metadata.name. The handle cannot be changed. Deleting a RestApi also
 // deletes the API's subscriptions and API keys on the gateway. If nobody could create
-// one of them again, the API is only undeployed and the deletion waits, unless the
+// one of them again, the API is only undeployed and stays at the gateway, unless the
 // annotation gateway.apiplatform.crossplane.io/delete-credentials is "true".
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
