@@ -22,8 +22,6 @@ GENERATED := ':(glob)apis/**/zz_generated.*' package/crds package/configuration 
 
 # How long, or with a trailing x how many times, each fuzz target is fed.
 FUZZTIME ?= 30s
-# The folders whose fuzz targets are fed.
-FUZZED   ?= internal apis cmd test
 
 # How many subscriptions the benchmark creates.
 N ?= 1000
@@ -194,10 +192,6 @@ test-nightly: ## Run make test-all with the repeats on other gateway generations
 	@seed=$(if $(filter file,$(origin RAPID_SEED)),$$(date -u +%Y%m%d),$(RAPID_SEED)); echo "==> repeat these random cases with RAPID_SEED=$$seed"; \
 	NIGHTLY=1 $(MAKE) test-all TIMEOUT=2h RAPID_SEED=$$seed
 
-.PHONY: test-slice
-test-slice: tools-e2e precompile ## Run a few minutes of the nightly cases: SLICE=1, or else the slice of the day
-	@$(TESTENV) SLICE='$(SLICE)' hack/nightly-slice.sh go $(GOTEST) -timeout $(TIMEOUT) -count=1 $(TESTFLAGS)
-
 .PHONY: test-long
 test-long: tools-integration ## Run every crash point and every field value, where make test-integration runs a sample
 	$(TESTENV) CRASH_ALL=1 go $(GOTEST) -count=1 -v -timeout 4h $(TESTFLAGS) ./test/crash
@@ -272,7 +266,7 @@ test-gateway: tools-integration ## Run the provider through CHANGES=100 seeded c
 
 .PHONY: fuzz
 fuzz: ## Run each fuzz target for FUZZTIME=30s; a failing input is saved in testdata/fuzz
-	@grep -rE --include='*_test.go' '^func Fuzz' $(FUZZED) | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \
+	@grep -rE --include='*_test.go' '^func Fuzz' internal apis cmd test | sed -E 's|^(.*)/[^/]*:func ([A-Za-z0-9_]+).*|\1 \2|' | while read -r package target; do \
 	  echo "==> $$target in $$package"; \
 	  $(TESTENV) go $(GOTEST) -run '^$$' -fuzz "^$$target\$$" -fuzztime $(FUZZTIME) -fuzzminimizetime 10s "./$$package" </dev/null; \
 	done

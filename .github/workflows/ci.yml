@@ -23,7 +23,6 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        # The stage slice is left out, because it can fail for another commit's fault. nightly.yml runs its tests.
         include:
         - {stage: check, tools: lint}
         - {stage: test, tools: ""}

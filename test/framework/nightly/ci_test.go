@@ -20,23 +20,35 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"regexp"
+	"strings"
 	"testing"
 )
 
-func TestCIListsEachFailedCommand(t *testing.T) {
-	// Only the races and the slice fail. The other programs are here so that the script installs nothing.
-	const program = "#!/bin/sh\ncase $1 in test-race | test-slice) exit 1 ;; esac\n"
+// runCI runs .ci/run with a shell script in place of make.
+func runCI(t *testing.T, script string) (string, error) {
+	t.Helper()
 	bin := t.TempDir()
-	for _, name := range []string{"make", "git", "curl", "jq", "npm", "openssl", "micromamba"} {
-		if err := os.WriteFile(filepath.Join(bin, name), []byte(program), 0o700); err != nil {
+	// The other programs are here so that .ci/run installs nothing.
+	for name, body := range map[string]string{"make": script, "git": "", "curl": "", "jq": "", "npm": "", "openssl": "", "micromamba": ""} {
+		if err := os.WriteFile(filepath.Join(bin, name), []byte("#!/bin/sh\n"+body+"\n"), 0o700); err != nil {
 			t.Fatal(err)
 		}
 	}
 	t.Setenv("PATH", bin+string(os.PathListSeparator)+os.Getenv("PATH"))
-
 	out, err := exec.CommandContext(t.Context(), "../../../.ci/run").CombinedOutput()
-	if want := regexp.MustCompile(`failed:\n  make test-race\n  make test-slice SLICE=\d+\n$`); err == nil || !want.Match(out) {
+	return string(out), err
+}
+
+func TestCIListsEachFailedCommand(t *testing.T) {
+	out, err := runCI(t, "case $1 in test-race | test-e2e) exit 1 ;; esac")
+	if err == nil || !strings.HasSuffix(out, "failed:\n  make test-race\n  make test-e2e\n") {
 		t.Errorf("want a failure that ends with both commands, got %v after:\n%s", err, out)
+	}
+}
+
+// Only targets with fixed cases run, so that a commit gets the same result on every day.
+func TestCIRunsNoNightlyTarget(t *testing.T) {
+	if out, err := runCI(t, "case $1 in lint | test | test-race | test-integration | test-e2e) ;; *) exit 1 ;; esac"); err != nil {
+		t.Errorf("%v after:\n%s", err, out)
 	}
 }
