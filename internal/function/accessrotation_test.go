@@ -117,7 +117,7 @@ func TestRotationSpec(t *testing.T) {
 		"Microseconds": {reason: "The CRD refuses the unit µs.", args: accessCase{product: `spec: {rotation: {overlap: 0.5ms}}`}, want: `spec: {rotation: {overlap: 0s}}`},
 		"Expiry": {
 			reason: "A time has the form that the provider writes, and needs no product.",
-			args:   accessCase{access: `spec: {expiresAt: "2027-06-30T02:00:00.5+02:00"}`, productMissing: true}, want: `spec: {expiresAt: "2027-06-30T00:00:00Z"}`,
+			args:   accessCase{access: `spec: {expiresAt: "2099-06-30T02:00:00.5+02:00"}`, productMissing: true}, want: `spec: {expiresAt: "2099-06-30T00:00:00Z"}`,
 		},
 		"Year10000": {reason: "The CRD refuses a year with five digits.", args: accessCase{access: `spec: {expiresAt: "9999-12-31T23:59:59-01:00"}`}, want: `spec: {}`},
 	}

@@ -105,7 +105,7 @@ func TestServerSideApply(t *testing.T) {
 	const (
 		plans   = "plans: [{name: gold}], "
 		a, b, c = "{namespace: team, name: a, plan: gold}", "{namespace: team, name: 'b<', plan: gold}", "{namespace: team, name: c, plan: gold}"
-		ends    = "{namespace: team, name: a, plan: gold, expiresAt: '2030-01-01T00:00:00Z'}"
+		ends    = "{namespace: team, name: a, plan: gold, expiresAt: '2099-01-01T00:00:00Z'}"
 		open    = "allowedNamespaces: {matchLabels: {tier: one}}"
 	)
 	git := func(spec string) write { return write{"argocd-controller", plans + spec} }
