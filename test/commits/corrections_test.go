@@ -36,11 +36,7 @@ type correction struct {
 
 // corrections lists the differences from the newest release.
 func corrections() []correction {
-	return []correction{{
-		"an own token is rotated without a replacement policy", "Rotate-token-on-legacy",
-		"(Applied|Ready|Synced) of Subscription/the-partner: False .* -> True .*|call of the-partner: refused -> the-api|" +
-			"diff of Subscription/the-partner: refused -> replace|doctor: 1 -> 0|kstatus: Failed -> Current",
-	}}
+	return nil
 }
 
 func (c correction) covers(commit, change string) bool {

@@ -82,6 +82,11 @@ type recordedKey struct {
 // isPlaceholder does not use the provider's parser, so that a change of the format fails the test.
 func (k recordedKey) isPlaceholder() bool { return strings.HasPrefix(k.ExternalRefID, "crossplane:0:") }
 
+func (k recordedKey) parentHandle() string { return k.Parent[strings.LastIndex(k.Parent, "/")+1:] }
+
+// isHolder reports whether the key only holds the record of another key, as after a rename.
+func (k recordedKey) isHolder() bool { return strings.HasPrefix(k.ExternalRefID, "held:") }
+
 func (r recording) placeholders() (names []string) {
 	for _, k := range selected(r.Keys, recordedKey.isPlaceholder) {
 		names = append(names, k.Name)
@@ -248,7 +253,7 @@ func (w *world) fill(want recording, r *replay) {
 	}
 	for _, k := range want.Keys {
 		body := map[string]any{"name": k.Name, "apiKey": want.KeyValues[k.Name], "externalRefId": k.ExternalRefID, "issuer": k.Issuer, "expiresAt": k.ExpiresAt}
-		if k.isPlaceholder() {
+		if k.isPlaceholder() || k.isHolder() {
 			body["apiKey"] = "a-value-that-nobody-knows-of-the-placeholder-" + k.Name
 		}
 		events = append(events, event{k.CreatedAt, "", do(http.MethodPost, k.Parent+"/api-keys", body)})

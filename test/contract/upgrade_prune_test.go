@@ -80,6 +80,10 @@ func (s storedState) pruned(earlier ...storedState) storedState {
 	ids := sets.New[string]()
 	for i := 0; i < len(kept); i++ {
 		ids = ids.Union(mentionedBy(kept[i]))
+		if kept[i].GetDeletionTimestamp() != nil {
+			// No resource mentions a credential that was made by hand, but the deletion must spare it.
+			ids.Insert(s.gateway.credentialsOf(externalName(kept[i]))...)
+		}
 		for _, o := range s.neededBy(kept[i]) {
 			if !slices.Contains(kept, o) {
 				kept = append(kept, o)
@@ -204,6 +208,17 @@ func visitJSON(path string, value any, visit func(path string, value any)) {
 	}
 }
 
+// credentialsOf returns the IDs of an API's subscriptions, and the names of its keys.
+func (r recording) credentialsOf(handle string) (ids []string) {
+	for _, s := range selected(r.Subscriptions, func(s emulator.Subscription) bool { return s.APIHandle == handle }) {
+		ids = append(ids, s.ID)
+	}
+	for _, k := range selected(r.Keys, func(k recordedKey) bool { return k.parentHandle() == handle }) {
+		ids = append(ids, k.Name)
+	}
+	return ids
+}
+
 // only returns a copy with the objects that have one of these IDs, handles or names.
 func (r recording) only(ids sets.Set[string]) recording {
 	r.APIs = selected(r.APIs, func(a emulator.API) bool { return ids.Has(a.Handle) })
@@ -211,7 +226,8 @@ func (r recording) only(ids sets.Set[string]) recording {
 	r.Subscriptions = selected(r.Subscriptions, func(s emulator.Subscription) bool { return ids.Has(s.ID) })
 	r.Templates = selected(r.Templates, func(t emulator.Template) bool { return ids.Has(t.Handle) })
 	r.Documents = selected(r.Documents, func(d recordedDocument) bool { return ids.Has(d.Handle) })
-	r.Keys = selected(r.Keys, func(k recordedKey) bool { return ids.Has(k.Name) })
+	// No resource mentions a holder.
+	r.Keys = selected(r.Keys, func(k recordedKey) bool { return ids.Has(k.Name) || k.isHolder() && ids.Has(k.parentHandle()) })
 	r.Certificates = selected(r.Certificates, func(c recordedCertificate) bool { return ids.Has(c.ID) })
 	r.Tokens, r.KeyValues = maps.Clone(r.Tokens), maps.Clone(r.KeyValues)
 	for _, values := range []map[string]string{r.Tokens, r.KeyValues} {

@@ -23,6 +23,7 @@ import (
 	"net/http"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -36,6 +37,7 @@ import (
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/runtime"
 	"k8s.io/apimachinery/pkg/runtime/schema"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 	kyaml "sigs.k8s.io/yaml"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -114,7 +116,10 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 	all = append(all, publicAPI, leakedKey, movedKey, w.placeholderToRecord())
 	lostToken, others := w.lossesToRecord()
 	all = append(all, others...)
+	renamedTokens, others := w.renamesToRecord()
+	all = append(all, others...)
 	subscriptions := append(w.subscriptionsToRecord(), subscription, leakedToken, movedToken, revoked, lostToken)
+	subscriptions = slices.Concat(subscriptions, renamedTokens, w.endedToRecord())
 	for _, s := range subscriptions {
 		w.polled(externalName(s), 3)
 		all = append(all, s)
@@ -125,11 +130,16 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 
 	tokens := map[string]string{}
 	for _, o := range subscriptions {
-		s := &corev1.Secret{ObjectMeta: w.named(o.GetName())}
-		if o.Spec.ForProvider.SubscriptionTokenSecretRef == nil {
+		if token := "token-of-" + o.Name; w.gw.HoldsToken(externalName(o), token) {
+			tokens[externalName(o)] = token // No Secret has the token of an exported Subscription.
+		}
+		s := w.secret("", nil)
+		if ref := o.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
+			s.Name = ref.Name
+		} else {
 			s.Name = o.GetWriteConnectionSecretToReference().Name
 		}
-		if err := w.get(s); err != nil {
+		if err := w.get(s); client.IgnoreNotFound(err) != nil {
 			t.Fatal(err)
 		}
 		for _, key := range []string{"token", "previousToken"} {
@@ -151,6 +161,10 @@ func recordRelease(t *testing.T, g emulator.Generation, dir string) {
 
 func (w *world) useClusterConfig(o resource.ModernManaged) {
 	o.SetProviderConfigReference(&xpv2.ProviderConfigReference{Kind: v1alpha1.ClusterProviderConfigKind, Name: w.ns})
+}
+
+func withoutLateInitialize() xpv2.ManagementPolicies {
+	return xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete}
 }
 
 func (w *world) plansToRecord() []resource.Managed {
@@ -176,7 +190,7 @@ func (w *world) plansToRecord() []resource.Managed {
 	meta.SetExternalName(imported, existing("Bronze", "ACTIVE"))
 	notFilled := w.plan("not-late-initialized", "Retired")
 	meta.SetExternalName(notFilled, existing("Retired", "INACTIVE"))
-	notFilled.SetManagementPolicies(xpv2.ManagementPolicies{xpv2.ManagementActionObserve, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate, xpv2.ManagementActionDelete})
+	notFilled.SetManagementPolicies(withoutLateInitialize())
 	existing("Adopted", "ACTIVE")
 	adopted := w.plan("adopted", "Adopted")
 	adopted.Spec.AdoptionPolicy = gatewayv1alpha1.SubscriptionPlanAdoptionIfUnique
@@ -408,9 +422,13 @@ func (w *world) replacementToRecord() *gatewayv1alpha1.Subscription {
 
 // write what is stored, and what the gateway has, into files. It writes nothing if earlier releases
 // have it all.
-func (w *world) write(dir string, r recording, formerURL string) {
+func (w *world) write(dir string, r recording, formerURLs ...string) {
 	w.t.Helper()
-	texts := []string{w.gw.URL(), recordedURL, formerURL, "http://former-gateway.example.org:9090"}
+	texts := []string{w.gw.URL(), recordedURL}
+	for _, url := range formerURLs {
+		texts = append(texts, url, "http://former-gateway.example.org:9090")
+	}
+	_, hasEveryKind := recordedGenerations()[filepath.Base(dir)]
 	versions := map[string]string{}
 	var objects []*unstructured.Unstructured
 	for _, gvk := range storedKinds {
@@ -430,7 +448,7 @@ func (w *world) write(dir string, r recording, formerURL string) {
 			o.SetResourceVersion("")
 			objects = append(objects, &o)
 		}
-		if len(objects) == n && !strings.HasSuffix(dir, unansweredSuffix) && (gvk.Kind != gatewayv1alpha1.GraphQLApiKind || w.inPlace) {
+		if len(objects) == n && hasEveryKind && (gvk.Kind != gatewayv1alpha1.GraphQLApiKind || w.inPlace) {
 			w.t.Errorf("nothing of kind %s is stored", gvk.Kind)
 		}
 	}

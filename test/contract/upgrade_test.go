@@ -30,6 +30,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
@@ -96,7 +97,8 @@ func corrections() map[string][]correction {
 // A folder whose name ends in -by-hand holds states that a recording cannot catch, such as a
 // pending create, the subscription of an interrupted token check, a key beside its trial key, or
 // a deleted key that has no placeholder yet. A folder whose name ends in -unanswered holds pending
-// withdrawals, which do need writes: see upgradeUnanswered.
+// withdrawals, which do need writes: see upgradeUnanswered. One whose name ends in -terminating holds
+// deletions that have begun: see upgradeTerminating.
 //
 // contract: A9, S11, S12, S17, S26, S27, A11
 func TestUpgrade(t *testing.T) {
@@ -108,6 +110,7 @@ func TestUpgrade(t *testing.T) {
 		for name, g := range generations {
 			t.Run("Record/"+name, func(t *testing.T) { recordRelease(t, g, filepath.Join(dir, name)) })
 			t.Run("Record/"+name+unansweredSuffix, func(t *testing.T) { recordUnanswered(t, g, filepath.Join(dir, name+unansweredSuffix)) })
+			t.Run("Record/"+name+terminatingSuffix, func(t *testing.T) { recordTerminating(t, g, filepath.Join(dir, name+terminatingSuffix)) })
 		}
 	}
 	for _, file := range release.Glob(t, "*/gateway.json") {
@@ -123,6 +126,10 @@ func TestUpgrade(t *testing.T) {
 			t.Parallel()
 			if strings.HasSuffix(name, unansweredSuffix) {
 				upgradeUnanswered(t, g, dir)
+				return
+			}
+			if strings.HasSuffix(name, terminatingSuffix) {
+				upgradeTerminating(t, g, dir)
 				return
 			}
 			for variant, keep := range map[string]bool{"WithStatus": true, "WithoutStatus": false} {
@@ -248,6 +255,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	if diff := cmp.Diff(before, recordingOf(w.gw, nil).without(corrected, mayPut)); diff != "" {
 		t.Errorf("the gateway has something else: -before, +after:\n%s", diff)
 	}
+	w.replaceResumesNothing(objects)
 	for _, s := range replacing {
 		w.finishReplacement(s)
 	}
@@ -404,6 +412,37 @@ func (w *world) endedAccessStaysEnded(stored []unstructured.Unstructured, delete
 	}
 }
 
+// replaceResumesNothing runs kubectl replace on each Subscription whose token is refused. Its manifest lacks what the
+// provider has written: the annotations, and the status that releases up to v0.14.0 copied into the spec of an import.
+func (w *world) replaceResumesNothing(stored []unstructured.Unstructured) {
+	w.t.Helper()
+	ended := map[*gatewayv1alpha1.Subscription]emulator.Subscription{}
+	for _, o := range stored {
+		if o.GetKind() != gatewayv1alpha1.SubscriptionKind || onlyObserved(&o) {
+			continue
+		}
+		s, _ := w.asManaged(o).(*gatewayv1alpha1.Subscription)
+		before, exists := w.gw.Subscription(externalName(s))
+		if !exists || before.Status == string(gatewayv1alpha1.SubscriptionActive) {
+			continue
+		}
+		manifest := &gatewayv1alpha1.Subscription{ObjectMeta: w.named(s.Name), Spec: s.Spec}
+		if s.Status.AtProvider.Origin == gatewayv1alpha1.OriginImported {
+			meta.SetExternalName(manifest, before.ID)
+			manifest.Spec.ForProvider.Status = nil
+		}
+		w.replace(manifest)
+		ended[manifest] = before
+	}
+	for s, before := range ended {
+		w.ready(s)
+		w.polled(before.ID, 2)
+		if now, _ := w.gw.Subscription(before.ID); now.Status == string(gatewayv1alpha1.SubscriptionActive) || externalName(s) != before.ID {
+			w.t.Errorf("Subscription %s after kubectl replace: subscription %q is %s; want %q to stay %s", s.Name, externalName(s), now.Status, before.ID, before.Status)
+		}
+	}
+}
+
 // publicOperationsAreKept checks that a RestApi lists the same public operations, and that they do not
 // count as a way around a revocation.
 func (w *world) publicOperationsAreKept(stored []unstructured.Unstructured) {
@@ -474,6 +513,7 @@ func (w *world) onlyWrote(corrected []correction, leftovers []string, mayPut map
 		}
 		if mayPut[req.ID] <= 0 || req.Method != http.MethodPut {
 			w.t.Errorf("%s of %s %q at the gateway", req.Method, req.Kind, req.ID)
+			continue
 		}
 		// One that is refused asks what the gateway can do, once, and changes nothing.
 		if req.Committed || w.inPlace && asked {
@@ -693,7 +733,7 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 			created.SetLabels(map[string]string{narrow.Label: w.ns})
 		}
 		delete(created.Object, "status")
-		for _, field := range []string{"uid", "creationTimestamp", "generation"} {
+		for _, field := range []string{"uid", "creationTimestamp", "generation", "deletionTimestamp", "deletionGracePeriodSeconds"} {
 			unstructured.RemoveNestedField(created.Object, "metadata", field)
 		}
 		err := w.kube.Create(w.t.Context(), &created)
@@ -721,6 +761,9 @@ func (w *world) unpacked(dir string, keepStatus bool) ([]unstructured.Unstructur
 		})
 		if status, has := out[i].Object["status"]; has && keepStatus {
 			w.setStatus(now, status)
+		}
+		if out[i].GetDeletionTimestamp() != nil {
+			framework.Delete(w.t, w.kube, now) // Its finalizer keeps it.
 		}
 	}
 	return out, strings.NewReplacer(texts...)

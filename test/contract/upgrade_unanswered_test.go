@@ -34,29 +34,37 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
-// upgradeUnanswered takes over withdrawals that got no response. Reads show them as done, and only status
-// says that a router may lack them. Each must stay pending until the provider has sent an update.
-func upgradeUnanswered(t *testing.T, g emulator.Generation, dir string) {
+// resumeRecording starts the provider on a recording with status, at the time of that recording. It returns the stored
+// managed resources, and what the gateway has.
+func resumeRecording(t *testing.T, g emulator.Generation, dir string) (*world, []unstructured.Unstructured, recording) {
+	t.Helper()
 	r, raw := &replay{}, readRecording(t, dir, strings.NewReplacer())
 	w := newWorldIn(t, shared.plane, shared.kube, raw.Namespace,
 		emulator.Options{Generation: g, Version: raw.Version, GatewayID: "gateway-" + string(uuid.NewUUID()), Now: r.now, NewID: r.newID})
-	defer w.empty()
 	w.stop()
 	objects, texts := w.unpacked(dir, true)
-	w.fill(readRecording(t, dir, texts), r)
+	recorded := readRecording(t, dir, texts)
+	w.fill(recorded, r)
 	// The gateway shares the provider's clock, because a repair waits until its placeholder is old enough.
 	r.clock.step(time.Until(raw.At))
 	w.configure = func(o *manager.Options) { o.ClusterID, o.Clock = recordedCluster, &r.clock }
 	w.start(w.ns)
+	return w, selected(objects, func(o unstructured.Unstructured) bool { return isManaged(&o) }), recorded
+}
 
-	objects = selected(objects, func(o unstructured.Unstructured) bool { return isManaged(&o) })
+// upgradeUnanswered takes over withdrawals that got no response. Reads show them as done, and only status
+// says that a router may lack them. Each must stay pending until the provider has sent an update.
+func upgradeUnanswered(t *testing.T, g emulator.Generation, dir string) {
+	w, objects, recorded := resumeRecording(t, g, dir)
+	defer w.empty()
+
 	for _, o := range objects {
 		if pending, _, _ := unstructured.NestedString(o.Object, "status", "pendingWithdrawal"); pending != "" {
-			w.finishesWithdrawal(w.asManaged(o), raw.At)
+			w.finishesWithdrawal(w.asManaged(o), recorded.At)
 		}
 		if ended, _, _ := unstructured.NestedBool(o.Object, "status", "accessCheck", "ended"); ended {
 			// The check counts only while today's build computes the same digest.
-			if pending := withdrawal.Judge(w.asManaged(o), raw.At).Pending; pending != "" {
+			if pending := withdrawal.Judge(w.asManaged(o), recorded.At).Pending; pending != "" {
 				t.Errorf("%s %s as stored: its access check no longer counts: %s", o.GetKind(), o.GetName(), pending)
 			}
 		}

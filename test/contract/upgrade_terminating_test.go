@@ -1,0 +1,84 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package contract
+
+import (
+	"net/http"
+	"slices"
+	"testing"
+
+	"github.com/google/go-cmp/cmp"
+	"github.com/google/go-cmp/cmp/cmpopts"
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+)
+
+// upgradeTerminating takes over deletions that have begun. A rename finishes, an API whose deletion waited stays
+// offline, and no token or key ends.
+func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
+	w, objects, recorded := resumeRecording(t, g, dir)
+	defer w.empty()
+
+	for _, o := range objects {
+		if o.GetDeletionTimestamp() == nil {
+			continue
+		}
+		i := slices.IndexFunc(objects, func(next unstructured.Unstructured) bool {
+			return next.GetDeletionTimestamp() == nil && next.GetKind() == o.GetKind() && externalName(&next) == externalName(&o)
+		})
+		if i >= 0 {
+			framework.Gone(w.t, w.kube, patience, w.asManaged(o))
+			w.ready(w.asManaged(objects[i]))
+			continue
+		}
+		w.readAgain(w.readsOf(o.GetKind(), externalName(&o)))
+		if n := w.gw.Count(emulator.Match{Writes: true, ID: externalName(&o)}); n > 0 {
+			t.Errorf("%s %s: %d writes to an API that is undeployed already", o.GetKind(), o.GetName(), n)
+		}
+	}
+
+	for _, r := range w.gw.Requests(emulator.Match{Method: http.MethodDelete}) {
+		t.Errorf("DELETE of %s %q at the gateway", r.Kind, r.ID)
+	}
+	if diff := cmp.Diff(recorded.ids(), recordingOf(w.gw, nil).ids(), cmpopts.EquateEmpty()); diff != "" {
+		t.Errorf("the gateway has other objects: -before, +after:\n%s", diff)
+	}
+	for id, token := range recorded.Tokens {
+		if s, _ := w.gw.Subscription(id); s.Status != "ACTIVE" || !w.gw.HoldsToken(id, token) {
+			t.Errorf("subscription %q is %s, or has another token", id, s.Status)
+		}
+	}
+	for name, value := range recorded.KeyValues {
+		if _, ok := w.gw.APIKeyWithValue(value); !ok {
+			t.Errorf("key %q has another value", name)
+		}
+	}
+}
+
+// readAgain waits until the gateway has been read three more times.
+func (w *world) readAgain(m emulator.Match) {
+	w.t.Helper()
+	before := w.gw.Count(m)
+	framework.Eventually(w.t, patience, "the gateway is read three more times", func() error {
+		if w.gw.Count(m) < before+3 {
+			return errNotYet
+		}
+		return nil
+	})
+}

@@ -1,0 +1,14 @@
+--- # environments/staging/load-test.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"load-test"},"spec":{"forProvider":{"apiIdRef":{"name":"orders"},"applicationId":"load-test","subscriptionPlanIdRef":{"name":"standard"},"subscriptionTokenSecretRef":{"name":"load-test-token"}},"writeConnectionSecretToRef":{"name":"load-test-connection"}}}
+--- # subscription/by-value.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"reseller","namespace":"default"},"spec":{"forProvider":{"apiId":"books-v1","applicationId":"reseller","billingCustomerId":"4711","externalRefId":"books-reseller","subscriptionPlanName":"Gold","subscriptionTokenSecretRef":{"name":"reseller-token"}}}}
+--- # subscription/revoke.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"reseller","namespace":"default"},"spec":{"forProvider":{"apiId":"books-v1","applicationId":"reseller","billingCustomerId":"4711","externalRefId":"books-reseller","status":"REVOKED","subscriptionPlanName":"Gold","subscriptionTokenSecretRef":{"name":"reseller-token"}}}}
+--- # subscription/rotation.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"partner","namespace":"default"},"spec":{"expiresAt":"2099-12-31T00:00:00Z","forProvider":{"apiIdRef":{"name":"books-v1"},"applicationId":"partner","subscriptionPlanIdRef":{"name":"bronze"}},"rotation":{"every":"720h","overlap":"24h"},"writeConnectionSecretToRef":{"name":"partner-connection"}}}
+--- # subscription/several-gateways.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"weather-eu","namespace":"default"},"spec":{"forProvider":{"apiIdRef":{"name":"weather-eu"},"applicationId":"web-shop","externalRefId":"weather-web-shop","subscriptionTokenSecretRef":{"name":"weather-token"}},"providerConfigRef":{"kind":"ClusterProviderConfig","name":"gateway-eu"}}}
+--- # subscription/several-gateways.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"weather-us","namespace":"default"},"spec":{"forProvider":{"apiIdRef":{"name":"weather-us"},"applicationId":"web-shop","externalRefId":"weather-web-shop","subscriptionTokenSecretRef":{"name":"weather-token"}},"providerConfigRef":{"kind":"ClusterProviderConfig","name":"gateway-us"}}}
+--- # tutorial/2-subscription.yaml
+{"apiVersion":"gateway.apiplatform.crossplane.io/v1alpha1","kind":"Subscription","metadata":{"name":"kiosk","namespace":"default"},"spec":{"forProvider":{"apiIdRef":{"name":"cinema-v1"},"applicationId":"kiosk","subscriptionPlanIdRef":{"name":"bronze"}},"rotation":{"overlap":"1h"},"writeConnectionSecretToRef":{"name":"kiosk-connection"}}}
