@@ -170,8 +170,8 @@ type SubscriptionParameters struct {
 
 	// Whether the gateway accepts calls under this subscription. ACTIVE allows calls.
 	// INACTIVE and REVOKED both block calls, and both can be changed back to ACTIVE.
-	// If unset, a new subscription is ACTIVE, and an imported, adopted or renamed
-	// subscription keeps its status. Every gateway version can change the status. The
+	// If unset, the subscription is ACTIVE, unless it was INACTIVE or REVOKED when it was
+	// imported, adopted or renamed. Every gateway version can change the status. The
 	// provider applies a status change even while a plan or token change is failing.
 	// +optional
 	Status *SubscriptionStatusValue `json:"status,omitempty"`
@@ -445,11 +445,16 @@ type SubscriptionStatus struct {
 	// +optional
 	RefusedID string `json:"refusedId,omitempty"`
 
-	// REVOKED or INACTIVE, if this resource has adopted a subscription with that status,
-	// or has succeeded such a Subscription. The subscription keeps that status until
-	// spec.forProvider.status is ACTIVE.
+	// REVOKED or INACTIVE, if this resource has imported or adopted a subscription with
+	// that status, or has succeeded such a Subscription. The subscription keeps that
+	// status until spec.forProvider.status is ACTIVE.
 	// +optional
 	KeptStatus string `json:"keptStatus,omitempty"`
+
+	// True once the provider manages the status of an imported subscription, for the
+	// provider's own use. From then on, keptStatus alone says which status was found.
+	// +optional
+	ManagesStatus bool `json:"managesStatus,omitempty"`
 
 	// Record of a pending create request, for the provider's own use. Present until
 	// the outcome of the request is known. It confirms the create-attempt annotation,

@@ -96,7 +96,10 @@ func previousManifest(stored metav1.Object, current fields) fields {
 		owned = runtime.DeepCopyJSON(spec)
 		if b, _ := record.ReadBaseline(stored); b != nil {
 			for _, name := range b.LateInitialized {
-				delete(fieldsAt(owned, "forProvider"), name)
+				// An imported Subscription lists its status, which the provider keeps outside the spec.
+				if name != "status" || !b.ManagesStatus {
+					delete(fieldsAt(owned, "forProvider"), name)
+				}
 			}
 		}
 	}

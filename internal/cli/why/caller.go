@@ -231,8 +231,8 @@ func (g guard) judgeToken(m credential.Match, s *v1alpha1.Subscription) (o outco
 	switch {
 	case live.Status != string(v1alpha1.SubscriptionActive):
 		var found xpv2.ConditionReason
-		if s.Spec.ForProvider.Status == nil {
-			// An import without a status in its spec keeps the gateway's.
+		if s.Spec.ForProvider.Status == nil && s.Status.AtProvider.Origin == v1alpha1.OriginImported && !s.Status.ManagesStatus {
+			// An import that only observes leaves the status as it is.
 			found = v1alpha1.ReasonSuspended
 		}
 		o = g.closed(m, s, "the subscription is "+live.Status, found)

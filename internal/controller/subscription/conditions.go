@@ -194,9 +194,6 @@ func (e *external) applied(ctx context.Context) xpv2.Condition {
 		suspend(v1alpha1.ReasonExpired,
 			fmt.Sprintf("access expired at %s; to restore access, set a later spec.expiresAt or remove the field", cr.Spec.ExpiresAt.UTC().Format(time.RFC3339)),
 			event.Normal("Expired", "Suspended the subscription, because spec.expiresAt has passed"))
-		if cr.Spec.ForProvider.Status == nil && cr.Status.AtProvider.Origin == v1alpha1.OriginImported {
-			c.Message += ", and set spec.forProvider.status to ACTIVE"
-		}
 	case !active && e.Veto.Cause != "":
 		suspend(v1alpha1.ReasonWithdrawn, "the access is suspended, because "+e.Veto.Cause,
 			event.Normal("Withdrawn", "Suspended the subscription, because "+e.Veto.Cause))

@@ -38,7 +38,7 @@ limitations under the License.
 //
 // Exceptions: kubestore resets status.atProvider, with handledRotation, when the resource gets or loses a subscription,
 // and package scheduling adds newly reported leaks. The parts only note findings: conditions.go sets all conditions.
-// named.go writes accessCheck.
+// named.go writes accessCheck, and keptstatus.go keptStatus and managesStatus.
 //
 // A Subscription's state is in four places, because each survives a different loss:
 //

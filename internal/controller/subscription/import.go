@@ -156,9 +156,14 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		return nil, err
 	}
 	in.Baseline.CreatedByPredecessor = handedOver.Created
+	var predecessor *v1alpha1.Subscription
 	if handedOver.ID == live.ID {
 		// During an overlap, callers use the tokens of both subscriptions.
 		e.replacer.Continue(handedOver.Replacement)
+		predecessor = handedOver.From
+	}
+	if e.mayManageStatus(in.Baseline, live) {
+		in.Baseline = e.manageStatus(*in.Baseline, live, predecessor)
 	}
 
 	// The records of an earlier create say nothing about an imported subscription.
@@ -301,14 +306,11 @@ func (e *external) describeUnowned(ctx context.Context, in spec.Inputs, id strin
 	return fmt.Sprintf("API %q has a subscription %s that no resource owns%s", d.APIID, application, hint), nil
 }
 
-// lateInitializeAgain restores the late-initialised plan and status of an import, and reports whether it did.
-// kubectl replace drops those fields together with the baseline. The next update would then remove the plan
-// and its rate limit, and a revocation would no longer be enforced.
+// lateInitializeAgain restores the late-initialised plan of an import, and reports whether it did. kubectl replace
+// drops that field together with the baseline. The next update would then remove the plan and its rate limit.
 func (e *external) lateInitializeAgain(b *record.Baseline) bool {
 	if metav1.HasAnnotation(e.CR.ObjectMeta, v1alpha1.AnnotationBaseline) || !kubestore.Imported(b) || !e.Policies.ShouldLateInitialize() {
 		return false
 	}
-	at, status := e.CR.Status.AtProvider, e.CR.Spec.ForProvider.Status
-	filled := lateInitialize(e.CR, &gateway.Subscription{SubscriptionPlanID: at.SubscriptionPlanID, Status: at.Status})
-	return len(filled) > 0 || e.CR.Spec.ForProvider.Status != status
+	return len(lateInitialize(e.CR, &gateway.Subscription{SubscriptionPlanID: e.CR.Status.AtProvider.SubscriptionPlanID})) > 0
 }

@@ -175,7 +175,7 @@ func TestLateInitialize(t *testing.T) {
 	cr = w.settle("s")
 	wantApplied(t, cr)
 	p := cr.Spec.ForProvider
-	if value(p.SubscriptionPlanID) != plan.ID || value(p.BillingCustomerID) != "customer" || p.BillingSubscriptionID != nil || *p.Status != v1alpha1.SubscriptionInactive || p.ExternalRefID != nil {
+	if value(p.SubscriptionPlanID) != plan.ID || value(p.BillingCustomerID) != "customer" || p.BillingSubscriptionID != nil || p.Status != nil || p.ExternalRefID != nil {
 		t.Errorf("spec was filled with %+v", p)
 	}
 	b := baselineOf(t, cr)
@@ -222,8 +222,8 @@ func TestLateInitializedFields(t *testing.T) {
 		args, want parameters
 	}{
 		"Open": {
-			reason: "Plan, billing IDs and status are filled in, and not who it belongs to.",
-			want:   parameters{SubscriptionPlanID: new("plan"), BillingCustomerID: new("customer"), BillingSubscriptionID: new("billing"), Status: new(v1alpha1.SubscriptionInactive)},
+			reason: "Plan and billing IDs are filled in, and neither the status nor who it belongs to.",
+			want:   parameters{SubscriptionPlanID: new("plan"), BillingCustomerID: new("customer"), BillingSubscriptionID: new("billing")},
 		},
 		"Given": {reason: "What the spec says stays.", args: given, want: given},
 	}

@@ -17,24 +17,63 @@ limitations under the License.
 package subscription
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Git lacks a revocation that was made with kubectl. So a Subscription without spec.forProvider.status keeps the
-// revocation of a subscription that it adopts, and that of the Subscription that it succeeds.
+// revocation of a subscription that it imports or adopts, and that of the Subscription that it succeeds. Any other
+// status ends with the line of the spec that has set it, so that a revert undoes a suspension.
+
+// mayManageStatus reports whether the provider can begin to manage the status of an imported subscription. A status
+// that no request can set stays as it is.
+func (e *external) mayManageStatus(b *record.Baseline, live *gateway.Subscription) bool {
+	return kubestore.Imported(b) && !b.ManagesStatus && e.Policies.ShouldUpdate() && spec.KnownStatus(live.Status)
+}
+
+// manageStatus records in memory which status an imported subscription keeps, and returns the baseline to store with
+// that record. predecessor may be nil.
+func (e *external) manageStatus(b record.Baseline, live *gateway.Subscription, predecessor *v1alpha1.Subscription) *record.Baseline {
+	found := spec.Found{Status: live.Status, Explained: spec.Expired(e.CR, e.Now()) || e.Veto.Cause != "" || b.SuspendedForLeak, Predecessor: predecessor}
+	if stored := e.CR.Status.AtProvider.Status; e.CR.Status.Deployed && live.Status == gateway.SubscriptionActive && stored == spec.Withdrawn(e.CR) {
+		// The subscription had ended, and its reactivation at the gateway is about to be undone.
+		found.Status = cmp.Or(stored, live.Status)
+	}
+	kubestore.SetKeptStatus(e.CR, found.ToKeep(e.CR))
+	b.ManagesStatus, b.SuspendedForLeak, e.CR.Status.ManagesStatus = true, false, true
+	return &b
+}
+
+// manageStatusLate is manageStatus for a subscription that was imported without the policy Update, or by a release up to
+// v0.14.0. Those releases have copied the found status into the spec, where nothing tells it from a user's line.
+func (e *external) manageStatusLate(ctx context.Context, in spec.Inputs, live *gateway.Subscription) spec.Inputs {
+	if !e.mayManageStatus(in.Baseline, live) {
+		return in
+	}
+	in.Baseline = e.manageStatus(*in.Baseline, live, nil)
+	in.Desired.Status = e.references.DesiredStatus(in.Baseline)
+	// Storing the baseline would overwrite an external-name that the user has edited.
+	if kubestore.CheckExternalName(in.Baseline, e.CR) == nil {
+		// A failure must hold up no revocation. Status has both records too.
+		_ = e.records.StoreBaseline(ctx, in.Baseline)
+	}
+	return in
+}
 
 // statusToKeep returns the status that this resource has to keep if it adopts a subscription, or "".
 func (e *external) statusToKeep(d spec.Desired, s *gateway.Subscription) string {
@@ -60,7 +99,7 @@ func explainKeptStatus(cr *v1alpha1.Subscription) string {
 	if kept == "" {
 		return ""
 	}
-	return fmt.Sprintf("the subscription stays %s, as it was before this Subscription took over; to let its token pass again, set spec.forProvider.status to ACTIVE", kept)
+	return fmt.Sprintf("the subscription stays %s, as the provider has found it; to let its token pass again, set spec.forProvider.status to ACTIVE", kept)
 }
 
 // indexWithoutStatus finds the Subscriptions that own nothing yet and set no status, by their namespace and by
@@ -109,9 +148,13 @@ func statusToPassOn(deleted *v1alpha1.Subscription) string {
 	return spec.Withdrawn(deleted)
 }
 
-// passStatusOn gives the revocation of a deleted Subscription to the new Subscriptions that would send its token.
+// passStatusOn gives the revocation of a deleted Subscription to the new Subscriptions that would send its token, or
+// import the subscription that it orphans. It tells them too if that subscription has only expired.
 func passStatusOn(ctx context.Context, kube client.Client, deleted *v1alpha1.Subscription) error {
-	status := statusToPassOn(deleted)
+	status, left := statusToPassOn(deleted), orphanedEnded(deleted)
+	if status == "" && left != nil && spec.OnlyExpires(deleted) {
+		status = spec.KeptExpiry
+	}
 	if status == "" {
 		return nil
 	}
@@ -121,7 +164,8 @@ func passStatusOn(ctx context.Context, kube client.Client, deleted *v1alpha1.Sub
 	}
 	for i := range others {
 		o := &others[i]
-		if meta.WasDeleted(o) || !wouldSendToken(ctx, kube, deleted, o) {
+		imports := left.HasID(meta.GetExternalName(o)) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
+		if meta.WasDeleted(o) || !imports && !wouldSendToken(ctx, kube, deleted, o) {
 			continue
 		}
 		if err := kubestore.StoreKeptStatus(ctx, kube, o, status); client.IgnoreNotFound(err) != nil {
@@ -132,6 +176,16 @@ func passStatusOn(ctx context.Context, kube client.Client, deleted *v1alpha1.Sub
 		_ = kubestore.AddFinalizer(ctx, kube, o)
 	}
 	return nil
+}
+
+// orphanedEnded returns the baseline of a deleted Subscription that leaves an ended subscription at the gateway, or nil.
+func orphanedEnded(deleted *v1alpha1.Subscription) *record.Baseline {
+	orphans := !managed.NewManagementPoliciesResolver(true, deleted.GetManagementPolicies()).ShouldDelete()
+	if !orphans || !deleted.Status.Deployed || deleted.Status.AtProvider.Status == gateway.SubscriptionActive {
+		return nil
+	}
+	b, _ := kubestore.LoadBaseline(deleted)
+	return b
 }
 
 // wouldSendToken reports whether a new Subscription would create a subscription with the token of a deleted one.

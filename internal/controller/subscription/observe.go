@@ -175,6 +175,7 @@ func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *ga
 		// A restore of the gateway may have brought back a subscription that a user had deleted to end a leak.
 		leak.Record(e.CR.Status.Leaks).ReopenUnlocated()
 	}
+	in = e.manageStatusLate(ctx, in, live)
 	in.Immutable = checkImmutable(e.CR, in.Baseline, in.Desired, live)
 	e.memory.hadSubscription = true
 	e.updater.NoteStatus(in.Desired, live)

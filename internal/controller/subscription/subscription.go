@@ -391,7 +391,8 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 		e.SetMove(e.CR, was, at)
 		e.Recorder.Event(e.CR, events.Recreated(describeRecreated(was.ID, s.ID), at.Former(was)))
 		b.LateInitialized, b.RecreateSent, b.FormerIDs = was.LateInitialized, true, was.FormerIDsFor(s.ID, meta.GetExternalName(e.CR))
-		b.SuspendedForLeak, b.TokenLostAt, b.CreatedByPredecessor = was.SuspendedForLeak, was.TokenLostAt, was.CreatedByPredecessor
+		b.ManagesStatus, b.SuspendedForLeak = was.ManagesStatus, was.SuspendedForLeak
+		b.TokenLostAt, b.CreatedByPredecessor = was.TokenLostAt, was.CreatedByPredecessor
 		if t == nil || c.keepToken {
 			// The subscription may lack the token that a rotation requested.
 			rotation = e.CR.Status.AtProvider.HandledRotation
@@ -413,8 +414,8 @@ func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map
 	}
 }
 
-// lateInitialize fills absent spec fields from the gateway, and returns their names, without "status". It never
-// fills the application, nor the plan ID if the spec names a plan by reference, selector or name.
+// lateInitialize fills absent spec fields from the gateway, and returns their names. It never fills the
+// application or the status, nor the plan ID if the spec names a plan by reference, selector or name.
 func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string {
 	p := &cr.Spec.ForProvider
 	var filled []string
@@ -429,8 +430,5 @@ func lateInitialize(cr *v1alpha1.Subscription, s *gateway.Subscription) []string
 	}
 	fill(spec.FieldBillingCustomerID, &p.BillingCustomerID, s.BillingCustomerID)
 	fill(spec.FieldBillingSubscriptionID, &p.BillingSubscriptionID, s.BillingSubscriptionID)
-	if p.Status == nil && spec.KnownStatus(s.Status) && spec.Withdrawn(cr) == "" {
-		p.Status = new(v1alpha1.SubscriptionStatusValue(s.Status))
-	}
 	return filled
 }

@@ -182,7 +182,8 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	b := record.Baseline{Fields: in.Desired.Fields(), PlanChoice: in.Desired.Plan.Choice}
 	if was != nil {
 		b.LateInitialized, b.FormerIDs = was.LateInitialized, was.FormerIDsFor(v.Ours.ID, named)
-		b.SuspendedForLeak, b.TokenLostAt, b.CreatedByPredecessor = was.SuspendedForLeak, was.TokenLostAt, was.CreatedByPredecessor
+		b.ManagesStatus, b.SuspendedForLeak = was.ManagesStatus, was.SuspendedForLeak
+		b.TokenLostAt, b.CreatedByPredecessor = was.TokenLostAt, was.CreatedByPredecessor
 		e.SetMove(e.CR, was, e.Target.WithID(v.Ours.GatewayID))
 	}
 	in.Baseline, in.Attempt = e.records.WithLocation(b, v.Ours), nil

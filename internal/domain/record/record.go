@@ -124,8 +124,12 @@ type Baseline struct {
 	// a copy at a different gateway behind the same endpoint.
 	RecreateSent bool `json:"askedAgain,omitempty"`
 
-	// SuspendedForLeak is true if the provider suspended an imported subscription because of a leak, and the spec
-	// sets no status. It tells the provider to activate the subscription again once the leak has ended.
+	// ManagesStatus is true once the provider has judged the status that it found on an imported subscription. Until
+	// then, a spec without a status leaves the gateway's status as it is.
+	ManagesStatus bool `json:"managesStatus,omitempty"`
+
+	// SuspendedForLeak was stored up to v0.14.0, for an imported subscription that the provider had suspended because of
+	// a leak. That suspension ends with the leak, and so is no status to keep.
 	SuspendedForLeak bool `json:"suspendedForLeak,omitempty"`
 
 	// CreatedByPredecessor is true for the import of a subscription that the provider created under the resource's former name.

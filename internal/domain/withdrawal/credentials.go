@@ -84,7 +84,7 @@ func tokenEnd(s *v1alpha1.Subscription, now time.Time) End {
 	case status != nil && *status != v1alpha1.SubscriptionActive:
 		return End{Reason: v1alpha1.ReasonSuspended, Cause: "spec.forProvider.status is " + string(*status)}
 	case KeptStatus(s) != "":
-		return End{Reason: v1alpha1.ReasonSuspended, Cause: "the subscription was " + KeptStatus(s) + " before this Subscription took over"}
+		return End{Reason: v1alpha1.ReasonSuspended, Cause: "the provider has found the subscription " + KeptStatus(s)}
 	}
 	return End{}
 }

@@ -22,7 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
-// RecordedStatus returns the revocation that a Subscription has found at its adoption or got from its predecessor, or "".
+// RecordedStatus returns the revocation that a Subscription has found at the gateway or got from its predecessor, or "".
 func RecordedStatus(s *v1alpha1.Subscription) string {
 	switch status := v1alpha1.SubscriptionStatusValue(cmp.Or(s.Status.KeptStatus, s.Annotations[v1alpha1.AnnotationKeptStatus])); status {
 	case v1alpha1.SubscriptionRevoked, v1alpha1.SubscriptionInactive:

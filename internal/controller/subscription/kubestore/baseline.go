@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
@@ -110,20 +111,14 @@ func (w Writer) StoreBaseline(ctx context.Context, b *record.Baseline, obsolete 
 		// Load may have restored this annotation only in memory. A baseline without it says that the create has ended.
 		patch[v1alpha1.AnnotationCreateAttempt] = &w.CR.Status.CreateAttempt.Record
 	}
+	if kept := withdrawal.RecordedStatus(w.CR); kept != "" {
+		// A baseline that manages the status would reactivate the subscription without this annotation.
+		patch[v1alpha1.AnnotationKeptStatus] = &kept
+	}
 	for _, k := range obsolete {
 		patch[k] = nil
 	}
 	return errors.Wrapf(persist.PatchMetadata(ctx, w.Kube, w.CR, map[string]any{"annotations": patch}), "cannot record the baseline of subscription %q", b.ID)
-}
-
-// StoreSuspension stores a baseline whose SuspendedForLeak has changed, and no other annotation. It also succeeds if
-// the resource is out of date, because no later reconcile can tell that the provider has suspended the subscription.
-func (w Writer) StoreSuspension(ctx context.Context, b *record.Baseline) error {
-	changed := w.CR.DeepCopy()
-	setBaseline(changed, b)
-	annotations := map[string]string{v1alpha1.AnnotationBaseline: changed.Annotations[v1alpha1.AnnotationBaseline]}
-	meta.AddAnnotations(w.CR, annotations)
-	return persist.PatchMetadata(ctx, w.Kube, w.CR, map[string]any{"annotations": annotations})
 }
 
 // setBaseline sets the baseline and the external-name in memory, and removes obsolete annotations.
@@ -143,7 +138,7 @@ func NeedsStoring(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 		!equality.Semantic.DeepEqual(stored.Replacement, replacementForBaseline(cr))
 }
 
-// originOf returns Imported for the successor of an imported subscription, because its spec may still set no status.
+// originOf returns Imported for the successor of an imported subscription, as its baseline does.
 func originOf(b *record.Baseline, otherwise v1alpha1.Origin) v1alpha1.Origin {
 	if Imported(b) {
 		return v1alpha1.OriginImported

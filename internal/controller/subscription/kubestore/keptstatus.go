@@ -40,11 +40,16 @@ func StoreKeptStatus(ctx context.Context, kube client.Client, cr *v1alpha1.Subsc
 	if err := persist.PatchMetadata(ctx, kube, cr, map[string]any{"annotations": map[string]*string{v1alpha1.AnnotationKeptStatus: value}}); err != nil {
 		return errors.Wrapf(err, "cannot write the annotation %s of Subscription %q", v1alpha1.AnnotationKeptStatus, cr.GetName())
 	}
+	SetKeptStatus(cr, status)
+	return nil
+}
+
+// SetKeptStatus sets both records of the kept status in memory.
+func SetKeptStatus(cr *v1alpha1.Subscription, status string) {
 	if meta.RemoveAnnotations(cr, v1alpha1.AnnotationKeptStatus); status != "" {
 		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationKeptStatus: status})
 	}
 	cr.Status.KeptStatus = status
-	return nil
 }
 
 // SyncKeptStatus has both the annotation and status record the kept status, because a restore can lose status, and
@@ -55,7 +60,8 @@ func (w Writer) SyncKeptStatus(ctx context.Context) {
 		kept = ""
 	}
 	w.CR.Status.KeptStatus = kept
-	if w.CR.GetAnnotations()[v1alpha1.AnnotationKeptStatus] != kept {
+	awaitsSubscription := kept == "" && spec.SucceedsExpired(w.CR)
+	if w.CR.GetAnnotations()[v1alpha1.AnnotationKeptStatus] != kept && !awaitsSubscription {
 		// A failure must hold up no revocation, and the next reconcile repeats the write.
 		_ = StoreKeptStatus(ctx, w.Kube, w.CR, kept)
 	}

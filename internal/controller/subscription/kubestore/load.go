@@ -44,6 +44,10 @@ func (w Writer) Load(ctx context.Context) (spec.Inputs, error) {
 		return spec.Inputs{}, err
 	}
 	b, err := w.preferStatus(ctx, baselineOrStatus(w.CR, r.Baseline))
+	if b != nil && w.CR.Status.Deployed {
+		// After a rollback, v0.14.0 drops this record from status, and may leave it in the annotation.
+		b.ManagesStatus = w.CR.Status.ManagesStatus
+	}
 	return spec.Inputs{Baseline: b, Attempt: r.Attempt}, err
 }
 
@@ -91,6 +95,7 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	}
 	b := &record.Baseline{
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID, FormerIDs: cr.Status.FormerIDs,
+		ManagesStatus: cr.Status.ManagesStatus,
 		Fields: spec.Desired{
 			ExternalRefID:         requested,
 			APIID:                 at.APIID,
@@ -154,8 +159,8 @@ func (w Writer) AsRecorded(b *record.Baseline, live *gateway.Subscription) bool 
 	return MatchesBaseline(b, live) && b.Endpoint == w.Target.Endpoint && b.GatewayID == live.GatewayID
 }
 
-// Imported reports whether a baseline is that of an import, whose status stays as it is unless the
-// spec sets a status.
+// Imported reports whether a baseline is that of an import. All releases mark an import by listing the status as
+// late-initialised, whether or not they have copied it into the spec.
 func Imported(b *record.Baseline) bool {
 	return b != nil && slices.Contains(b.LateInitialized, spec.FieldStatus)
 }

@@ -107,7 +107,7 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 	if in.Baseline != nil {
 		// The spec may have a refused edit.
 		at.APIID = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], at.APIID)
-		w.CR.Status.FormerIDs = in.Baseline.FormerIDs
+		w.CR.Status.FormerIDs, w.CR.Status.ManagesStatus = in.Baseline.FormerIDs, in.Baseline.ManagesStatus
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint, at.Missing = s.GatewayID, w.Target.Endpoint, false

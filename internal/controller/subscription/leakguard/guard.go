@@ -176,7 +176,6 @@ func (g *Guard) Observe(ctx context.Context, in spec.Inputs, o secrets.Seen, pha
 	in.RotationDue = s.Replaces && !f.canSendSpec()
 	s.Closing = s.ClosesOwned && isActive(o.Owned) || s.ClosesSecond && isActive(o.Second)
 
-	in = g.resumeImport(ctx, in, o.Owned)
 	s.Status = in.Desired.Status
 	switch {
 	case s.ClosesOwned:
@@ -200,21 +199,4 @@ func (g *Guard) gatherFacts(ctx context.Context, in spec.Inputs, o secrets.Seen)
 
 func isActive(s *gateway.Subscription) bool {
 	return s != nil && s.Status == gateway.SubscriptionActive
-}
-
-// resumeImport activates an imported subscription again once its leak has ended. An import's spec may set no
-// status, so the baseline records that the provider, and not a user, suspended the subscription.
-func (g *Guard) resumeImport(ctx context.Context, in spec.Inputs, live *gateway.Subscription) spec.Inputs {
-	b := *in.Baseline
-	if live.Status != gateway.SubscriptionInactive {
-		b.SuspendedForLeak = g.found.ClosesOwned && isActive(live) && in.Desired.Status == ""
-	}
-	if b.SuspendedForLeak != in.Baseline.SuspendedForLeak && g.Policies.ShouldUpdate() {
-		in.Baseline = &b
-		_ = g.records.StoreSuspension(ctx, &b) // If this write fails, the token is closed all the same.
-	}
-	if b.SuspendedForLeak && in.Desired.Status == "" {
-		in.Desired.Status = gateway.SubscriptionActive
-	}
-	return in
 }

@@ -157,6 +157,8 @@ func (j *Judge) AwaitPredecessor(ctx context.Context) error {
 
 // A HandOver is what a deleted Subscription leaves to its successor.
 type HandOver struct {
+	// From is the deleted Subscription.
+	From *v1alpha1.Subscription
 	// ID is the subscription, which may have replaced the one in the external-name.
 	ID string
 	// Replacement is the state of a rotation, or nil.
@@ -176,7 +178,7 @@ func (j *Judge) HandedOver(ctx context.Context) (HandOver, error) {
 	others, err := j.others(ctx, indexHandOver, j.CR.GetNamespace()+"/"+meta.GetExternalName(j.CR))
 	for i := range others {
 		if o := &others[i]; yieldsTo(o, j.CR) {
-			h := HandOver{ID: identifyOwned(o).ID, Replacement: kubestore.ReplacementOf(o), Created: replaceable.CreatedByProvider(o), Token: o.Status.AtProvider.Token}
+			h := HandOver{From: o, ID: identifyOwned(o).ID, Replacement: kubestore.ReplacementOf(o), Created: replaceable.CreatedByProvider(o), Token: o.Status.AtProvider.Token}
 			if h.Leaks = o.Status.Leaks; h.Token != nil {
 				h.Secret = o.Status.ConnectionSecretName
 			}

@@ -51,7 +51,7 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 		ApplicationID:         strings.TrimSpace(spec.Value(p.ApplicationID)),
 		BillingCustomerID:     spec.Value(p.BillingCustomerID),
 		BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
-		Status:                r.desiredStatus(in.Baseline),
+		Status:                r.DesiredStatus(in.Baseline),
 	}
 	d, err := r.withAPI(ctx, in, d)
 	if err != nil {
@@ -65,9 +65,9 @@ func (r Resolver) Resolve(ctx context.Context, in spec.Inputs, opts connection.R
 	return d, err
 }
 
-// desiredStatus defaults to ACTIVE, except for an import.
-func (r Resolver) desiredStatus(b *record.Baseline) string {
-	if kubestore.Imported(b) || b == nil && r.Policies.ShouldOnlyObserve() {
+// DesiredStatus defaults to ACTIVE, except for an import whose status the provider does not manage yet.
+func (r Resolver) DesiredStatus(b *record.Baseline) string {
+	if kubestore.Imported(b) && !b.ManagesStatus || b == nil && r.Policies.ShouldOnlyObserve() {
 		return spec.Status(r.CR, r.Now(), r.Veto)
 	}
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)

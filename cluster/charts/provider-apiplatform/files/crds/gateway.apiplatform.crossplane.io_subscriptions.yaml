@@ -927,6 +927,11 @@ spec:
                   type: object
                 type: array
                 x-kubernetes-list-type: atomic
+              managesStatus:
+                description: True once the provider manages the status of an imported
+                  subscription, for the provider's own use. From then on, keptStatus
+                  alone says which status was found.
+                type: boolean
               observedGeneration:
                 description: ObservedGeneration is the latest metadata.generation
                   which resulted in either a ready state, or stalled due to error
