@@ -23,6 +23,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -189,6 +190,55 @@ func TestRevertOfARefusedCredential(t *testing.T) {
 			w.Gateway.ResetJournal()
 			if got := w.predictPruning(commit, documents(good))["RestApi/books"]; got.Action != Unchanged || w.Gateway.Writes() > 0 {
 				t.Errorf("after %d writes, the revert gives %+v", w.Gateway.Writes(), got)
+			}
+		})
+	}
+}
+
+// exportedCustomer imports a subscription whose token no Secret has, and returns the manifest.
+func (w *world) exportedCustomer(more string) string {
+	w.Gateway.AddAPI("by-hand")
+	s, _ := w.Gateway.AddSubscription(emulator.Subscription{APIID: "by-hand", ApplicationID: "customer"}, "SECRET-by-hand")
+	manifest := fmt.Sprintf(`---
+apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
+kind: Subscription
+metadata: {name: customer, annotations: {crossplane.io/external-name: %s}}
+spec:
+  writeConnectionSecretToRef: {name: customer}
+  forProvider: {apiId: by-hand, applicationId: customer%s}
+`, s.ID, more)
+	w.sync("", manifest)
+	return manifest
+}
+
+// contract: G1, S19
+func TestRevertOfASuspendedImport(t *testing.T) {
+	const line = ", status: INACTIVE"
+	w := newWorld(t, emulator.Legacy)
+	good := strings.Replace(w.exportedCustomer(line), line, "", 1)
+	// Helm's client-side apply leaves no record of its manifest.
+	stored := w.get(v1alpha1.SubscriptionKind, "customer")
+	meta.RemoveAnnotations(stored, corev1.LastAppliedConfigAnnotation)
+	if err := w.Kube.Update(t.Context(), stored); err != nil {
+		t.Fatal(err)
+	}
+	got := w.predict(good)["Subscription/customer"]
+	if len(got.Changes) != 1 || got.Changes[0].Path != pathStatus || got.Changes[0].To != string(v1alpha1.SubscriptionActive) {
+		t.Errorf("the revert gives %+v", got)
+	}
+}
+
+// contract: G1, S27
+func TestRevertOfAPrunedImport(t *testing.T) {
+	for _, generation := range []emulator.Generation{emulator.Legacy, emulator.InPlace} {
+		t.Run(string(generation), func(t *testing.T) {
+			t.Parallel()
+			w := newWorld(t, generation)
+			good := w.exportedCustomer("")
+			w.sync(good, "")
+			got := w.predict(good)["Subscription/customer"]
+			if got.Action != Create || !strings.Contains(strings.Join(got.Notes, "\n"), "TokenLost") {
+				t.Errorf("the revert gives %+v", got)
 			}
 		})
 	}

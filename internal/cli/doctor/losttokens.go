@@ -43,7 +43,7 @@ func checkLostTokens(out findings, f *facts) {
 			lost = append(lost, Object{Kind: gateway.KindSubscription, Namespace: mg.Namespace, Name: mg.Name, Parent: s.API, Detail: describeLoss(s.ApplicationID, b.TokenLostAt.Time)})
 		}
 	}
-	out.group(Note, "imported subscriptions that were recreated with a new token in the last seven days, because the gateway had lost them and no Secret had their token",
+	out.group(Note, "imported subscriptions that were recreated with a new token in the last seven days, because they were deleted or lost and no Secret had their token",
 		"Give each customer the new token from the Subscription's connection Secret. Calls with the old token fail. "+
 			"On a gateway older than 2026.10.0, restoring a backup can bring the original subscription back beside the new one. "+
 			"In that case the customer can keep the old token: delete the Subscription, and apply its manifest again with the original ID in the annotation crossplane.io/external-name.", lost)

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -45,6 +46,9 @@ type creation struct {
 	// toSend is the token to send. Its value is empty if Observe did not need to read the Secret.
 	toSend token.Token
 	status string
+
+	// lostID is the subscription that is gone with its callers' token, if this create sends a new token in its place.
+	lostID string
 
 	// keepToken is true if a requested rotation is postponed; see checkRecreate.
 	keepToken bool
@@ -82,9 +86,7 @@ func (e *external) prepareCreate(ctx context.Context, in spec.Inputs, keepToken 
 	if err != nil {
 		return nil, cmp.Or(e.refuseRenameOnClosedPlan(ctx, in), err)
 	}
-	if t.Lost && in.Baseline != nil {
-		e.reportTokenLost(ctx, in.Baseline)
-	}
+	c.lostID = e.noteTokenLost(ctx, in, t)
 	id, preset, p := requestedID(e.CR, in.Baseline)
 	if p != nil {
 		return nil, p
@@ -116,6 +118,12 @@ func (e *external) newAttempt(ctx context.Context, in spec.Inputs, c creation, t
 	a.BillingCustomerID, a.BillingSubscriptionID = d.BillingCustomerID, d.BillingSubscriptionID
 	if earlier != nil && earlier.Outcome == record.Refused {
 		a.Conflict = earlier.Conflict
+	}
+	if earlier != nil && earlier.RequestedID == a.RequestedID {
+		a.TokenLostAt = earlier.TokenLostAt
+	}
+	if c.lostID != "" && in.Baseline == nil {
+		a.TokenLostAt = conditions.Seconds(e.Now())
 	}
 	if c.earlierPending {
 		same := sameRequest(*earlier, a) && (e.Gateway.UpdatesToken() || token.SameVersion(e.tokens.Ledger.SentVersion(), t.Version))

@@ -19,6 +19,7 @@ package subscription
 import (
 	"net/http"
 	"testing"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -66,5 +67,87 @@ func TestARecreateSaysThatTheTokenIsLost(t *testing.T) {
 				}
 			})
 		}
+	}
+}
+
+// contract: S27
+func TestTheRevertOfAPruneSaysThatTheTokenIsLost(t *testing.T) {
+	for name, tc := range map[string]struct {
+		token change
+		fault *emulator.Fault
+		lost  bool
+	}{
+		"Exported":     {token: generated, lost: true},
+		"CreateFails":  {token: generated, lost: true, fault: new(emulator.Status(http.StatusBadRequest, "refused"))},
+		"ResponseLost": {token: generated, lost: true, fault: new(emulator.Cut().After())},
+		"WithItsToken": {token: tokenIn("tok")},
+	} {
+		for gname, g := range generations() {
+			t.Run(name+"/"+gname, func(t *testing.T) {
+				c := newImportStory(t, g, v1alpha1.SubscriptionActive)
+				c.setToken("tok", otherToken)
+				c.imports(tc.token)
+				if c.prune(c.m, "s"); tc.fault != nil {
+					c.failOnce(http.MethodPost, *tc.fault)
+				}
+				c.imports(tc.token, func(cr *v1alpha1.Subscription) { cr.UID = "uid-again" })
+				c.m.Run(10 * time.Minute)
+
+				wantApplied(t, c.stored("s"))
+				c.wantCalls(!tc.lost, otherToken)
+				c.wantTokenLost(tc.lost)
+			})
+		}
+	}
+}
+
+// contract: S27
+func TestAChosenIDLosesNoToken(t *testing.T) {
+	for name, tc := range map[string]struct {
+		generation emulator.Generation
+		changes    []change
+	}{
+		"None":                 {emulator.InPlace, nil},
+		"ExternalRefID":        {emulator.InPlace, []change{externalRef("mine")}},
+		"Both":                 {emulator.InPlace, []change{externalRef("mine"), externalName("mine")}},
+		"ExternalNameOnLegacy": {emulator.Legacy, []change{externalName("mine")}},
+	} {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, tc.generation)
+			w.declareReal(tc.generation)
+			w.add(subscription("s", append(tc.changes, generated)...))
+			m.RunOnePoll()
+			w.wantCalls(true, w.published())
+			w.wantTokenLost(false)
+		})
+	}
+}
+
+// contract: S27
+func TestARebuildWithItsSecretLosesNoToken(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, g)
+			w.add(subscription("s", generated, application("app")))
+			m.Run(time.Hour)
+			token, id := w.published(), w.only().ID
+			w.rebuild(true, externalName(id))
+			w.DeleteAPI("books")
+			w.addAPI("books")
+			m.Restart()
+			m.Run(5 * time.Minute)
+			w.wantCalls(true, token)
+			w.wantTokenLost(false)
+		})
+	}
+}
+
+func (w *world) wantTokenLost(lost bool) {
+	w.t.Helper()
+	if n := w.h.Events.Count("TokenLost"); (n == 1) != lost || n > 1 {
+		w.t.Errorf("%d events TokenLost, want a warning: %t", n, lost)
+	}
+	if recorded := baselineOf(w.t, w.stored("s")).TokenLostAt != nil; recorded != lost {
+		w.t.Errorf("the baseline has the time of a loss: %t", recorded)
 	}
 }

@@ -107,6 +107,9 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 			API: a.APIID, NewPlan: a.PlanID, Application: a.ApplicationID, Siblings: a.Known, IDTaken: !a.AbsentBefore,
 			MayAdopt: e.owners.AdoptionPolicy() != v1alpha1.SubscriptionAdoptNever,
 		}
+		if id := o.create.lostID; id != "" {
+			p.Steps[0].Notes = []string{"the provider reports TokenLost: " + e.describeTokenLost(id)}
+		}
 		p.Resumes = o.create.Baseline != nil && o.create.status == gateway.SubscriptionActive
 		if refused := o.create.Immutable; refused != nil {
 			p.Subscription.Immutable = &writeplan.Problem{Reason: refused.Reason, Message: refused.Message}

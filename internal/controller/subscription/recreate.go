@@ -20,16 +20,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewayidentity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -72,20 +68,6 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 		return false, e.reportAbsent(v1alpha1.ReasonRefused, e.Found.Gone+", and this Subscription may not create it again; add Create to spec.managementPolicies, or delete this Subscription"), nil
 	}
 	return at.MayHaveChanged(b) && !e.Gateway.UpdatesToken(), nil, nil
-}
-
-// reportTokenLost warns that a recreate has to send a new token, because no Secret has the token that callers use.
-// For an import, it also notes the time in b.
-func (e *external) reportTokenLost(ctx context.Context, b *record.Baseline) {
-	if kubestore.Imported(b) {
-		b.TokenLostAt = conditions.Seconds(e.Now())
-		// The create may fail, and its retry finds the new token in the Secret. If this write fails, the create's own write has the time.
-		_ = e.records.StoreTokenLost(ctx, b.TokenLostAt)
-	}
-	if !e.reportedTokenLost {
-		e.Recorder.Event(e.CR, event.Warning("TokenLost", errors.Errorf("the gateway no longer has subscription %q, and no Secret has its token, so calls with that token fail; "+
-			"give the callers the new token in connection Secret %q", b.ID, connectionsecret.Name(e.CR))))
-	}
 }
 
 func describeGone(b *record.Baseline, at gatewayidentity.Target) string {

@@ -371,7 +371,7 @@ func (e *external) adopt(ctx context.Context, c creation, t token.Token) error {
 // recordCreated records the baseline of a created, recovered or adopted subscription, in the
 // annotations that the runtime stores after Create. t is nil if the subscription's token is unknown.
 func (e *external) recordCreated(c creation, s *gateway.Subscription, fields map[string]string, origin v1alpha1.Origin, t *token.Token) {
-	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice}
+	b := record.Baseline{Fields: fields, PlanChoice: c.Desired.Plan.Choice, TokenLostAt: c.Attempt.TokenLostAt}
 	if c.earlierInFlight && t != nil {
 		b.RepeatedAt = conditions.Seconds(e.Now())
 	}

@@ -72,6 +72,9 @@ type Attempt struct {
 	// ByClock is true if the time in Known was read from the gateway's clock, and not from a list.
 	ByClock bool `json:"byClock,omitempty"`
 
+	// TokenLostAt becomes that of the baseline. A repeated create finds its token in the Secret, and cannot tell the loss.
+	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
+
 	Outcome Outcome `json:"outcome,omitempty"`
 	// Conflict is set after a conflict with an existing object. It is a fingerprint of the inputs
 	// whose change could let the create succeed.
@@ -135,7 +138,7 @@ type Baseline struct {
 	// CreatedByPredecessor is true for the import of a subscription that the provider created under the resource's former name.
 	CreatedByPredecessor bool `json:"createdByPredecessor,omitempty"`
 
-	// TokenLostAt is when the provider generated a token for an imported subscription that the gateway had lost.
+	// TokenLostAt is when the provider generated a token in place of an imported or named subscription that was gone.
 	// The plugin's doctor reads it, because the event is gone after an hour.
 	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
 
