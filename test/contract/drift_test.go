@@ -458,8 +458,8 @@ func TestImport(t *testing.T) {
 		framework.Create(w.t, w.kube, w.secret("one", map[string]string{"token": "token-of-one"}), s)
 		w.ready(s)
 		p := s.Spec.ForProvider
-		if p.Status == nil || *p.Status != "INACTIVE" || p.SubscriptionPlanID == nil || *p.SubscriptionPlanID != plan.ID || p.BillingCustomerID == nil || *p.BillingCustomerID != "customer" {
-			t.Errorf("want the spec filled in, got %+v", p)
+		if p.Status != nil || s.Status.KeptStatus != "INACTIVE" || p.SubscriptionPlanID == nil || *p.SubscriptionPlanID != plan.ID || p.BillingCustomerID == nil || *p.BillingCustomerID != "customer" {
+			t.Errorf("want the spec filled in and the status kept, got %+v and %q", p, s.Status.KeptStatus)
 		}
 		at := w.only()
 		at.UpdatedAt = there.UpdatedAt

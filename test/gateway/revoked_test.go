@@ -96,8 +96,7 @@ func (w *world) resumeOnlyOnRequest(c *consumer, stop func()) {
 	cr := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Name: c.name}}
 	w.awaitDone(cr)
 	stop()
-	// An import copies the status into its spec, and so needs no note.
-	if said := cr.GetCondition(v1alpha1.TypeApplied).Message; cr.Spec.ForProvider.Status == nil && !strings.Contains(said, string(v1alpha1.SubscriptionActive)) {
+	if said := cr.GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(said, string(v1alpha1.SubscriptionActive)) {
 		w.t.Errorf("Applied does not say how to resume the subscription: %q", said)
 	}
 	w.resume(c)
