@@ -53,6 +53,33 @@ var mutants = []mutant{
 		test: "TestEditedTokenIsReported",
 	},
 
+	// A status ends with the line that has set it, and a found status stays.
+	{
+		name: "import-ignores-a-revert", promise: "S19",
+		pkg: subscription, fn: "external.mayManageStatus", edit: returns("false"),
+		test: "TestAStatusOfAnImportEndsWithItsLine",
+	},
+	{
+		name: "import-revives-a-token", promise: "S30",
+		pkg: subscription + "/spec", fn: "Found.ToKeep", edit: returns(`""`),
+		test: "TestAnImportKeepsTheStatusThatItFinds", testPkg: subscription,
+	},
+	{
+		name: "upgrade-keeps-no-status", promise: "S30",
+		pkg: subscription, fn: "external.manageStatusLate", edit: returns("$2"),
+		test: "TestAnImportKeepsTheStatusThatItFinds",
+	},
+	{
+		name: "rename-keeps-an-expiry", promise: "S30",
+		pkg: subscription + "/spec", fn: "OnlyExpires", edit: returns("false"),
+		test: "TestARenameRenewsOnlyAnExpiry", testPkg: subscription,
+	},
+	{
+		name: "revert-of-a-prune-is-silent", promise: "S27",
+		pkg: subscription, fn: "external.idWithCallers", edit: returns(`""`),
+		test: "TestTheRevertOfAPruneSaysThatTheTokenIsLost",
+	},
+
 	// Proof identifies a subscription whose ID a gateway has chosen, and nothing else does.
 	{
 		name: "assigned-id-is-proof", promise: "S52",
