@@ -1,6 +1,6 @@
 # Import an existing subscription. The external-name annotation is its ID on the gateway.
 # apiId and applicationId must match the existing subscription. The provider fills in an
-# unset plan, status and billing IDs once. See docs/import.md.
+# unset plan and billing IDs once, and keeps a status that denies access. See docs/import.md.
 #
 # To try the import, create a subscription by hand. On gateways before 2026.10.0, copy the
 # id from the response into the annotation.
