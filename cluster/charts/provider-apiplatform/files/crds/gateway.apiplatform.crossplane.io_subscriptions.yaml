@@ -251,9 +251,9 @@ spec:
                   status:
                     description: Whether the gateway accepts calls under this subscription.
                       ACTIVE allows calls. INACTIVE and REVOKED both block calls,
-                      and both can be changed back to ACTIVE. If unset, a new subscription
-                      is ACTIVE, and an imported, adopted or renamed subscription
-                      keeps its status. Every gateway version can change the status.
+                      and both can be changed back to ACTIVE. If unset, the subscription
+                      is ACTIVE, unless it was INACTIVE or REVOKED when it was imported,
+                      adopted or renamed. Every gateway version can change the status.
                       The provider applies a status change even while a plan or token
                       change is failing.
                     enum:
@@ -855,9 +855,10 @@ spec:
                     type: string
                 type: object
               keptStatus:
-                description: REVOKED or INACTIVE, if this resource has adopted a subscription
-                  with that status, or has succeeded such a Subscription. The subscription
-                  keeps that status until spec.forProvider.status is ACTIVE.
+                description: REVOKED or INACTIVE, if this resource has imported or
+                  adopted a subscription with that status, or has succeeded such a
+                  Subscription. The subscription keeps that status until spec.forProvider.status
+                  is ACTIVE.
                 type: string
               lastHandledReconcileAt:
                 description: LastHandledReconcileAt holds the value of the most recent
