@@ -240,7 +240,8 @@ func TestModelAccess(t *testing.T) {
 		Ready, Waits           bool
 	}
 	const (
-		suspended   = `{spec: {suspended: true}, status: {atProvider: {creationStamp: null}, conditions: [{type: Applied, status: "False", reason: Suspended}]}}`
+		suspended   = `{spec: {suspended: true}, status: {atProvider: {creationStamp: null}, conditions: [{type: Ready, status: "True"}, {type: Applied, status: "False", reason: Suspended}]}}`
+		expired     = `{spec: {forProvider: {expiresAt: "` + past + `"}}, status: {atProvider: {creationStamp: null}, conditions: [{type: Ready, status: "True"}, {type: Applied, status: "False", reason: Expired}]}}`
 		unapproved  = `spec: {approvals: []}`
 		wantsLarge  = `spec: {plan: large}`
 		largeDenied = `spec: {denials: [{namespace: shop, name: web-shop, plan: large}]}`
@@ -279,6 +280,8 @@ func TestModelAccess(t *testing.T) {
 			want: outcome{Accepted: reasonAccepted, Applied: reasonCreating, Key: "on" + future}},
 		"Suspended": {reason: "The team's own suspension is as the spec asks.", access: []string{`spec: {suspended: true}`}, key: []string{suspended}, proxy: has,
 			want: outcome{reasonAccepted, reasonSuspended, "off", true, false}},
+		"Expired": {reason: "So is its own expiry.", access: []string{`spec: {expiresAt: "` + past + `"}`}, key: []string{expired}, proxy: has,
+			want: outcome{reasonAccepted, reasonExpired, "on" + past, true, false}},
 		"Resumed": {reason: "The key is not back yet.", key: []string{suspended}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonPending, Key: "on"}},
 		"StillAccepted": {reason: "A suspension is not done while the gateway has the key.", access: []string{`spec: {suspended: true}`},
 			key: []string{suspended, `status: {atProvider: {creationStamp: "2020-01-01T00:00:00.000000Z"}}`}, proxy: has, want: outcome{Accepted: reasonAccepted, Applied: reasonPending, Key: "off"}},

@@ -20,6 +20,7 @@ import (
 	"net/http"
 	"path"
 	"strings"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
@@ -29,6 +30,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -53,7 +55,7 @@ func (c *scene) readyCredentialPasses(status *http.Request) error {
 	case "apikeys":
 		k := &gatewayv1alpha1.ApiKey{ObjectMeta: name}
 		value, err := c.readyCredential(k, "apiKey")
-		if value != "" && !c.routerAccepts(k.Spec.ForProvider.Parent, value) {
+		if value != "" && !withdrawal.IsEndedBySpec(k, time.Now()) && !c.routerAccepts(k.Spec.ForProvider.Parent, value) {
 			return errors.New("the ApiKey is Ready, but the router refuses its published value")
 		}
 		return err

@@ -380,12 +380,12 @@ func expiresAt(at time.Time) func(key) {
 func TestExpiresAt(t *testing.T) {
 	k := newKey(expiresAt(time.Unix(1, 0)))
 	w := start(t, k)
-	w.refused(k, 0, v1alpha1.ReasonExpired, "spec.forProvider.expiresAt")
+	w.ended(k, 0, v1alpha1.ReasonExpired, "spec.forProvider.expiresAt")
 	w.Edit(k, expiresAt(w.Now().Add(2*time.Hour)))
 	value := w.ready(k, 1)
 	w.Advance(2 * time.Hour)
 	w.wantCalls(false, value)
-	w.refused(k, 0, v1alpha1.ReasonExpired, "expired at")
+	w.ended(k, 0, v1alpha1.ReasonExpired, "expired at")
 	w.Edit(k, func(k key) { k.Spec.ForProvider.ExpiresAt = nil })
 	if w.ready(k, 1) != value || w.holder(value).ExpiresAt != nil {
 		t.Errorf("the key is %+v", w.holder(value))
@@ -395,8 +395,8 @@ func TestExpiresAt(t *testing.T) {
 	w.refused(k, 0, v1alpha1.ReasonExpired, "add Update and Delete")
 	w.wantCalls(true, value)
 	w.Edit(k, policies(xpv2.ManagementActionAll))
-	w.refused(k, 1, v1alpha1.ReasonExpired, "expired at")
-	w.refused(k, 0, v1alpha1.ReasonExpired, "expired at")
+	w.ended(k, 1, v1alpha1.ReasonExpired, "expired at")
+	w.ended(k, 0, v1alpha1.ReasonExpired, "expired at")
 	w.wantKeys(0)
 	w.wantCalls(false, value)
 	w.Edit(k, expiresAt(w.Now().Add(2*time.Hour)))
@@ -423,7 +423,7 @@ func TestExpiresIn(t *testing.T) {
 	wantLeft(10*day, 2)
 	w.Advance(10 * day)
 	w.Gateway.Do(http.MethodDelete, books+"/api-keys/shop", nil)
-	w.refused(k, 1, v1alpha1.ReasonExpired, "expiresIn") // The holder of its record is deleted.
+	w.ended(k, 1, v1alpha1.ReasonExpired, "expiresIn") // The holder of its record is deleted.
 	w.Edit(k, rotate("1"))
 	wantLeft(20*day, 1)
 }

@@ -31,6 +31,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
@@ -88,15 +89,26 @@ func (e *external) finish(ctx context.Context, err error) error {
 		// A suspension alone would read as if the leak had ended.
 		conditions.Set(e.cr, c.WithMessage(c.Message+"; "+f.leakElsewhere))
 	}
-	// A failure or an update must not leave Ready true while the gateway refuses the published value.
-	if e.refused && (err != nil || f.updated) && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue {
-		conditions.Set(e.cr, e.availability())
-	}
+	e.dropOutdatedReady(f, err)
 	if p := (*rules.Problem)(nil); errors.As(err, &p) {
 		// The keys of Kind.Occupies are the reasons that another ApiKey can cause.
 		scheduling.Await(ctx, connection.Occupied(string(p.Reason)))
 	}
 	return rules.Report(e.cr, err)
+}
+
+// dropOutdatedReady keeps Ready from staying true while the gateway refuses a key that is meant to work.
+func (e *external) dropOutdatedReady(f findings, err error) {
+	if e.hasEnded || e.cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionTrue {
+		return
+	}
+	switch v := e.Veto.Judge(e.cr, e.Now()); {
+	case e.refused && (err != nil || f.updated):
+		conditions.Set(e.cr, e.availability())
+	case !f.applied && v.End.Reason == "" && v.State != grant.Active:
+		// The resource was ready because its key had ended, and the key is yet to come back.
+		conditions.Set(e.cr, xpv2.Unavailable().WithMessage("the gateway does not accept the key; see the conditions Applied and Synced"))
+	}
 }
 
 // setValueHeld tells a rotation that the management policies forbid from other drift, which fails no deployment.
@@ -116,7 +128,12 @@ func (e *external) setAppliedAndReady(f findings) {
 		if f.ended && !strings.HasPrefix(e.cr.GetCondition(v1alpha1.TypeApplied).Message, f.problem.Message) {
 			e.Recorder.Event(e.cr, event.Normal(event.Reason(f.problem.Reason), "Access has ended: "+f.problem.Message))
 		}
-		f.problem.SetConditions(e.cr)
+		// An ended key is ready, because Helm rolls back a release that is not, and the rollback revives the key.
+		if e.hasEnded = f.ended && e.Veto.Judge(e.cr, e.Now()).Pending == ""; e.hasEnded {
+			conditions.Set(e.cr, conditions.NotApplied(f.problem.Reason, f.problem.Message), xpv2.Available())
+		} else {
+			f.problem.SetConditions(e.cr)
+		}
 	case f.replacing != "":
 		conditions.Set(e.cr, e.availability(), conditions.NotApplied(v1alpha1.ReasonReplacing, f.replacing))
 	case f.applied && f.routerLacksKey && e.cr.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse:

@@ -164,7 +164,7 @@ func TestOlderKeyCostsOneDelete(t *testing.T) {
 	w.Advance(61 * time.Second)
 	askForKey(t, w.Gateway.Gateway, books, "policies")
 	w.Edit(k, suspended(true))
-	w.refused(k, 1, v1alpha1.ReasonSuspended, "to restore access")
+	w.ended(k, 1, v1alpha1.ReasonSuspended, "to restore access")
 	if got := w.Gateway.Requests(emulator.Match{}); len(got) != 3 {
 		t.Errorf("want a DELETE between two lists, got %+v", got)
 	}

@@ -62,8 +62,12 @@ func TestDeniedSecretEndsAccess(t *testing.T) {
 				allow := w.DenySecrets()
 				w.Restart()
 				tc.then(w, k)
-				w.refused(k, map[bool]int{false: 1}[tc.works], tc.reason, tc.text)
-				w.refused(k, 0, tc.reason, tc.text)
+				want := w.ended
+				if tc.reason == v1alpha1.ReasonRefused {
+					want = w.refused
+				}
+				want(k, map[bool]int{false: 1}[tc.works], tc.reason, tc.text)
+				want(k, 0, tc.reason, tc.text)
 				w.Advance(routerPoll)
 				w.wantCalls(tc.works, value)
 
@@ -113,7 +117,7 @@ func TestDeniedSecretDuringOverlap(t *testing.T) {
 	w.wantCalls(true, previous, current)
 
 	w.Edit(k, suspended(true))
-	w.refused(k, 2, v1alpha1.ReasonSuspended, "the key is suspended")
+	w.ended(k, 2, v1alpha1.ReasonSuspended, "the key is suspended")
 	w.Advance(routerPoll)
 	w.wantCalls(false, previous, current)
 	w.DeleteAndWait(k)

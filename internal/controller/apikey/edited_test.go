@@ -97,5 +97,5 @@ func TestAnEditRenewsNoExpiredKey(t *testing.T) {
 	w, _ := startSlow(t, k)
 	w.Advance(25 * time.Hour)
 	w.editPublished(second)
-	w.refused(k, 0, v1alpha1.ReasonExpired, "expired")
+	w.ended(k, 0, v1alpha1.ReasonExpired, "expired")
 }

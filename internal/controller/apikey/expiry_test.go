@@ -63,7 +63,7 @@ func TestExpiredKeyStaysExpired(t *testing.T) {
 			tc.lose(w, k)
 			w.Restart()
 			w.Settle(k)
-			w.refused(k, 0, v1alpha1.ReasonExpired, "rotate")
+			w.ended(k, 0, v1alpha1.ReasonExpired, "rotate")
 			w.wantCalls(false, old)
 
 			w.requestRotation(k, second)
@@ -91,7 +91,7 @@ func TestRotationOfExpiredKey(t *testing.T) {
 			w.Edit(k, expiresAt(w.Now()))
 			w.Settle(k)
 			w.requestRotation(k, second)
-			w.refused(k, 0, v1alpha1.ReasonExpired, "rotate the key and then")
+			w.ended(k, 0, v1alpha1.ReasonExpired, "rotate the key and then")
 			w.Edit(k, expiresAt(w.Now().Add(24*time.Hour)))
 			w.Settle(k)
 			w.Advance(routerPoll)
@@ -168,7 +168,7 @@ func TestLostValueRenewsNoExpiredKey(t *testing.T) {
 			w.Settle(k)
 			w.rebuild(manifest(), false)
 			w.Settle(k)
-			w.refused(k, 0, v1alpha1.ReasonExpired, v1alpha1.AnnotationRotateToken)
+			w.ended(k, 0, v1alpha1.ReasonExpired, v1alpha1.AnnotationRotateToken)
 			w.Advance(routerPoll)
 			w.wantCalls(false, old, w.published())
 

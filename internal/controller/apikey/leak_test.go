@@ -260,7 +260,7 @@ func TestLeakOfEndedKey(t *testing.T) {
 	w.Settle(k)
 	w.Edit(k, leaked(expired))
 	w.Settle(k)
-	w.refused(k, 0, v1alpha1.ReasonExpired, "rotate-token")
+	w.ended(k, 0, v1alpha1.ReasonExpired, "rotate-token")
 	w.wantKeys(0)
 	w.wantEvents("LeakUnknown", 0)
 }

@@ -102,6 +102,7 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 
 // planNext reads the keys, and puts the next step into e.next.
 func (e *external) planNext(ctx context.Context) error {
+	e.hasEnded = false
 	l, err := e.locate(ctx)
 	if len(e.cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(e.cr) {
 		e.next, err = e.planWithLeaks(ctx, l, err)

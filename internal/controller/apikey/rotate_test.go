@@ -282,7 +282,7 @@ func TestScheduledRotation(t *testing.T) {
 	w.Edit(k, expiresIn(10))
 	w.Settle(k)
 	w.Advance(40 * day)
-	w.refused(k, 0, v1alpha1.ReasonExpired, "rotate the key")
+	w.ended(k, 0, v1alpha1.ReasonExpired, "rotate the key")
 	w.wantCalls(false, w.published())
 }
 
@@ -322,9 +322,9 @@ func TestSuspension(t *testing.T) {
 	w.run(k, 2*routerWait)
 	value := w.published()
 	w.Edit(k, suspended(true))
-	w.refused(k, 1, v1alpha1.ReasonSuspended, "remove spec.suspended")
+	w.ended(k, 1, v1alpha1.ReasonSuspended, "remove spec.suspended")
 	w.Advance(time.Minute)
-	w.refused(k, 0, v1alpha1.ReasonSuspended, "remove spec.suspended")
+	w.ended(k, 0, v1alpha1.ReasonSuspended, "remove spec.suspended")
 	w.wantCalls(false, old, value)
 	w.Edit(k, suspended(false))
 	w.Settle(k)

@@ -100,6 +100,8 @@ type external struct {
 	found findings
 	// refused is true while the connection Secret has a value that the gateway does not accept.
 	refused bool
+	// hasEnded is true if the last read of the keys has shown that a suspension or an expiry is complete.
+	hasEnded bool
 	// reportedTokenLost is true once this reconcile has removed a restored value, and said so.
 	reportedTokenLost bool
 	// deletesLeak is true once this reconcile has found a key with a leaked value.

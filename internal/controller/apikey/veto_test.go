@@ -49,7 +49,7 @@ func TestProductWithdraws(t *testing.T) {
 		w.Settle(k)
 		w.wantCalls(false, value)
 		w.Restart()
-		w.refused(k, 0, v1alpha1.ReasonWithdrawn, cause)
+		w.ended(k, 0, v1alpha1.ReasonWithdrawn, cause)
 		w.SetProduct(grants)
 		w.Settle(k)
 		w.wantCalls(true, value)
@@ -85,12 +85,12 @@ func TestTeamWithdraws(t *testing.T) {
 		edit(fields)
 		w.wantCalls(false, value)
 		w.Restart()
-		w.refused(k, 0, v1alpha1.ReasonWithdrawn, `APIAccess "app"`)
+		w.ended(k, 0, v1alpha1.ReasonWithdrawn, `APIAccess "app"`)
 	}
 
 	// Once the function has suspended the ApiKey too, nothing shows the veto.
 	w.Edit(k, func(k key) { k.Spec.Suspended = true })
-	w.refused(k, 0, v1alpha1.ReasonSuspended, "the key is suspended")
+	w.ended(k, 0, v1alpha1.ReasonSuspended, "the key is suspended")
 
 	w.Edit(k, func(k key) { k.Spec.Suspended = false })
 	edit(`spec: {}`)

@@ -36,6 +36,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/apikey"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
@@ -106,6 +108,7 @@ func (c checkedClient) Disconnect(ctx context.Context) error {
 
 // wantPublishedValueWorks checks that the router accepts the value in the connection Secret of a ready
 // ApiKey. While the router is behind, the gateway must at least have a valid key with that value.
+// If the ready ApiKey says that its access has ended, the gateway must have no such key.
 func (w world) wantPublishedValueWorks(reconciled key) {
 	w.t.Helper()
 	k, exists := w.Find(client.ObjectKeyFromObject(reconciled))
@@ -120,7 +123,15 @@ func (w world) wantPublishedValueWorks(reconciled key) {
 		return
 	}
 	at, stored := w.Gateway.APIKeyWithValue(value)
-	if !stored || at.ExpiresAt != nil && !at.ExpiresAt.After(w.Now()) || !w.Gateway.RouterBehind() && !w.passesAt(at.Parent, value) {
+	valid := stored && (at.ExpiresAt == nil || at.ExpiresAt.After(w.Now()))
+	switch {
+	case progress.EndsAccess(k.GetCondition(v1alpha1.TypeApplied).Reason):
+		if valid && k.GetCondition(xpv2.TypeReady).ObservedGeneration == k.Generation && strings.HasPrefix(at.Name, k.Status.AtProvider.ID) {
+			w.t.Errorf("at %s, %s is ready and has ended, but its published value is valid; status is %+v", w.Now().Format(time.TimeOnly), k.Name, k.Status.Conditions)
+		}
+	case withdrawal.Judge(k, w.Now()).End.Reason != "" && k.GetCondition(v1alpha1.TypeApplied).Status == corev1.ConditionUnknown:
+		// Ready keeps its value while the gateway is unavailable.
+	case !valid || !w.Gateway.RouterBehind() && !w.passesAt(at.Parent, value):
 		w.t.Errorf("at %s, %s is ready, but its published value is refused; status is %+v, and the keys are %+v", w.Now().Format(time.TimeOnly), k.Name, k.Status.Conditions, w.Gateway.APIKeys())
 	}
 }
@@ -226,8 +237,20 @@ func (w world) ready(k key, writes int) string {
 	return value
 }
 
-// refused reconciles a key once, with a number of gateway writes, and checks its condition Applied.
+// refused reconciles a key once, with a number of gateway writes, and checks its condition Applied, and that
+// it is not ready.
 func (w world) refused(k key, writes int, reason xpv2.ConditionReason, text string) key {
+	w.t.Helper()
+	return w.notApplied(k, writes, reason, text, corev1.ConditionFalse)
+}
+
+// ended is refused for a key that the gateway has ended as the spec asks, and that is therefore ready.
+func (w world) ended(k key, writes int, reason xpv2.ConditionReason, text string) key {
+	w.t.Helper()
+	return w.notApplied(k, writes, reason, text, corev1.ConditionTrue)
+}
+
+func (w world) notApplied(k key, writes int, reason xpv2.ConditionReason, text string, ready corev1.ConditionStatus) key {
 	w.t.Helper()
 	w.Gateway.ResetJournal()
 	got, _ := w.Reconcile(k)
@@ -235,7 +258,7 @@ func (w world) refused(k key, writes int, reason xpv2.ConditionReason, text stri
 	if c := got.GetCondition(v1alpha1.TypeApplied); c.Status != corev1.ConditionFalse || c.Reason != reason || !strings.Contains(c.Message, text) {
 		w.t.Errorf("Applied is %s, %s: %s; want %s with %q", c.Status, c.Reason, c.Message, reason, text)
 	}
-	if got.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {
+	if got.GetCondition(xpv2.TypeReady).Status != ready {
 		w.t.Errorf("Ready is %+v", got.GetCondition(xpv2.TypeReady))
 	}
 	w.wantNoLeak(got)

@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -69,6 +70,30 @@ func TestProvidersAndTheirKeys(t *testing.T) {
 	want := map[string]string{"provider.auth": "first-key", "additionalProviders[1].auth": "second-key"}
 	if a, _ := s.Gateway.Artifact(emulator.LLMProxies, fixture.Name); !maps.Equal(a.Credentials, want) {
 		t.Errorf("the credentials are %q, want %q", a.Credentials, want)
+	}
+}
+
+// A suspended ApiKey is Ready, although the gateway lacks its key.
+//
+// contract: L7
+func TestASuspendedKeyIsMissing(t *testing.T) {
+	for name, applied := range map[string]xpv2.Condition{
+		"Suspended": conditions.NotApplied(v1alpha1.ReasonSuspended, ""),
+		"Outage":    {Type: v1alpha1.TypeApplied, Status: corev1.ConditionUnknown, Reason: v1alpha1.ReasonGatewayUnavailable},
+	} {
+		t.Run(name, func(t *testing.T) {
+			mg := fixture.Resource(func(mg proxy) { mg.Spec.ForProvider.Provider.Auth = keyAuth("key") })
+			key := &v1alpha1.ApiKey{ObjectMeta: keySecret(mg).ObjectMeta}
+			key.Spec.Suspended, key.Spec.WriteConnectionSecretToReference = true, &xpv2.LocalSecretReference{Name: "key"}
+			s := fixture.Start(t, mg, keySecret(mg))
+			s.Add(key)
+			key.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: "key", ParentKind: v1alpha1.LlmProviderKind, ParentID: "vendor", Endpoint: s.Gateway.Endpoint()}
+			key.SetConditions(applied, xpv2.Available())
+			if err := s.Kube.Status().Update(t.Context(), key); err != nil {
+				t.Fatal(err)
+			}
+			s.WantRefused(mg, v1alpha1.ReasonKeyMissing, "is not at the gateway")
+		})
 	}
 }
 

@@ -30,6 +30,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/gatewaysecrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -53,10 +55,15 @@ func apiKeys() rules.Reference[managed] {
 	}
 }
 
-// isAbsent reports whether the gateway never had an ApiKey's key, or has lost it.
-func isAbsent(key *v1alpha1.ApiKey) bool {
-	at := key.Status.AtProvider
-	return at.ID == "" || at.CreationStamp == nil && key.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse
+// isAbsent reports whether the gateway never had an ApiKey's key, or no longer has it. A missing creation
+// time does not show that by itself: the preview of a new key has none either.
+func (a adapter) isAbsent(key *v1alpha1.ApiKey) bool {
+	var (
+		at    = key.Status.AtProvider
+		lost  = key.GetCondition(xpv2.TypeReady).Status == corev1.ConditionFalse
+		ended = progress.EndsAccess(key.GetCondition(v1alpha1.TypeApplied).Reason) || withdrawal.IsEndedBySpec(key, a.Options.Clock.Now())
+	)
+	return at.ID == "" || at.CreationStamp == nil && (lost || ended)
 }
 
 // secretOf returns the Secret and the key in it that hold an ApiKey's value. The name is empty if the
@@ -85,9 +92,9 @@ func (a adapter) authValue(ctx context.Context, mg managed, set *gatewaysecrets.
 		return "", rules.Problemf(v1alpha1.ReasonKeyMissing, "%s: there is no ApiKey %q in this namespace; create it, or name another", field, name)
 	case err != nil:
 		return "", errors.Wrapf(err, "cannot get ApiKey %q", name)
-	case isAbsent(key) && a.hasExpired(key):
+	case a.isAbsent(key) && a.hasExpired(key):
 		return "", &rules.Problem{Reason: v1alpha1.ReasonKeyExpired, Message: expiredMessage(field, name)}
-	case isAbsent(key):
+	case a.isAbsent(key):
 		return "", rules.Problemf(v1alpha1.ReasonKeyMissing, "%s: ApiKey %q is not at the gateway; check its conditions", field, name)
 	case at.Endpoint != a.Target.Endpoint || at.ParentKind != v1alpha1.LlmProviderKind || at.ParentID != provider:
 		return "", rules.Problemf(v1alpha1.ReasonRefused, "%s: ApiKey %q is not a key of the LLM provider %q on this gateway; name an ApiKey with that parent", field, name, provider)

@@ -132,6 +132,7 @@ func TestRefusalComesAndGoes(t *testing.T) {
 	s.Gateway.Do(http.MethodPost, "/llm-providers/vendor/api-keys", map[string]any{"name": "key", "apiKey": providerKey, "expiresAt": expires})
 	report := func(applied xpv2.Condition) {
 		key.Status.AtProvider = v1alpha1.ApiKeyObservation{ID: "key", ParentKind: v1alpha1.LlmProviderKind, ParentID: "vendor", Endpoint: s.Gateway.Endpoint(), ExpiresAt: conditions.Seconds(expires)}
+		key.Status.AtProvider.CreationStamp = conditions.Microseconds(expires.Add(-time.Hour)) // The gateway lists an expired key.
 		key.SetConditions(applied)
 		if err := s.Kube.Status().Update(t.Context(), key); err != nil {
 			t.Fatal(err)

@@ -43,7 +43,7 @@ func Decide(mg resource.Managed, withdrawal string) *xpv2.Condition {
 	applied, ready, drifted := current(mg, v1alpha1.TypeApplied), current(mg, xpv2.TypeReady), current(mg, v1alpha1.TypeDrifted)
 	synced := mg.GetCondition(xpv2.TypeSynced)
 
-	// An ApiKey whose access has ended is neither Applied nor Ready, although the gateway matches its spec.
+	// An ApiKey whose access has ended is not Applied, although the gateway matches its spec.
 	ended := applied.Status == corev1.ConditionFalse && EndsAccess(applied.Reason)
 	// Whoever forbids updates accepts that the gateway differs, but not that an old credential stays.
 	mustEndAccess := withdrawal != "" || awaitsRotation(mg)

@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/cli-utils/pkg/kstatus/status"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/progress"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
@@ -70,13 +71,14 @@ func (e *Env) WantNoFalseSuccess(mg resource.Managed) {
 func (e *Env) checkKStatus(mg resource.Managed, failure error) {
 	e.t.Helper()
 	applied := mg.GetCondition(v1alpha1.TypeApplied)
-	succeeded := failure == nil && applied.Status == corev1.ConditionTrue && applied.ObservedGeneration == mg.GetGeneration() &&
+	// An ApiKey whose access has ended is not Applied, although the gateway matches its spec.
+	ours, isOurs := mg.(v1alpha1.Managed)
+	withdrawing := isOurs && withdrawal.Judge(ours, e.Now()).Pending != ""
+	matches := applied.Status == corev1.ConditionTrue || progress.EndsAccess(applied.Reason) && !withdrawing
+	succeeded := failure == nil && matches && applied.ObservedGeneration == mg.GetGeneration() &&
 		mg.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue
 	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
-	excused := failure == nil && (meta.IsPaused(mg) || !policies.ShouldUpdate())
-	if ours, ok := mg.(v1alpha1.Managed); ok && withdrawal.Judge(ours, e.Now()).Pending != "" {
-		excused = false
-	}
+	excused := failure == nil && (meta.IsPaused(mg) || !policies.ShouldUpdate()) && !withdrawing
 	if got := e.KStatus(mg); got.Status == status.CurrentStatus && !succeeded && !excused {
 		e.t.Fatalf("kstatus calls %s current, but its conditions are %v, and the reconcile's error is %v", mg.GetName(), conditionsOf(mg), failure)
 	}
