@@ -54,18 +54,19 @@ data:
           return {status = degrades[reconciling.reason] and "Degraded" or "Progressing", message = reconciling.message}
         end
         if ready.status ~= nil and ready.status ~= "True" then
-          -- A key whose access has ended is not Ready, and is healthy all the same.
-          return {status = obj.kind == "ApiKey" and "Healthy" or "Progressing", message = status.summary or ready.message}
+          return {status = "Progressing", message = status.summary or ready.message}
         end
         if synced.reason == "ReconcilePaused" then
           return {status = "Healthy", message = "is paused"}
         end
 
+        local ended = {Expired = "has expired", Suspended = "is suspended", Withdrawn = "is suspended by its APIProduct"}
+
         -- An annotation does not change the generation, so the conditions do not show an open rotation.
         local rotates = false
         if obj.kind == "Subscription" then
           rotates = obj.spec.writeConnectionSecretToRef ~= nil and obj.spec.forProvider.subscriptionTokenSecretRef == nil
-        elseif obj.kind == "ApiKey" and obj.spec.forProvider.apiKeySecretRef == nil then
+        elseif obj.kind == "ApiKey" and obj.spec.forProvider.apiKeySecretRef == nil and ended[applied.reason] == nil then
           for _, policy in ipairs(obj.spec.managementPolicies or {"*"}) do
             rotates = rotates or policy == "*" or policy == "Update"
           end
@@ -75,7 +76,6 @@ data:
           return {status = "Progressing", message = "the annotation rotate-token requests a new value, which is not published yet"}
         end
 
-        local ended = {Expired = "has expired", Withdrawn = "is suspended by its APIProduct"}
         return {status = "Healthy", message = status.summary or ended[applied.reason] or "is in force at the gateway"}
     access.apiplatform.crossplane.io/APIAccess: {health.lua: *kstatus}
     legacy.apiplatform.crossplane.io/APIAccess: {health.lua: *kstatus}

@@ -58,7 +58,7 @@ spec:
   wait: true
   healthCheckExprs:
   # The annotation rotate-token does not change metadata.generation, so these two rules wait until
-  # a requested token or key is published.
+  # a requested token or key is published. They skip the resources that do not handle a request now.
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: Subscription
     failed: status.conditions.exists(c, c.type == 'Stalled')
@@ -70,10 +70,10 @@ spec:
   - apiVersion: gateway.apiplatform.crossplane.io/v1alpha1
     kind: ApiKey
     failed: status.conditions.exists(c, c.type == 'Stalled')
-    # A key whose access has ended is not Ready, and is healthy all the same.
     current: >-
       !status.conditions.exists(c, c.type == 'Reconciling') &&
-      (status.conditions.exists(c, c.type == 'Ready' && c.status == 'False') || has(spec.forProvider.apiKeySecretRef) ||
+      (has(spec.forProvider.apiKeySecretRef) ||
+      status.conditions.exists(c, c.type == 'Applied' && c.reason in ['Expired', 'Suspended', 'Withdrawn']) ||
       !spec.?managementPolicies.orValue(['*']).exists(p, p in ['*', 'Update']) ||
       metadata.?annotations[?'gateway.apiplatform.crossplane.io/rotate-token'].orValue('') in
       ['', status.?atProvider.?handledRotation.orValue('')])

@@ -107,12 +107,10 @@ var endings = []string{"Expired", "Suspended", "Withdrawn"}
 // reporting returns an object that was healthy, and now has this condition.
 func reporting(apiGroup, kind string, r report, atProvider map[string]any) map[string]any {
 	reports := map[string]report{"Ready": {"Ready", "True", "Available"}, "Synced": {"Synced", "True", "ReconcileSuccess"}, r.condition: r}
-	switch ended := slices.Contains(endings, r.reason); {
-	case apiGroup != group, r.status == "True", r.reason == "Replacing":
+	switch {
+	case apiGroup != group, r.status == "True", r.reason == "Replacing", slices.Contains(endings, r.reason):
 	case r.status == "Unknown":
 		reports["Synced"] = report{"Synced", "False", "ReconcileError"}
-	case ended:
-		reports["Ready"] = report{"Ready", "False", "Unavailable"}
 	default:
 		reports["Ready"], reports["Synced"] = report{"Ready", "False", "Unavailable"}, report{"Synced", "False", "ReconcileError"}
 	}

@@ -73,6 +73,7 @@ spec:
   forProvider:
     parent: {kind: RestApi, idRef: {name: keyed}}
     apiKeySecretRef: {name: consumer}
+    {{ with .Values.expiresAt }}expiresAt: {{ quote . }}{{ end }}
 `
 
 // The real Helm, without any configuration, behaves as docs/gitops.md#helm says.
@@ -146,10 +147,16 @@ func TestHelm(t *testing.T) {
 	run(true, "REVOKED", w.kubectl, "get", "gwsub/consumer", "-o=jsonpath={.status.atProvider.status}")
 	token(false)
 
-	// A suspended key is not Ready, so a rollback brings it back. The page's commands end it.
-	upgrade(false, "rolled back", "--rollback-on-failure --timeout=8s --set status=REVOKED --set suspended=true")
+	// A suspended key is Ready, so no rollback brings it back, nor holds up a later upgrade.
+	upgrade(true, "deployed", "--wait --rollback-on-failure --timeout=1m --set status=REVOKED --set suspended=true")
+	key(false)
+	upgrade(true, "deployed", "--wait --rollback-on-failure --timeout=1m --set status=ACTIVE --set suspended=true")
+	token(true)
+	key(false)
+	upgrade(true, "deployed", "--wait --rollback-on-failure --timeout=1m --set suspended=false")
 	key(true)
-	upgrade(true, "deployed", "--wait=legacy --set status=REVOKED --set suspended=true")
-	run(true, "", w.kubectl, "wait", "gwkey/consumer", `--for=jsonpath={.status.conditions[?(@.type=="Applied")].reason}=Suspended`)
+
+	// So is an expired key.
+	upgrade(true, "deployed", "--wait --rollback-on-failure --timeout=1m --set expiresAt=2020-01-01T00:00:00Z")
 	key(false)
 }
