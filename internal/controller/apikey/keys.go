@@ -112,13 +112,29 @@ func (s keySet) all() []gateway.APIKey {
 	return append([]gateway.APIKey{*s.desired}, s.old...)
 }
 
-// superseded returns the keys to delete when a rotation begins. If the published value is lost, the two
-// newest keys stay, because consumers may use either.
-func (s keySet) superseded() []string {
-	if s.published == nil {
-		return names(s.old[min(2, len(s.old)):])
+// maxOldKeys keeps a client that empties the connection Secret again and again from using up the parent's quota.
+const maxOldKeys = 3
+
+// superseded returns the keys to delete when a rotation begins. The loss of the published value ends no overlap,
+// because nobody has asked for it, and consumers may use any of the old values. Beyond maxOldKeys, the oldest and
+// the newest key stay, and of the others those that were replaced soonest go: the fewest consumers have read them.
+func (s keySet) superseded() (remove []string) {
+	if s.published != nil {
+		return names(without(s.old, s.published))
 	}
-	return names(without(s.old, s.published))
+	old := slices.Clone(s.old)
+	lasted := func(i int) time.Duration { return issueOf(old[i-1]).Sub(issueOf(old[i])) }
+	for len(old) > maxOldKeys {
+		briefest := 1
+		for i := 2; i < len(old)-1; i++ {
+			if lasted(i) < lasted(briefest) {
+				briefest = i
+			}
+		}
+		remove = append(remove, old[briefest].Name)
+		old = slices.Delete(old, briefest, briefest+1)
+	}
+	return remove
 }
 
 func recordOf(k gateway.APIKey) translate.APIKeyRecord { return translate.ReadAPIKeyRecord(&k) }

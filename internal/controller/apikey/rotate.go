@@ -168,8 +168,9 @@ func (e *external) retire(ctx context.Context, s step) (remove []string, note st
 		return nil, "", nil
 	}
 	since := cmp.Or(s.value.annotatedTime(v1alpha1.AnnotationOverlapSince), timing.AtRouter(s.record.IssuedAt, poll, 0))
-	end := timing.OverlapEnd(since, ptr.Deref(e.cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap, poll)
-	until := end
+	end := e.overlapEnd(since)
+	next, nextEnd := e.nextToRetire(s.keys.old, end)
+	until := nextEnd
 	for _, k := range s.keys.old {
 		// If a key still outlives the spec, shortenExpiry lacked its value. Only deleting the key ends it in time.
 		expiry, outlives := e.outlivesSpec(k)
@@ -182,8 +183,8 @@ func (e *external) retire(ctx context.Context, s step) (remove []string, note st
 			until = *expiry
 		}
 	}
-	at.Retiring = secondKey(s.keys.old[0], until)
-	if len(remove) > 0 || e.waitUntil(ctx, end) {
+	at.Retiring = secondKey(next[len(next)-1], until)
+	if len(remove) > 0 || e.waitUntil(ctx, nextEnd) {
 		return remove, "", nil
 	}
 	held, why, err := e.awaitProxies(ctx, s)
@@ -193,7 +194,27 @@ func (e *external) retire(ctx context.Context, s step) (remove []string, note st
 	if held || err != nil {
 		return nil, note, err
 	}
-	return names(s.keys.old), "", nil
+	return names(next), "", nil
+}
+
+// nextToRetire returns the old keys whose overlap ends first, and that time. end is the end of the newest overlap.
+// If a lost value was replaced during the overlap that status shows, that overlap keeps its own end. Otherwise a
+// client that keeps emptying the connection Secret would keep the oldest value alive for ever.
+func (e *external) nextToRetire(old []gateway.APIKey, end time.Time) ([]gateway.APIKey, time.Time) {
+	running, oldest := e.cr.Status.AtProvider.Retiring, len(old)-1
+	if oldest == 0 || running == nil || running.ID != old[oldest].Name {
+		return old, end
+	}
+	// Status has the exact time. The next key's time of issue lets a longer spec.rotation.overlap count.
+	bySpec := e.overlapEnd(timing.AtRouter(issueOf(old[oldest-1]), e.Target.EventPoll(), 0))
+	if own := slices.MaxFunc([]time.Time{running.Until.Time, bySpec}, time.Time.Compare); own.Before(end) && e.Now().Before(end) {
+		return old[oldest:], own
+	}
+	return old, end
+}
+
+func (e *external) overlapEnd(published time.Time) time.Time {
+	return timing.OverlapEnd(published, ptr.Deref(e.cr.Spec.Rotation, v1alpha1.APIKeyRotation{}).Overlap, e.Target.EventPoll())
 }
 
 // forgetSecondKeys removes a pending or retiring key from status once the gateway no longer has two keys.
