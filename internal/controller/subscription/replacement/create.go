@@ -274,7 +274,7 @@ func (r *Replacer) createOrRestore(ctx context.Context, step Step, repeated bool
 		return r.recordCreate(ctx, step, s, refusal)
 	case refused(err):
 		// The subscription now counts as deleted externally, and is recreated from the spec. During an overlap,
-		// replaceLeaked is repeated instead.
+		// replaceCurrent is repeated instead.
 		return cmp.Or(r.forgetCreate(ctx, step), refusal)
 	case gateway.IsConflict(err) && r.isStrangersToken(ctx, step):
 		err = cmp.Or(r.forgetCreate(ctx, step), err)

@@ -43,8 +43,8 @@ const (
 	stepAwaitRouter stepKind = "the router may not know the new token yet"
 	stepPublish     stepKind = "the router has had time to learn the new token"
 
-	stepRotateOwned   stepKind = "a further token has come during an in-place overlap"
-	stepReplaceLeaked stepKind = "the current token of an overlap has leaked, and the old token has not"
+	stepRotateOwned    stepKind = "a further token has come during an in-place overlap"
+	stepReplaceCurrent stepKind = "the current token of an overlap is leaked or lost, and the old token stays"
 
 	// stepMoveToken deletes the second subscription too, and moves its token to the owned subscription.
 	stepDeleteSecond stepKind = "the overlap is over, or the replacement is abandoned"
@@ -53,6 +53,7 @@ const (
 	// These steps refuse a replacement.
 	stepNotAllowed       stepKind = "the management policies lack Create or Delete"
 	stepUnknownToken     stepKind = "a new plan needs the token, which is unknown"
+	stepAwaitOverlap     stepKind = "the current token of an overlap is lost, and callers may have either token"
 	stepRestoredRecently stepKind = "the gateway has recently refused the new plan"
 )
 
@@ -82,6 +83,10 @@ type replacementFacts struct {
 
 	// LeakSparesOldToken is true if the generated current token has leaked, and the overlap's old token has not.
 	LeakSparesOldToken bool
+
+	// TokenLost is true if a generated token is to be replaced, with an overlap, only because the connection Secret
+	// has lost it. JustPublished is true if that token is younger than adoptionTime.
+	TokenLost, JustPublished bool
 
 	// Token compares the spec's token with the published token.
 	Token token.State
@@ -126,8 +131,10 @@ func decideReplacement(f replacementFacts) stepKind {
 		return stepStatus
 	case f.Create != createNone:
 		return decidePendingCreate(f)
-	case f.replacesLeaked():
-		return stepReplaceLeaked
+	case f.replacesCurrent():
+		return stepReplaceCurrent
+	case f.lostInOverlap():
+		return stepAwaitOverlap
 	case f.propagating() && (f.Due || f.Published):
 		return stepPublish
 	case f.propagating():
@@ -145,8 +152,22 @@ func (f replacementFacts) propagating() bool { return token.Unpublished(f.Phase)
 
 func (f replacementFacts) bridging() bool { return token.PublishedInSecond(f.Phase) }
 
-// replacesLeaked reports whether the current token of an overlap is replaced, while the old token stays. In phase
-// Retiring on an in-place gateway, a normal update does that instead.
+// replacesCurrent reports whether the current token of an overlap is replaced, while the old token stays.
+//
+// A resource has at most two subscriptions, so a token in place of a lost one ends one of the overlap's two tokens.
+// Nobody has asked to end the old token. The lost token may end only if callers have had no time to switch to it,
+// as when another controller keeps emptying the Secret. Otherwise the new token waits for the end of the overlap.
+func (f replacementFacts) replacesCurrent() bool {
+	return f.replacesLeaked() || f.lostInOverlap() && (f.Gone || f.JustPublished && !f.Blocked)
+}
+
+// lostInOverlap reports whether the usual replacement of a lost token would cut an overlap short.
+func (f replacementFacts) lostInOverlap() bool {
+	overlapRuns := f.Phase != "" && !token.Unpublished(f.Phase) && !f.SecondGone && !f.Due
+	return f.TokenLost && overlapRuns && (f.bridging() || f.Allowed)
+}
+
+// replacesLeaked is false in phase Retiring on an in-place gateway, where a normal update replaces the token.
 func (f replacementFacts) replacesLeaked() bool {
 	overlaps := f.Phase != "" && !f.SecondGone
 	mayReplace := f.bridging() || f.UpdatesOnlyStatus && f.Allowed
@@ -159,8 +180,8 @@ func (f replacementFacts) secondIsObsolete() bool {
 		return false
 	case f.Gone:
 		// The owned subscription is then recreated with the spec's token, which the second subscription may have.
-		// But if it was deleted for a leak, a failed create must not cost the old token its overlap.
-		return !f.replacesLeaked()
+		// But if it was deleted for a leaked or lost token, a failed create must not cost the old token its overlap.
+		return !f.replacesCurrent()
 	case f.Phase == v1alpha1.ReplacementPropagating:
 		// kubectl apply may change the plan just after the token. A legacy gateway cannot change it later, so start again,
 		// also if the new SubscriptionPlan is not deployed yet.

@@ -44,6 +44,7 @@ func drawReplacementFacts(t *rapid.T) replacementFacts {
 	if f.Phase != "" {
 		f.Published = token.Unpublished(f.Phase) && f.HasSentToken && flag("published")
 		f.Due, f.SecondGone = flag("due"), flag("secondGone")
+		f.TokenLost, f.JustPublished = f.Token == token.Changed && flag("lost"), flag("justPublished")
 		f.SecondStatusDiffers, f.SecondPlanDiffers = !f.SecondGone && flag("secondStatus"), !f.SecondGone && flag("secondPlan")
 	}
 	return f
@@ -57,7 +58,8 @@ func TestDecideReplacement(t *testing.T) {
 		for range 50 {
 			f := drawReplacementFacts(t)
 			got := decideReplacement(f)
-			leavesToUpdate := got == stepNone || refusalOf(got) != nil
+			leavesToUpdate := got == stepNone || got == stepAwaitOverlap || refusalOf(got) != nil
+			overlapRuns := f.Phase != "" && !token.Unpublished(f.Phase) && !f.Due && !f.SecondGone
 			for rule, broken := range map[string]bool{
 				"a revocation goes first":                   f.MustRevoke && got != stepStatus && !leavesToUpdate,
 				"the second subscription gets the status":   f.SecondStatusDiffers && got != stepStatus && got != stepDeleteSecond,
@@ -70,6 +72,7 @@ func TestDecideReplacement(t *testing.T) {
 				"a publication is finished":                 f.Published && !f.SecondGone && f.Create == createNone && got != stepPublish && got != stepStatus,
 				"the published token is not deleted":        got == stepDeleteSecond && f.bridging() && !f.Gone,
 				"an overlap is not cut short":               got == stepDeleteSecond && f.Phase == v1alpha1.ReplacementRetiring && !f.Due && !f.Gone && !f.SecondGone,
+				"a lost token ends no overlap":              f.TokenLost && overlapRuns && (got == stepCreate || got == stepRotateOwned),
 				"only a known token moves":                  got == stepMoveToken && !f.SecondGone && f.Token != token.Applied,
 				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered,
 			} {

@@ -39,6 +39,8 @@ limitations under the License.
 // Writing the new token to the connection Secret commits a replacement. Before that write, a lost token or an edit
 // abandons the replacement. Afterwards consumers have the new token, so the step is finished in any case.
 //
+// If the published token is leaked or lost during an overlap, its subscription gets a new token, and the state stays.
+//
 // Each reconcile takes one step. observe.go gathers the facts, decide.go chooses the step, create.go and
 // steps.go take it, and state.go stores the next state.
 package replacement

@@ -75,7 +75,10 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		r.updater.AcceptUpdatedAt(live)
 	}
 	r.oldPlanLasts = f.keepsOldPlan() && step.second.Status == gateway.SubscriptionActive
-	if in.Refusal = refusalOf(next); in.Refusal != nil || next == stepNone {
+	if in.Refusal = refusalOf(next); next == stepAwaitOverlap {
+		in.Refusal = r.awaitOverlap(ctx)
+	}
+	if in.Refusal != nil || next == stepNone {
 		return in, nil, nil //nolint:nilerr // Updater.Compare reports the refusal, and still sends the status.
 	}
 
@@ -124,13 +127,7 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 			return step, f, err
 		}
 		if f.LeakSparesOldToken {
-			// replaceLeaked goes on from the subscription that it has deleted.
-			step.Live = *kubestore.InStatus(r.CR)
-			if step.Live.Status = step.status; d.Plan.Problem == nil {
-				// The old plan may take no new subscriptions, so a corrected spec has to count.
-				step.Live.SubscriptionPlanID = d.Plan.ID
-			}
-			if step.Token, err = r.tokens.Observe(ctx, in, &step.Live, false); err != nil {
+			if err := r.standInForDeleted(ctx, &step); err != nil {
 				return step, f, err
 			}
 		}
@@ -159,6 +156,9 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		step.secondStatus = r.statusForSecond(step.status, step.second, step.Live)
 		f.SecondStatusDiffers = step.second != nil && step.second.Status != step.secondStatus
 		f.SecondPlanDiffers, f.PlanUnresolved = spec.DiffersBeyondStatus(d, step.second), d.Plan.Problem != nil
+		if err := r.gatherLoss(ctx, &step, &f); err != nil {
+			return step, f, err
+		}
 	}
 
 	pending := kubestore.PendingReplacement(in)
@@ -181,6 +181,17 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 	}
 	f.HasSentToken = step.sent.Value != ""
 	return step, f, err
+}
+
+// standInForDeleted describes the owned subscription that replaceCurrent has deleted, so that the step goes on from it.
+func (r *Replacer) standInForDeleted(ctx context.Context, step *Step) (err error) {
+	step.Live = *kubestore.InStatus(r.CR)
+	if step.Live.Status = step.status; step.Desired.Plan.Problem == nil {
+		// The old plan may take no new subscriptions, so a corrected spec has to count.
+		step.Live.SubscriptionPlanID = step.Desired.Plan.ID
+	}
+	step.Token, err = r.tokens.Observe(ctx, step.Inputs, &step.Live, false)
+	return err
 }
 
 // findCreate looks for the result of a replacement's pending create.

@@ -65,8 +65,8 @@ func (r *Replacer) Take(ctx context.Context, step Step) (err error) {
 		err = r.publishSent(ctx, step)
 	case stepRotateOwned:
 		err = r.rotateOwned(ctx, step)
-	case stepReplaceLeaked:
-		err = r.replaceLeaked(ctx, step)
+	case stepReplaceCurrent:
+		err = r.replaceCurrent(ctx, step)
 	case stepDeleteSecond:
 		err = r.endReplacement(ctx, step)
 	case stepMoveToken:
@@ -187,10 +187,14 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	return r.save(ctx, step.Baseline, &next)
 }
 
-// replaceLeaked gives the current token's subscription a new generated token during an overlap, whose old
-// token goes on working. Until the new token is published the Secret has the leaked token, so after a crash the
-// step is repeated.
-func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
+// replaceCurrent gives the current token's subscription a new generated token during an overlap, whose old
+// token goes on working. Until the new token is published the Secret has the leaked token or none, so after a
+// crash the step is repeated.
+func (r *Replacer) replaceCurrent(ctx context.Context, step Step) (err error) {
+	if !r.Gateway.UpdatesOnlyStatus() && !token.PublishedInSecond(r.CR.Status.Replacement.Phase) {
+		_, err = r.updater.PutAll(ctx, step.Change)
+		return err
+	}
 	if step.Token, err = r.tokens.ToSend(ctx, step.Baseline, step.Token, false); err != nil {
 		return err
 	}
@@ -200,7 +204,7 @@ func (r *Replacer) replaceLeaked(ctx context.Context, step Step) (err error) {
 		}
 		return r.tokens.PublishAfterUpdate(ctx, step.Baseline, step.Token)
 	}
-	// A resource has at most two subscriptions, so delete the leaked token's subscription before the create.
+	// A resource has at most two subscriptions, so delete the current token's subscription before the create.
 	step.Desired.Plan = spec.Plan{ID: step.Live.SubscriptionPlanID}
 	if step, err = r.prepareSecond(ctx, step); err != nil {
 		return err
