@@ -76,6 +76,7 @@ func TestDefaults(t *testing.T) {
 				"RevertedInOverlap":           (*world).revertInOverlap,
 				"RotatedTwice":                (*world).requestTwice,
 				"EditedSecretKeepsTheOverlap": (*world).editConnectionSecret,
+				"LostSecretKeepsTheOverlap":   (*world).emptyConnectionSecret,
 				"LeakAtOpenAPI":               (*world).leakAtOpenAPI,
 			} {
 				stories[name+"OfToken"] = func(w *world) { story(w, life.Subscriptions) }

@@ -193,6 +193,25 @@ func (w *world) editConnectionSecret(k life.Kind) {
 	stop()
 }
 
+// emptyConnectionSecret plays a controller that keeps emptying the Secret. The fourth time, the provider has to
+// delete a key that it has created seconds ago.
+func (w *world) emptyConnectionSecret(k life.Kind) {
+	c := w.newOverlapping(k, 24*time.Hour)
+	first := w.admit(c)
+	stop := w.keepStatus("the callers' value", c.parent, first, http.StatusOK)
+	values := []string{first}
+	for range 4 {
+		framework.Edit(w.t, w.kube, w.secretOf(c), func(s *corev1.Secret) { s.Data = nil })
+		w.awaitOverlap(c, values[len(values)-1])
+		values = append(values, w.published(c))
+	}
+	stop()
+	w.revoke(c)
+	for _, value := range values {
+		w.awaitStatus(c.parent, value, c.parent.refusal())
+	}
+}
+
 // awaitOverlap waits until the last request is handled, and a new published value passes during an overlap.
 func (w *world) awaitOverlap(c *consumer, former string) {
 	w.t.Helper()

@@ -546,6 +546,36 @@ var mutants = []mutant{
 		test: "TestRotationRefusesNoCall",
 	},
 	{
+		name: "lost-value-ends-overlap", promise: "Y9",
+		pkg: apiKey, fn: "keySet.superseded", edit: returns("names(s.old[min(1, len(s.old)):])"),
+		test: "TestRepeatedLossesKeepTheValuesThatCallersHave",
+	},
+	{
+		name: "lost-value-prolongs-overlap", promise: "Y9",
+		pkg: apiKey, fn: "external.nextToRetire", edit: returns("$1", "$2"),
+		test: "TestALostValueShortensNoOverlap",
+	},
+	{
+		name: "lost-token-ends-overlap", promise: "S40",
+		pkg: subscription + "/replacement", fn: "replacementFacts.lostInOverlap", edit: returns("false"),
+		test: "TestALostTokenShortensNoOverlap", testPkg: subscription,
+	},
+	{
+		name: "lost-token-ends-in-use", promise: "S40",
+		pkg: subscription + "/replacement", fn: "replacementFacts.replacesCurrent", edit: forces("JustPublished", true),
+		test: "TestALostTokenInUseIsReplacedAfterTheOverlap", testPkg: subscription,
+	},
+	{
+		name: "ended-key-is-not-ready", promise: "Y11",
+		pkg: apiKey, fn: "external.setAppliedAndReady", edit: forces("ended", false),
+		test: "TestAnEndedKeyIsCurrent",
+	},
+	{
+		name: "resumed-key-is-ready-early", promise: "Y11",
+		pkg: apiKey, fn: "external.dropOutdatedReady", edit: forces("applied", true),
+		test: "TestAnEndedKeyIsCurrent",
+	},
+	{
 		name: "rebuild-renews-expired-key", promise: "Y5",
 		pkg: apiKey, fn: "external.staysExpired", edit: returns("false"),
 		test: "TestLostValueRenewsNoExpiredKey",
