@@ -220,8 +220,9 @@ func (c accessFacts) keyState(desired map[string]any, t target, p grant.Permissi
 	switch proxyReady, proxy := managedState(nil, c.Proxy); {
 	case (applied.Reason == reasonSuspended || applied.Reason == reasonExpired) && key.verdict(c.Now).State == grant.Unknown:
 		// Keep the ApiKey's message, which warns that the router may still accept the key.
+		ready = false
 	case applied.Reason == reasonSuspended && key.works(c.Now):
-		applied.Reason, applied.Message = reasonPending, "not suspended yet, the key is still accepted"
+		ready, applied.Reason, applied.Message = false, reasonPending, "not suspended yet, the key is still accepted"
 	case applied.Reason == reasonSuspended && p.Withheld != "":
 		applied.Status, applied.Message = isTrue, "suspended by the product: the gateway refuses calls with this access's key; the condition "+TypeAccepted+" says why"
 	case applied.Reason == reasonSuspended:
