@@ -154,7 +154,7 @@ func onlyObserved(o *unstructured.Unstructured) bool {
 }
 
 // well waits until managed resources are ready, and nothing is said against it. A suspended ApiKey
-// is never ready, and has to report its suspension instead.
+// has to report its suspension in place of Applied.
 func (w *world) well(objects ...resource.Managed) {
 	w.t.Helper()
 	for _, o := range objects {
@@ -167,7 +167,7 @@ func (w *world) well(objects ...resource.Managed) {
 				if k.GetCondition(gatewayv1alpha1.TypeApplied).Reason != gatewayv1alpha1.ReasonSuspended || k.Status.AtProvider.CreationStamp != nil {
 					return fmt.Errorf("conditions: %s", conditionsOf(o))
 				}
-				wanted = []xpv2.ConditionType{xpv2.TypeSynced}
+				wanted = []xpv2.ConditionType{xpv2.TypeReady, xpv2.TypeSynced}
 			}
 			for _, t := range wanted {
 				if o.GetCondition(t).Status != corev1.ConditionTrue {
