@@ -125,6 +125,8 @@ func table(t *testing.T) map[string]commit {
 			calls: isRefused, notes: []string{"policies"},
 		},
 
+		"Suspend-key": {history: after(keys), content: keys.patch(t, "the-bot", `spec: {suspended: true}`), calls: map[string]string{"the-bot": refused}},
+
 		"Remove-one-of-two-checks": {history: after(books.patch(t, "the-api", twoChecks)), content: books, gate: "open", keepsCredentials: true},
 
 		"Rename-client-ca": {history: after(mutualTLS), content: mutualTLS.replace(t, ": partners\n", ": customers\n")},
