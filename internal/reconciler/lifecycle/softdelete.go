@@ -110,7 +110,8 @@ func warnOfSubscriptions(listed []gateway.Subscription) *event.Event {
 func (e *external[M, O, D]) softDelete(ctx context.Context, mg M, keep keepError) error {
 	undecided := scheduling.Recall[undecidedDeletion](e.Memory)
 	if undecided.since = cmp.Or(undecided.since, e.Now()); e.Now().Sub(undecided.since) < keep.patience {
-		return scheduling.RetryAfter(Offline(fmt.Errorf("the %s is undeployed, and is soft-deleted within %s unless this ends: %w", e.def.Noun, maxUndecided, keep.error)), commitTime)
+		return scheduling.RetryAfter(Offline(fmt.Errorf("the %s is undeployed, and is soft-deleted within %s unless this ends: %w; %s",
+			e.def.Noun, maxUndecided, keep.error, remedy.Retried)), commitTime)
 	}
 
 	// The update is sent even if a read shows its result, because only its response proves the undeploy: see
