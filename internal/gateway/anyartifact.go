@@ -80,11 +80,17 @@ func (c *Client) GetArtifact(ctx context.Context, kind Kind, handle string) (*An
 	return kind.traits().artifact.get(ctx, c, handle)
 }
 
+// Undeployed is ArtifactSpec.Undeployed for a spec of any kind. It also moves the artifact to a host, unless that is empty.
+func Undeployed(spec AnySpec, host string) AnySpec {
+	return spec.route().kind.traits().artifact.undeployed(spec, host)
+}
+
 // An artifactKind is a kind of artifact, without the type of its spec.
 type artifactKind interface {
 	route() artifactRoute
 	list(ctx context.Context, c *Client) ([]AnyArtifact, error)
 	get(ctx context.Context, c *Client, handle string) (*AnyArtifact, error)
+	undeployed(spec AnySpec, host string) AnySpec
 }
 
 type artifactOf[S ArtifactSpec[S]] struct{}
@@ -109,4 +115,12 @@ func (artifactOf[S]) get(ctx context.Context, c *Client, handle string) (*AnyArt
 		return nil, err
 	}
 	return got.asAny(), nil
+}
+
+func (artifactOf[S]) undeployed(spec AnySpec, host string) AnySpec {
+	typed, _ := spec.(S)
+	if host != "" {
+		typed = typed.WithVhost(host)
+	}
+	return typed.Undeployed()
 }

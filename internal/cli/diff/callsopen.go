@@ -109,7 +109,11 @@ func (p *preview) noteHandovers(s *site, items []*item, g specnote.Gateway) {
 	backends := p.backendsAround(s.specsBefore, g.Specs)
 	operations := map[note]map[routing.ID][]string{takesChecked: {}, mayBypassCatchAll: {}, takesFromCatchAll: {}, leavesBackendOpen: {}, leavesCalls: {}}
 	for _, h := range routing.Handovers(routing.RouterOf(s.specsBefore), routing.RouterOf(after), invoked) {
-		if !h.Taken && hasUnknownSuccessor && after[h.From.Of] == nil {
+		isPruned := after[h.From.Of] == nil || slices.ContainsFunc(changed, func(it *item) bool {
+			id, _ := it.servedAs()
+			return it.softDeleted && id == h.From.Of
+		})
+		if !h.Taken && hasUnknownSuccessor && isPruned {
 			// The new artifact may take the pruned artifact's calls, as after a rename.
 			continue
 		}

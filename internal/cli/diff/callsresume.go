@@ -21,6 +21,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // resume marks a resource for --fail-on resume.
@@ -68,14 +69,7 @@ func (p *preview) waitingFor(parent *item, handle string) (names []string) {
 		return nil
 	}
 	for _, r := range p.stored.Resources {
-		var kind, id string
-		switch mg := r.Managed.(type) {
-		case *v1alpha1.Subscription:
-			kind, id = v1alpha1.RestApiKind, mg.Status.AtProvider.APIID
-		case *v1alpha1.ApiKey:
-			kind, id = mg.Status.AtProvider.ParentKind, mg.Status.AtProvider.ParentID
-		}
-		if kind != parent.Kind || id != handle || !parent.site.has(r) {
+		if parentInStatus(r.Managed) != (gateway.APIKeyParent{Kind: gateway.Kind(parent.Kind), Handle: handle}) || !parent.site.has(r) {
 			continue
 		}
 		name := managedName(string(r.Kind), r)

@@ -71,7 +71,7 @@ func (s *simulation) newPart(c *composite, role string, desired fields) *part {
 	case s.change.objects[name] != nil:
 		part.taken = "the manifest at " + s.change.objects[name].Place()
 	case stored == nil || s.change.removes(name):
-	case meta.WasDeleted(stored) && (grant.KeepsWhileUsed(stored) || name.kind == v1alpha1.RestApiKind && stored.CommonStatus().Undeployed):
+	case meta.WasDeleted(stored) && grant.KeepsWhileUsed(stored):
 		// The entry of a kept API is back. The function lets the deleted RestApi go, and a new one finds the API.
 		if _, releases := fieldsAt(desired, "spec")["managementPolicies"]; !releases {
 			part.taken = fmt.Sprintf("a deleted RestApi that keeps the API %q for its callers", meta.GetExternalName(stored))

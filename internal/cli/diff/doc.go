@@ -30,7 +30,8 @@ limitations under the License.
 //     and variablepending.go keeps them unknown. variabledoubts.go withdraws the refusals that may rest on them:
 //     variablereach.go says which fields can cause one, and references.go in which other resources.
 //   - prune.go finds what leaves the cluster, and prunedeletions.go predicts those deletes. prunedependents.go finds
-//     what depends on them, and prunehide.go hides the deleted objects from the other resources.
+//     what depends on them, and prunehide.go hides the deleted objects from the other resources. prunewaits.go has
+//     the deletions that wait, and prunesoftdelete.go those that leave an API at the gateway.
 //   - composites.go chooses the products and accesses. compositesimulation.go and compositeparts.go play Crossplane
 //     with compositefunction.go, and compositeverdict.go sums up the outcomes of what they compose.
 //     compositevetoes.go gives the controllers the products.
@@ -39,12 +40,13 @@ limitations under the License.
 //
 //   - clusteroverlay.go is the cluster in memory, and clusterobjects.go reads the objects of other kinds.
 //   - gatewayconfigs.go connects the controllers to their gateways, and gatewaysites.go has what is known of each.
-//     gatewaysnapshot.go reads each response once.
+//     gatewaysnapshot.go reads each response once, and gatewayedits.go shows the soft deletes in them.
 //   - preview.go calls the controllers of previewkinds.go until no further write succeeds, and previewoutcome.go
 //     reads their plans.
 //   - previewfacts.go and previewcredentials.go add the refusals that the provider learns of only by a write.
 //   - previewsettle.go decides between writes that want the same name, and previeweffects.go shows the others to
 //     the resources that depend on them.
+//   - previewfollowers.go predicts the tokens and keys that leave a soft-deleted API, and those that stay on it.
 //   - previewfindings.go has what all passes record, and alone turns that into an outcome.
 //
 // Judging and printing the result:

@@ -84,6 +84,10 @@ type preview struct {
 	others []*findings
 	// deleted has the resources whose objects are deleted by pruning, their own or their parent's.
 	deleted sets.Set[fullName]
+	// offline has the artifacts that pruning soft-deletes. The value is true for those that are deployed now.
+	offline map[gatewayObject]bool
+	// edits are the soft deletes and returns that the snapshot has yet to show.
+	edits edits
 
 	composites []*composite
 	inCluster  clusterComposites
@@ -126,12 +130,15 @@ type item struct {
 	result *writeplan.Result
 	// handle is the ID of the object that the gateway has.
 	handle string
+	// leftAPI is the soft-deleted API from which a Subscription or an ApiKey deletes its credential, to follow a renamed API.
+	leftAPI gateway.APIKeyParent
 }
 
 func newPreview(ctx context.Context, env *command.Env, gw *connect.Gateway, cluster client.Reader, stored *inventory.Cluster) (*preview, error) {
 	p := &preview{env: env, gateway: gw, cluster: newReadCache(cluster), stored: stored, edited: sets.New[objectName]()}
 	p.claims = claims{taken: map[claim]string{}, holderIDs: map[claim]string{}, listed: map[claim]bool{}, mayHave: map[claim][]string{}, unread: map[claim]translate.APIKeyRecord{}}
 	p.deleted, p.assumed = sets.New[fullName](), map[assumedID]managedResource{}
+	p.offline, p.edits = map[gatewayObject]bool{}, edits{}
 	p.sites, p.guessed = map[string]*site{}, sets.New[string]()
 	p.pending, p.standIns, p.unknownLabels = map[objectName][]pendingKeys{}, map[valueRef]bool{}, map[string][]string{}
 	p.overlay = &overlay{below: p.cluster, tables: map[reflect.Type]toolscache.Indexer{}}
@@ -185,6 +192,10 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 		again = p.compareStages(ctx, deletions)
 		again = deletions.proceed(ctx) || again
 	}
+	for _, it := range p.items {
+		p.noteFollower(it)
+		p.checkSoftDeletedAPI(ctx, it)
+	}
 	cutOff := p.findCutOffProxies(ctx)
 	p.compareCutOff(ctx, cutOff)
 	p.reportSharedRoutes(ctx)
@@ -192,7 +203,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	noteCutOff(cutOff)
 	p.noteClosedPlans(ctx)
 	p.noteObservers()
-	deletions.finish()
+	deletions.finish(ctx)
 	p.warnOfGuesses()
 	for _, it := range p.items {
 		p.noteNewChecks(ctx, it)
@@ -240,6 +251,12 @@ func (p *preview) compareStages(ctx context.Context, d *deletions) (again bool) 
 }
 
 func (p *preview) compare(ctx context.Context, items []*item, step func()) {
+	p.observeAll(ctx, items, step)
+	p.observeAll(ctx, p.leaveSoftDeletedAPIs(items), func() {})
+	p.settle(ctx, items)
+}
+
+func (p *preview) observeAll(ctx context.Context, items []*item, step func()) {
 	for _, it := range items {
 		before := *it
 		if err := p.observe(ctx, it); err != nil {
@@ -252,7 +269,6 @@ func (p *preview) compare(ctx context.Context, items []*item, step func()) {
 		}
 		step()
 	}
-	p.settle(ctx, items)
 }
 
 func (p *preview) itemsWhere(matches func(*item) bool) []*item {

@@ -110,6 +110,7 @@ func (p *preview) showResult(ctx context.Context, it *item) {
 	if a := it.routes(); a != nil {
 		s.routes[routing.IDOf(a.After)] = a.After
 	}
+	p.showReturn(it)
 	if d := it.result.Document; d != nil {
 		path := d.Kind.Path() + "/" + url.PathEscape(d.Metadata.Name)
 		if !created && it.result.Artifact != nil {
@@ -133,6 +134,7 @@ func (p *preview) showResult(ctx context.Context, it *item) {
 			i, s.plans = len(s.plans), append(s.plans, gateway.SubscriptionPlan{ID: after.ID})
 		}
 		s.plans[i].PlanName, s.plans[i].Status, s.plansAt = after.PlanName, after.Status, it.connection
+		p.snapshot.show(at, gateway.KindSubscriptionPlan.Path()+"/"+url.PathEscape(after.ID), s.plans[i])
 	case *v1alpha1.ManagedSecret:
 		s.newSecrets[strings.ToLower(mg.Status.AtProvider.ID)] = true
 	case *v1alpha1.ApiKey:

@@ -39,6 +39,8 @@ type findings struct {
 	// partlyRefused is true for a write that happens, and still fails --fail-on refused: the resource is not Ready
 	// afterwards, or it is a product that its namespace takes along in spite of a Usage.
 	partlyRefused bool
+	// softDeleted is true for a delete that leaves the artifact at the gateway.
+	softDeleted bool
 	// failed is true if an error kept the resource from being compared.
 	failed bool
 	// noEffect is true if the change is meant to end access, and would not.
@@ -91,7 +93,7 @@ func (f *findings) conclude() Result {
 	r := Result{
 		Kind: f.Kind, Namespace: f.Namespace, Name: f.Name, Claim: f.Claim, ComposedBy: f.ComposedBy,
 		Action: f.action(), Changes: f.Changes, Dependents: f.Dependents, Notes: slices.Clone(f.unknownValues),
-		Pruned: f.Pruned, Resumes: f.resumes, failed: f.failed,
+		Pruned: f.Pruned, SoftDeleted: f.softDeleted, Resumes: f.resumes, failed: f.failed,
 	}
 	if !f.doubt.problem {
 		r.Reason, r.partlyRefused = f.reason, f.partlyRefused

@@ -73,6 +73,7 @@ func (p *preview) settle(ctx context.Context, stage []*item) {
 		}
 	}
 	p.showPlans()
+	p.showEdits()
 }
 
 // refuseTaken refuses the writes whose unique values never become free. Only ApiKeys can swap values,

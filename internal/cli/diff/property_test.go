@@ -113,6 +113,7 @@ func (w *world) checkPrediction(all drafts) map[string]Result {
 	files, base := all.manifests(func(d *draft) bool { return d.inFiles }), all.manifests(w.has)
 	hiddenTokens, predicted := w.hiddenTokens(all), w.predictPruning(base, files)
 	writes := w.sync(base, files)
+	w.checkSoftDeletes(predicted)
 	for _, d := range all {
 		r, ok := predicted[d.String()]
 		write := writes[d.String()]
@@ -195,8 +196,6 @@ func claimOf(r Result) string {
 func outcomeOf(mg managedResource, write Action) string {
 	if mg != nil {
 		switch applied := mg.GetCondition(v1alpha1.TypeApplied); {
-		case mg.GetDeletionTimestamp() != nil && strings.Contains(applied.Message, v1alpha1.AnnotationDeleteCredentials):
-			return string(Delete) // Its calls have ended, and only its credentials stay.
 		case mg.GetDeletionTimestamp() != nil:
 			return string(Refused)
 		case applied.Status != corev1.ConditionTrue && applied.Reason != v1alpha1.ReasonSuspended:

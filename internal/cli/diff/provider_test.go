@@ -73,6 +73,8 @@ type world struct {
 	// added has the resources for which the gateway accepted a write, each with the number of objects of
 	// its kind that the gateway gained by those writes.
 	added map[string]int
+	// softDeleted has the resources that have soft-deleted their artifacts in the last sync.
+	softDeleted map[string]bool
 	// restored is true once the cluster was restored from a backup.
 	restored bool
 	// dropped has the composed resources that Crossplane has deleted, and therefore no longer observes.
@@ -96,7 +98,7 @@ func newWorldWith(t *testing.T, o emulator.Options) *world {
 		// A Subscription waits for the router in real time.
 		c.Spec.Gateway = &configs.GatewaySettings{EventPollInterval: &metav1.Duration{Duration: 100 * time.Millisecond}}
 	})
-	return &world{Provider: p, t: t, generation: o.Generation, resources: map[string][]string{}, added: map[string]int{}, dropped: map[fullName]bool{}}
+	return &world{Provider: p, t: t, generation: o.Generation, resources: map[string][]string{}, added: map[string]int{}, softDeleted: map[string]bool{}, dropped: map[fullName]bool{}}
 }
 
 // subscriptionKind does not wait for a poll before it looks for a missing API again. It goes by the real
@@ -184,6 +186,12 @@ func (w *world) reconcile(kind, name string) (accepted bool) {
 	for _, r := range w.Gateway.Requests(emulator.Match{Writes: true}) {
 		if accepted = accepted || r.Status < 300; r.Status < 300 && string(r.Kind) == gateway.Kind(kind).Path() {
 			added += map[string]int{http.MethodPost: 1, http.MethodDelete: -1}[r.Method]
+			isMarked := func(a emulator.Artifact) bool {
+				return a.Handle == r.ID && a.Annotations[v1alpha1.AnnotationSoftDeleted] != ""
+			}
+			if r.Method == http.MethodPut && gateway.Kind(kind).HasKeys() && slices.ContainsFunc(w.Gateway.Artifacts(r.Kind), isMarked) {
+				w.softDeleted[kind+"/"+name] = true
+			}
 		}
 	}
 	if kind == v1alpha1.ApiKeyKind {

@@ -21,7 +21,6 @@ import (
 	"fmt"
 	"maps"
 	"math/rand/v2"
-	"net/http"
 	"slices"
 	"strings"
 	"testing"
@@ -89,6 +88,7 @@ func (w *world) objects(manifests string) map[string]*unstructured.Unstructured 
 // sync applies the files and prunes their base. It returns what the provider did at the gateway for each resource.
 func (w *world) sync(base, files string) map[string]Action {
 	clear(w.added)
+	clear(w.softDeleted)
 	w.apply(files)
 	kept, pruned := w.objects(files), w.objects(base)
 	maps.DeleteFunc(pruned, func(name string, _ *unstructured.Unstructured) bool { return kept[name] != nil })
@@ -131,7 +131,7 @@ func (w *world) sync(base, files string) map[string]Action {
 	writes := map[string]Action{}
 	for name, added := range w.added {
 		switch {
-		case added < 0:
+		case added < 0, w.softDeleted[name]:
 			writes[name] = Delete
 		case added > 0:
 			writes[name] = Create
@@ -240,12 +240,7 @@ func TestRandomPruning(t *testing.T) {
 			w.settle()
 			results := w.predictPruning(base, files)
 			predicted, writes := outcomes(results), w.sync(base, files)
-			if slices.ContainsFunc(results["RestApi/books"].Notes, func(note string) bool { return strings.HasPrefix(note, "its calls end, but its deletion waits") }) {
-				if status := w.Gateway.CallWith(emulator.RestAPIs, "books", "SECRET-1").Status; status != http.StatusNotFound {
-					t.Errorf("the API whose deletion waits answers %d", status)
-				}
-				delete(predicted, "RestApi/books")
-			}
+			w.checkSoftDeletes(results)
 			if d := cmp.Diff(deletesIn(writes), deletesIn(predicted), cmpopts.EquateEmpty()); d != "" {
 				t.Errorf("-deleted +predicted:\n%s", d)
 			}
@@ -278,7 +273,7 @@ func TestWhatGoesWithAPrunedObject(t *testing.T) {
 	// The change may be the one that corrects its base.
 	run(books+books, books, 0, "in the base: ")
 	run(books+resourceYAML("RestApi", "'b-${TEAM}'", "", apiSpec("b", "")), books, 1, "RestApi default/b-${TEAM}: delete")
-	run(books, "", 1, "RestApi default/books: delete", "its deletion waits", stranger.ID, "[Observe]", "delete-credentials=true")
+	run(books, "", 1, "RestApi default/books: delete", "it is soft-deleted", stranger.ID, "apply its manifest again", "DELETE /rest-apis/books")
 	consenting := w.get("RestApi", "books")
 	consenting.GetAnnotations()[gatewayv1alpha1.AnnotationDeleteCredentials] = "true"
 	framework.Must(w.t, w.Kube.Update(t.Context(), consenting))
@@ -314,7 +309,7 @@ func TestPruningWithoutCluster(t *testing.T) {
 		"a.yaml":             resourceYAML("RestApi", "books", "", apiSpec("books", "")) + resourceYAML("RestApi", "absent", "", apiSpec("absent", "")),
 	})
 	got := clitest.Run[Command](t, clitest.Options{}, "--base", base, "-f", t.TempDir(), "--endpoint", gw.URL())
-	for _, text := range []string{"RestApi shop/books: delete", `"till"`, "its deletion waits", "RestApi shop/absent: unchanged"} {
+	for _, text := range []string{"RestApi shop/books: delete", `"till"`, "it is soft-deleted instead", "RestApi shop/absent: unchanged"} {
 		if got.Code != 1 || !strings.Contains(got.Stdout, text) {
 			t.Errorf("want %q, got %+v", text, got)
 		}

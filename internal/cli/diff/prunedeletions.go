@@ -52,9 +52,12 @@ type deletions struct {
 	gone hidden
 	// users keep the object of a pruned resource at the gateway.
 	users map[*item][]gatewayObject
-	// successors take over the object of a pruned resource. claims has the candidates, by kind and ID.
-	successors map[*item]managedResource
-	claims     map[string]map[string][]managedResource
+	// stays says why a pruned artifact is soft-deleted, unless a successor takes it over.
+	stays map[*item]string
+	// successors take over the object of a pruned resource. claims has the candidates by kind and ID, and namesakes
+	// by kind, display name and version.
+	successors        map[*item]managedResource
+	claims, namesakes map[string]map[string][]managedResource
 	// documents and subscriptions are read once for each gateway.
 	documents     map[string][]gateway.Document
 	subscriptions map[string]map[string][]string
@@ -73,6 +76,7 @@ func (it *item) name() fullName { return nameIn(v1alpha1.Group, it.Kind, it.Name
 func (p *preview) startDeletions(ctx context.Context) *deletions {
 	d := &deletions{preview: p, gone: hidden{}, users: map[*item][]gatewayObject{}, documents: map[string][]gateway.Document{}, subscriptions: map[string]map[string][]string{}}
 	d.successors, d.claims = map[*item]managedResource{}, map[string]map[string][]managedResource{}
+	d.stays, d.namesakes = map[*item]string{}, map[string]map[string][]managedResource{}
 	p.items = slices.DeleteFunc(p.items, func(it *item) bool {
 		if it.Pruned {
 			d.pruned = append(d.pruned, it)
@@ -110,12 +114,13 @@ func (d *deletions) removeResource(it *item) {
 	}
 }
 
-// showGone makes the gateways answer without the objects that were deleted since its last call.
+// showGone makes the gateways answer as after the deletions since its last call.
 func (d *deletions) showGone() {
 	// A pool keeps the lists that it has decoded.
 	d.options.Gateways = d.newPool()
 	d.snapshot.hide(d.gone)
 	d.gone = hidden{}
+	d.showEdits()
 }
 
 func (d *deletions) start(ctx context.Context, it *item) (err error) {
@@ -174,14 +179,25 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if d.users[it], err = d.usersOf(ctx, it); err != nil {
 		return err
 	}
+	if d.stays[it] = d.whyItStays(ctx, it); d.stays[it] != "" && d.successors[it] == nil && d.stored != nil {
+		d.successors[it] = d.namesakeOf(it)
+	}
 	if !d.waits(it) {
-		return d.hide(ctx, it)
+		return d.delete(ctx, it)
 	}
 	// A successor takes the object from a resource that is being deleted.
 	if stored := d.overlay.get(it.mg, it.name().key); stored == nil || stored.GetUID() == it.mg.GetUID() {
 		d.overlay.put(it.mg)
 	}
 	return nil
+}
+
+// delete predicts the end of a deletion that nothing holds up.
+func (d *deletions) delete(ctx context.Context, it *item) error {
+	if d.stays[it] != "" {
+		return d.softDelete(ctx, it, d.stays[it])
+	}
+	return d.hide(ctx, it)
 }
 
 // observeDeleted asks the controller whether a deleted resource has an object to delete.
@@ -231,9 +247,7 @@ func (d *deletions) maintain(ctx context.Context, stage int) {
 		}
 		live := *it
 		live.mg = deepCopy(it.mg)
-		if live.mg.SetDeletionTimestamp(nil); d.goesOffline(it, nil) {
-			undeploy(live.mg) // That frees its routes.
-		}
+		live.mg.SetDeletionTimestamp(nil)
 		err := d.observe(ctx, &live)
 		if a := live.routes(); a != nil && len(a.Opened) > 0 {
 			live.result = nil // A deleted resource grants no new access, so the provider holds this update back.
@@ -275,21 +289,24 @@ func (d *deletions) proceed(ctx context.Context) bool {
 		if !d.waits(it) {
 			continue
 		}
-		switch successor := holders[it.object(it.Kind, it.handle)]; {
+		switch successor, forProxies := holders[it.object(it.Kind, it.handle)], d.whyProxiesKeep(ctx, it, holders); {
 		case successor != it && successor.isDecided() && successor.plan.Has(writeplan.Adopt):
 			it.write, it.problem = Unchanged, ""
 			it.note("it is pruned, and its object passes to " + successor.String())
-		case len(d.staying(it, holders)) > 0 && d.goesOffline(it, holders):
-			// Its calls end, so --fail-on delete must fail too.
+		case d.successors[it] != nil, forProxies == "" && len(d.staying(it, holders)) > 0:
+			it.problem, it.partlyRefused = Refused, false
+			continue
+		case forProxies != "" && withdrawal.DeletesCredentials(it.mg):
+			// A soft delete would keep the keys that the user has asked to end. The LLM provider is undeployed while it
+			// waits, so --fail-on delete must fail too.
 			it.problem, it.partlyRefused = "", true
 			continue
-		case len(d.staying(it, holders)) > 0, d.successors[it] != nil:
-			it.problem = Refused
-			continue
 		default:
-			it.problem = ""
-			d.release(it)
-			if err := d.hide(ctx, it); err != nil {
+			it.problem, it.partlyRefused = "", false
+			if d.stays[it] = cmp.Or(forProxies, d.stays[it]); d.stays[it] == "" {
+				d.release(it)
+			}
+			if err := d.delete(ctx, it); err != nil {
 				d.explain(it, err)
 			}
 		}
@@ -300,6 +317,9 @@ func (d *deletions) proceed(ctx context.Context) bool {
 	}
 	if len(left) == 0 {
 		return false
+	}
+	if slices.ContainsFunc(left, func(it *item) bool { return it.softDeleted }) {
+		d.addAffected()
 	}
 	d.showGone()
 	onLeft := dependsOn(left)
@@ -356,7 +376,7 @@ func (d *deletions) noteInheritedKey(pruned *item) {
 }
 
 // finish explains the deletions that still wait, and those that another resource undoes.
-func (d *deletions) finish() {
+func (d *deletions) finish(ctx context.Context) {
 	holders, creators := d.holders(), map[gatewayObject]*item{}
 	for _, it := range d.items {
 		if it.action() == Create && it.routes() != nil {
@@ -372,8 +392,8 @@ func (d *deletions) finish() {
 			d.noteInheritedKey(it)
 		case d.successors[it] != nil:
 			it.note(fmt.Sprintf("its deletion waits until %s %s/%s can take its object over", it.Kind, it.Namespace, d.successors[it].GetName()))
-		case len(d.users[it]) > 0 && d.goesOffline(it, holders):
-			d.noteOffline(it, holders)
+		case len(d.users[it]) > 0 && it.partlyRefused:
+			it.note("it is undeployed, and its deletion waits while an LLM proxy uses it" + remedy.SoftDeletedUsers(d.softDeletedUsers(ctx, it, holders)))
 		case len(d.users[it]) > 0 && d.mayLeave(it, holders):
 			// The resource is pruned whatever the value, so --fail-on delete must still fail.
 			it.doubt.problem = true
@@ -381,7 +401,8 @@ func (d *deletions) finish() {
 		case len(d.users[it]) > 0 && it.Kind == v1alpha1.RestApiKind:
 			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; " + remedy.KeptAPI(it.mg, it.handle))
 		case len(d.users[it]) > 0:
-			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too")
+			it.note("its deletion waits while it is used by " + firstOf(d.staying(it, holders)) + "; restore it, or change them too" +
+				remedy.SoftDeletedUsers(d.softDeletedUsers(ctx, it, holders)))
 		case it.action() == Delete && creators[it.object(it.Kind, it.handle)] != nil:
 			it.note(creators[it.object(it.Kind, it.handle)].String() + " creates it again, and calls fail meanwhile")
 		}
@@ -405,8 +426,11 @@ func (it *item) uses(used *item) bool {
 // leaves reports whether the predicted write makes a user stop using another item's object.
 func (it *item) leaves(used *item) bool {
 	switch {
-	case !it.writes(), used.Kind == v1alpha1.RestApiKind, it.Kind == v1alpha1.ApiKeyKind: // No write moves a subscription or key to another API.
-		return it.action() == Delete && !(it.Pruned && it.partlyRefused) // An artifact stays while its deletion waits.
+	case it.follows():
+		return true
+	case !it.writes(), used.Kind == v1alpha1.RestApiKind, it.Kind == v1alpha1.ApiKeyKind: // No update moves a subscription or key to another API.
+		staysUndeployed := it.softDeleted || it.Pruned && it.partlyRefused
+		return it.action() == Delete && !staysUndeployed
 	case it.result != nil && it.result.Document != nil:
 		return !it.uses(used)
 	}

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/irreplaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
@@ -87,43 +88,64 @@ func (d *deletions) hide(ctx context.Context, it *item) error {
 		it.site.readSpecs(ctx, it.connection.Client)
 	}
 	d.gone.add(it.collection(kind), it.handle)
-	if kind == gateway.KindRestAPI {
-		listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle})
-		if err != nil {
-			return fmt.Errorf("it would be deleted, but its subscriptions cannot be listed: %w", err)
-		}
-		for _, s := range listed {
-			d.gone.add(it.collection(gateway.KindSubscription), s.ID)
-			d.addDependent(it, Dependent{Kind: v1alpha1.SubscriptionKind, ID: s.ID, Application: s.ApplicationID}, s.ID)
-		}
-	}
-	return d.addKeys(ctx, it)
-}
-
-func (d *deletions) addKeys(ctx context.Context, it *item) error {
-	parent := gateway.APIKeyParent{Kind: gateway.Kind(it.Kind), Handle: it.handle}
-	if !parent.Kind.HasKeys() {
+	if !kind.HasKeys() {
 		return nil
 	}
-	keys, err := it.connection.ListAPIKeys(ctx, parent)
+	var all irreplaceable.Credentials
+	var err error
+	if kind == gateway.KindRestAPI {
+		if all.Subscriptions, err = it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle}); err != nil {
+			return fmt.Errorf("it would be deleted, but its subscriptions cannot be listed: %w", err)
+		}
+	}
+	for _, s := range all.Subscriptions {
+		d.gone.add(it.collection(gateway.KindSubscription), s.ID)
+	}
+	keys, err := it.connection.ListAPIKeys(ctx, it.asParent())
+	all.Keys = translate.WithoutPlaceholders(keys)
+	it.Dependents = d.dependentsOf(it, all)
+	for _, dependent := range it.Dependents {
+		for _, owner := range d.ownersOf(it, dependent) {
+			d.deleted.Insert(managedName(dependent.Kind, owner))
+		}
+	}
 	if err != nil {
 		return fmt.Errorf("it would be deleted, but its keys cannot be listed: %w", err)
-	}
-	for _, k := range translate.WithoutPlaceholders(keys) {
-		d.addDependent(it, Dependent{Kind: v1alpha1.ApiKeyKind, ID: k.Name}, inventory.KeyID(parent, k.Name))
 	}
 	return nil
 }
 
-func (d *deletions) addDependent(it *item, dependent Dependent, id string) {
-	for _, owner := range d.stored.WithID(gateway.Kind(dependent.Kind), id) {
-		if !owner.Owns || !it.site.has(owner) {
-			continue
-		}
-		dependent.Resource = client.ObjectKeyFromObject(owner).String()
-		d.deleted.Insert(managedName(dependent.Kind, owner))
+// withoutGone returns those credentials of an item's artifact that their own pruned resources do not delete.
+func (d *deletions) withoutGone(it *item, c irreplaceable.Credentials) irreplaceable.Credentials {
+	subscriptions, keys := d.gone[it.collection(gateway.KindSubscription)], d.gone[it.keysOf(it.asParent())]
+	return irreplaceable.Credentials{
+		Subscriptions: slices.DeleteFunc(slices.Clone(c.Subscriptions), func(s gateway.Subscription) bool { return subscriptions.Has(s.ID) }),
+		Keys:          slices.DeleteFunc(slices.Clone(c.Keys), func(k gateway.APIKey) bool { return keys.Has(k.Name) }),
 	}
-	it.Dependents = append(it.Dependents, dependent)
+}
+
+// dependentsOf describes credentials of an item's artifact.
+func (d *deletions) dependentsOf(it *item, c irreplaceable.Credentials) (all []Dependent) {
+	for _, s := range c.Subscriptions {
+		all = append(all, Dependent{Kind: v1alpha1.SubscriptionKind, ID: s.ID, Application: s.ApplicationID})
+	}
+	for _, k := range c.Keys {
+		all = append(all, Dependent{Kind: v1alpha1.ApiKeyKind, ID: k.Name})
+	}
+	for i := range all {
+		for _, owner := range d.ownersOf(it, all[i]) {
+			all[i].Resource = client.ObjectKeyFromObject(owner).String()
+		}
+	}
+	return all
+}
+
+func (d *deletions) ownersOf(it *item, dependent Dependent) []*inventory.Resource {
+	id := dependent.ID
+	if dependent.Kind == v1alpha1.ApiKeyKind {
+		id = inventory.KeyID(it.asParent(), id)
+	}
+	return slices.DeleteFunc(slices.Clone(d.stored.WithID(gateway.Kind(dependent.Kind), id)), func(r *inventory.Resource) bool { return !r.Owns || !it.site.has(r) })
 }
 
 // addAffected adds the cluster's resources that lose their parent, or that depend on a pruned resource or on
@@ -146,7 +168,7 @@ func (d *deletions) addAffected() {
 		switch {
 		case compared.Has(name) || meta.WasDeleted(r):
 			continue
-		case d.deleted.Has(name) || onPruned(r.Managed):
+		case d.deleted.Has(name) || d.losesItsAPI(r) || onPruned(r.Managed):
 			cause = "it is not in the files, but depends on a resource that is pruned"
 		case onRenamed(r.Managed):
 			cause = "it is not in the files, but depends on a plan that is renamed"
@@ -164,7 +186,8 @@ func (d *deletions) addAffected() {
 func (d *deletions) mayTakeOver(name fullName, mg managedResource) bool {
 	id := successor.Claim(mg)
 	return id != "" && slices.ContainsFunc(d.pruned, func(it *item) bool {
-		return it.Kind == name.kind && d.waits(it) && it.Namespace == name.key.Namespace && it.handle == id
+		isSuccessor := d.successors[it] != nil && d.successors[it].GetName() == name.key.Name
+		return it.Kind == name.kind && d.waits(it) && it.Namespace == name.key.Namespace && (it.handle == id || isSuccessor)
 	})
 }
 

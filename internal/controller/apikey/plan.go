@@ -58,6 +58,9 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 	case e.Policies.ShouldUpdate():
 		p.Steps = []writeplan.Step{describe(e.cr, s)}
 	}
+	if s.leaving && len(p.Steps) > 0 && len(translate.WithoutPlaceholders(s.location.keys)) > 0 {
+		p.Leaves = names(s.location.keys)
+	}
 	p.Resumes = len(p.Steps) > 0 && e.revives(s)
 	if s.reason == writeplan.Leaked {
 		e.describeLeak(&p, s)

@@ -131,6 +131,7 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{"a replaced subscription is back at the gateway, and gets the status " + o.strays.former.status + " too"}})
 	case o.strays != nil && len(o.strays.onFormerAPI) > 0:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{writeplan.FollowsNote}})
+		p.Leaves = o.strays.onFormerAPI
 	case o.strays != nil && !o.strays.revived:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
 	case o.strays != nil:

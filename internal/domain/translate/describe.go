@@ -50,7 +50,13 @@ func DescribeArtifact[S gateway.ArtifactSpec[S]](desired gateway.ArtifactWrite[S
 			w.Notes = append(w.Notes, "it moves to a private host while it is undeployed, which frees its routes")
 		}
 		routes.Before = new(observed.Routed())
-		routes.Unchecked, routes.Checks = Opened(observed.Spec, desired.Spec), routing.ChangedChecks(observed.Spec, desired.Spec)
+		served := observed.Spec
+		if IsSoftDeletedArtifact(observed) {
+			// The return is compared with what was served before the deletion. A public operation would otherwise count
+			// as opened, and a merge gate would block the revert.
+			_ = json.Unmarshal([]byte(`{"deploymentState": "deployed"}`), &served) // Each spec has that field.
+		}
+		routes.Unchecked, routes.Checks = Opened(served, desired.Spec), routing.ChangedChecks(served, desired.Spec)
 		routes.Opened = slices.Clone(routes.Unchecked)
 		for _, c := range routes.Checks {
 			if c.Weakens && !slices.Contains(routes.Opened, c.Operation) {

@@ -54,6 +54,9 @@ type Plan struct {
 	// Resumes is true if the steps make the gateway accept a token or key that the resource had, and that
 	// the gateway refuses now. A new value resumes nothing.
 	Resumes bool
+	// Leaves has the IDs of the subscriptions or keys that the steps delete from a soft-deleted API. A later
+	// reconcile creates the token or key on the API of the spec.
+	Leaves []string
 	// OnlyAddsCAs is true if the steps make the gateway trust further CAs, and remove none.
 	OnlyAddsCAs bool
 
