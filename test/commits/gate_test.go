@@ -19,6 +19,8 @@ package commits
 import (
 	"testing"
 
+	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
@@ -76,7 +78,19 @@ func gateCommits(t *testing.T) map[string]commit {
 	mistyped := commit{content: imported.replace(t, "token-of-a-partner", "another-token"), fails: "the-partner", calls: map[string]string{"the-partner": refused}}
 
 	observed := api.with(example(t, "subscriptionplan/observe.yaml")).with(parse(t, subscriberOfObservedPlan))
+	books := estate(t).around(t, "the-partner")
+	withoutAPI := commit{
+		content: books.only(func(o *unstructured.Unstructured) bool { return o.GetName() != "the-api" }),
+		waits:   "the-partner", calls: map[string]string{"the-partner": refused},
+	}
 	return map[string]commit{
+		"Revert-prune-of-api-with-a-customer": {
+			history: after(books), atGateway: addCustomer, lastCommits: []commit{withoutAPI},
+			content: books, passesGate: true, gate: "resume", diffSays: "it was soft-deleted", keepsCredentials: true,
+		},
+		"Rename-api-with-a-customer": {
+			history: after(books), atGateway: addCustomer, content: books.replace(t, "name: the-api\n", "name: the-api-2\n"), keepsCredentials: true,
+		},
 		"Prune-namespace-of-protected-product": {
 			history: after(defaultConfig(t).with(parse(t, protectedProduct))), content: defaultConfig(t), prunesNamespace: true,
 			gate: "refused", diffSays: "it is deleted with its Namespace",
@@ -98,4 +112,11 @@ func addPartner(s *site) {
 		s.t.Fatal("cannot add the partner's subscription")
 	}
 	s.ids = append(s.ids, "made-by-hand", made.ID)
+}
+
+// addCustomer makes a key that no resource can create again, so that a deletion has to keep the API.
+func addCustomer(s *site) {
+	if !s.gateway().AddAPIKey("/rest-apis/the-api", "by-hand", "key-of-a-customer-0123456789-0123456789") {
+		s.t.Fatal("cannot add the customer's key")
+	}
 }

@@ -58,6 +58,13 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 	if !s.maySucceed(mg, o) {
 		return false, nil
 	}
+	if successor.Claim(mg) != id.ID {
+		// A resource that asks for the handle comes before one that only has the same display name and version.
+		claimants, err := s.list(ctx, indexClaims, id.ID)
+		if err != nil || slices.ContainsFunc(claimants, func(next M) bool { return successor.Follows(next, predecessor, id.ID) }) {
+			return false, err
+		}
+	}
 	keeper, isKeeper := s.adapter.(Keeper[M, O])
 	kept := isKeeper && keeper.KeepsWhileUsed(predecessor)
 	// Only its handle passes a product's API on. Any other RestApi does not wait for its users, so its delete could
