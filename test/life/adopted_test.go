@@ -93,7 +93,7 @@ var problems = map[string]func(a *adoption, on bool){
 	},
 }
 
-func either(first bool, a, b string) string {
+func either[T any](first bool, a, b T) T {
 	if first {
 		return a
 	}

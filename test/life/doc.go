@@ -38,6 +38,12 @@ limitations under the License.
 // matter. It judges both by the invariants, and expects the same result. forced_test.go lists the exceptions, and
 // spellings_test.go has the ways to name an API and a plan.
 //
+// The lives in reverts_test.go are those of a whole repository, with APIs, plans and callers of each source. A commit
+// is made of the changes in changes_test.go, and flux_test.go applies and prunes it without waiting for the provider.
+//
+//   - After a revert, each credential that worked before the commit works again.
+//   - A revert makes nothing work that did not work before the commit.
+//
 // To try more lives, or other ones:
 //
 //	RAPID_SEED=7 go test ./test/life -rapid.checks=2000 -timeout 1h

@@ -28,6 +28,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	"k8s.io/apimachinery/pkg/types"
+	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
@@ -145,7 +146,7 @@ func (w *world) revertEdit() bool {
 
 func (w *world) applyOver(live, manifest object) {
 	meta.AddAnnotations(live, manifest.GetAnnotations())
-	framework.Must(w.t, json.Unmarshal([]byte(`{"spec":`+w.specOf(manifest)+`}`), live))
+	framework.Must(w.t, json.Unmarshal([]byte(`{"spec":`+specOf(w.t, manifest)+`}`), live))
 }
 
 func isInSync(o object) bool { return o.GetCondition(xpv2.TypeSynced).Status == corev1.ConditionTrue }
@@ -154,7 +155,7 @@ func isInSync(o object) bool { return o.GetCondition(xpv2.TypeSynced).Status == 
 // take the edit as a cause to repeat a refused write, so the gateway is compared only if there is none.
 func (w *world) expectNoChange() {
 	credentials := func() string {
-		return fmt.Sprintf("%s %s", mustJSON(w, w.Gateway.Subscriptions()), mustJSON(w, w.Gateway.APIKeys()))
+		return fmt.Sprintf("%s %s", mustJSON(w.t, w.Gateway.Subscriptions()), mustJSON(w.t, w.Gateway.APIKeys()))
 	}
 	before := credentials()
 	ready := slices.DeleteFunc(slices.Clone(w.consumers), func(c *consumer) bool { return !isReady(w.get(c)) || !isInSync(w.get(c)) })
@@ -170,8 +171,8 @@ func (w *world) expectNoChange() {
 	})
 }
 
-func mustJSON[T any](w *world, v T) []byte {
+func mustJSON[T any](t *rapid.T, v T) []byte {
 	text, err := json.Marshal(v)
-	framework.Must(w.t, err)
+	framework.Must(t, err)
 	return text
 }

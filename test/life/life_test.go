@@ -29,17 +29,22 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
-// TestLife runs its lives in batches, so that a slice of the nightly tier can select some.
+// TestLife runs its lives in batches, so that a slice of the nightly tier can select some. The lives of
+// Commits are those of a whole repository.
 //
-// contract: A3, S27, S47, S50, S53, Y7, Y13
+// contract: A3, A14, S27, S47, S50, S53, Y7, Y13
 func TestLife(t *testing.T) {
-	spectest.Runs(t, nightly.Else(200, 50))
 	for batch := range nightly.Else[uint64](10, 1) {
 		t.Run(fmt.Sprint("Batch", batch), func(t *testing.T) {
+			spectest.Runs(t, nightly.Else(200, 50))
 			shiftSeed(t, batch<<32)
 			rapid.Check(t, live)
 		})
 	}
+	t.Run("Commits", func(t *testing.T) {
+		spectest.Runs(t, nightly.Else(600, 30))
+		rapid.Check(t, liveByCommits)
+	})
 }
 
 // shiftSeed adds an offset to RAPID_SEED until the test ends.

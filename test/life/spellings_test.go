@@ -74,12 +74,15 @@ func (w *world) spell(c *consumer) {
 }
 
 func (w *world) nameAPI(o object, c *consumer) {
-	if w.API == byValue {
-		return
+	if w.API != byValue {
+		w.API.nameAPI(o, c.apiName, c.role)
 	}
-	ref, selector := w.API.of(c.apiName, c.role)
-	if w.Keys {
-		asKey(o).Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, IDRef: ref, IDSelector: selector}
+}
+
+func (s spelling) nameAPI(o object, name, role string) {
+	ref, selector := s.of(name, role)
+	if cr := asKey(o); cr != nil {
+		cr.Spec.ForProvider.Parent = v1alpha1.APIKeyParent{Kind: v1alpha1.RestApiKind, IDRef: ref, IDSelector: selector}
 		return
 	}
 	p := &asSubscription(o).Spec.ForProvider

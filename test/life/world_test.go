@@ -298,16 +298,16 @@ func (w *world) get(c *consumer) object {
 // patch changes a resource in the cluster alone.
 func (w *world) patch(c *consumer, change func(object)) {
 	o := w.get(c)
-	before := w.specOf(o)
-	if change(o); w.specOf(o) != before {
+	before := specOf(w.t, o)
+	if change(o); specOf(w.t, o) != before {
 		o.SetGeneration(o.GetGeneration() + 1)
 	}
 	framework.Must(w.t, w.Kube.Update(w.t.Context(), o))
 }
 
-func (w *world) specOf(o object) string {
+func specOf(t *rapid.T, o client.Object) string {
 	var parts struct{ Spec json.RawMessage }
-	framework.Must(w.t, json.Unmarshal([]byte(w.describe(o)), &parts))
+	framework.Must(t, json.Unmarshal(mustJSON(t, o), &parts))
 	return string(parts.Spec)
 }
 
