@@ -20,7 +20,6 @@ import (
 	"fmt"
 	"net/http"
 	"slices"
-	"strings"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -92,39 +91,33 @@ func (w *world) removeOneOfTwoAPIs() bool {
 	return true
 }
 
-// deleteAPI deletes a consumer's RestApi. If the deletion waits for credentials that nobody can make again, it takes
-// one of the two ways out that the message has.
+// deleteAPI deletes a consumer's RestApi. Unless keep is true, it asks to end the credentials that nobody can make again.
 func (w *world) deleteAPI(c *consumer, keep bool) {
 	api := w.apiOf(c)
-	mustGo := c.held != "" && slices.Contains(w.inSecrets(c), c.held) && mayDelete(w.get(c)) && w.credentialsAt(c) == 1
-	w.dropOldValues()
+	mustGo := !keep || c.held != "" && slices.Contains(w.inSecrets(c), c.held) && mayDelete(w.get(c)) && w.credentialsAt(c) == 1
+	if w.dropOldValues(); !keep {
+		annotate(v1alpha1.AnnotationDeleteCredentials, "true")(api)
+		framework.Must(w.t, w.Kube.Update(w.t.Context(), api))
+		w.customers = slices.DeleteFunc(w.customers, func(h customer) bool { return h.of == c })
+	}
+	warnings := w.Events.Count("SoftDeleted")
 	framework.Must(w.t, w.Kube.Delete(w.t.Context(), api))
 	w.outlastFaults()
-	if w.Gateway.CallWith(emulator.RestAPIs, c.api, c.held).Status != http.StatusNotFound {
+	_, left := w.Gateway.API(c.api)
+	switch {
+	case w.Gateway.CallWith(emulator.RestAPIs, c.api, c.held).Status != http.StatusNotFound:
 		w.fail(c, "a deleted API has taken calls for more than two polls")
+	case w.exists(api):
+		w.fail(c, "an API whose calls have ended stays Terminating: "+api.GetCondition(v1alpha1.TypeApplied).Message)
+	case left && mustGo:
+		w.fail(c, "an API is left at the gateway, although its deletion would lose nothing that the user wants to keep")
+	case left && w.Events.Count("SoftDeleted") == warnings:
+		w.fail(c, "an API is left at the gateway without a warning")
 	}
-	if w.exists(api) {
-		message := api.GetCondition(v1alpha1.TypeApplied).Message
-		if mustGo {
-			w.fail(c, "the deletion of an API waits, although its only credential can be made again: "+message)
-		}
-		if !strings.Contains(message, "Observe") || !strings.Contains(message, v1alpha1.AnnotationDeleteCredentials) {
-			w.fail(c, "the deletion of an API waits, and its message lacks a way out: "+message)
-		}
-		if keep {
-			api.SetManagementPolicies(onlyObserve)
-			api.Generation++
-		} else {
-			annotate(v1alpha1.AnnotationDeleteCredentials, "true")(api)
-			w.customers = slices.DeleteFunc(w.customers, func(h customer) bool { return h.of == c })
-			if !slices.Contains(w.inSecrets(c), c.held) {
-				c.held = ""
-			}
-		}
-		framework.Must(w.t, w.Kube.Update(w.t.Context(), api))
-		w.awaitGone(api)
+	if !keep && !slices.Contains(w.inSecrets(c), c.held) {
+		c.held = ""
 	}
-	if _, kept := w.Gateway.API(c.api); !kept {
+	if !left {
 		w.noteLostAPI()
 	}
 	w.catchUp()
