@@ -114,6 +114,9 @@ var changes = map[string]change{
 	"prune a plan":          mistake((*draft).prunePlan),
 }
 
+// apiDeletions are drawn more often, because Kubernetes cannot undo them.
+var apiDeletions = []string{pruneAlone, pruneWithCallers, renameSameHandle, retitleSameHandle, renameSameTitle, retitle}
+
 func mistake(apply change) change {
 	return func(d *draft, role string) bool {
 		applies := apply(d, role)

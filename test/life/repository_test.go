@@ -130,6 +130,12 @@ func oneIn(t *rapid.T, n int, name string) bool { return rapid.IntRange(1, n).Dr
 
 func (c castCaller) isCreated() bool { return c.Source == generated || c.Source == supplied }
 
+// wasFoundSuspended is true for an import whose status stays until its spec says ACTIVE, also if its manifest repeats
+// that status (S30).
+func (c castCaller) wasFoundSuspended() bool {
+	return !c.isCreated() && (c.Standing == suspended || c.Standing == foundSuspended)
+}
+
 // A caller is an application with a token or key, through all the names of its resource.
 type caller struct {
 	castCaller
@@ -281,7 +287,7 @@ func (r *repository) makeByHand(c *caller) {
 	}
 	plan, _ := r.Gateway.Plan(plans[0])
 	s, _ := r.Gateway.AddSubscription(emulator.Subscription{APIHandle: r.handleOf(c.api), ApplicationID: c.role, SubscriptionPlanID: plan.ID}, c.held)
-	if c.externalName = s.ID; c.Standing == suspended || c.Standing == foundSuspended {
+	if c.externalName = s.ID; c.wasFoundSuspended() {
 		r.Gateway.SetSubscriptionStatus(s.ID, string(v1alpha1.SubscriptionInactive))
 	}
 }

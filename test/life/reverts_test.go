@@ -50,7 +50,11 @@ const (
 )
 
 // A pace says how far the provider gets in the moments in which Flux does not wait for it, in turns of one kind.
-type pace struct{ BeforePrune, BeforeRevert int }
+type pace struct {
+	BeforePrune, BeforeRevert int
+	// Restarts is true if the provider loses its memory before the revert.
+	Restarts bool
+}
 
 func liveByCommits(t *rapid.T) { newRepository(t, drawCast(t)).commitAtRandom() }
 
@@ -60,7 +64,10 @@ func (r *repository) commitAtRandom() {
 		d := r.drawCommit()
 		fates := []fate{revertedSettled, revertedAtOnce, stays}
 		f := rapid.SampledFrom(fates[:either(d.mistaken, 2, 3)]).Draw(t, "fate")
-		d.play(f, pace{BeforePrune: rapid.IntRange(0, 4).Draw(t, "turns before a prune"), BeforeRevert: rapid.IntRange(0, 12).Draw(t, "turns before a revert")})
+		d.play(f, pace{
+			BeforePrune: rapid.IntRange(0, 4).Draw(t, "turns before a prune"), BeforeRevert: rapid.IntRange(0, 12).Draw(t, "turns before a revert"),
+			Restarts: oneIn(t, 4, "restarts"),
+		})
 	}
 }
 
@@ -75,7 +82,8 @@ func (r *repository) drawCommit() *draft {
 	want := rapid.IntRange(1, 4).Draw(r.t, "changes")
 	// Only the changes of an API touch more than two manifests, and apply can take those back.
 	for tries := 0; want > 0 && d.size() <= maxCommitSize-2 && tries < 20; tries++ {
-		name := uniform(slices.Sorted(maps.Keys(changes))).Draw(r.t, "change")
+		names := either(oneIn(r.t, 3, "deletes an API"), apiDeletions, slices.Sorted(maps.Keys(changes)))
+		name := uniform(names).Draw(r.t, "change")
 		if slices.ContainsFunc(rapid.Permutation(roles).Draw(r.t, "roles"), func(role string) bool { return d.apply(name, role) }) {
 			want--
 		}
@@ -120,7 +128,9 @@ func (d *draft) play(f fate, p pace) {
 		return
 	}
 
-	d.t.Log("revert")
+	if d.t.Log("revert"); p.Restarts {
+		d.Restart()
+	}
 	lost := d.Events.Count("TokenLost")
 	maps.Copy(ended, d.noteEnded(d.next, was))
 	d.push(was, p.BeforePrune)
@@ -230,7 +240,7 @@ func (d *draft) endsWithdrawalOutsideGit(c call) bool {
 	if slices.Contains(c.by.reported, c.value) {
 		return committed == nil && !strings.Contains(inGit.GetAnnotations()[v1alpha1.AnnotationLeaked], leak.Fingerprint(c.value))
 	}
-	if c.by.Standing != foundSuspended || asSubscription(inGit).Spec.ForProvider.Status != nil {
+	if c.by.isKey() || !c.by.wasFoundSuspended() || asSubscription(inGit).Spec.ForProvider.Status != nil {
 		return false
 	}
 	return committed == nil || ptr.Deref(asSubscription(committed).Spec.ForProvider.Status, "") == v1alpha1.SubscriptionActive
@@ -293,7 +303,7 @@ func (r *repository) grants(c *caller) bool {
 	}
 	s := asSubscription(o).Spec
 	if s.ForProvider.Status == nil {
-		return c.Standing != foundSuspended && !r.isPast(s.ExpiresAt)
+		return !c.wasFoundSuspended() && !r.isPast(s.ExpiresAt)
 	}
 	return *s.ForProvider.Status == v1alpha1.SubscriptionActive && !r.isPast(s.ExpiresAt)
 }
