@@ -18,11 +18,14 @@ package clitest
 
 import (
 	"encoding/json"
+	"maps"
 	"net/http"
 	"strings"
 	"testing"
 
 	"sigs.k8s.io/yaml"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // Fill posts a YAML list of paths and bodies to an emulated gateway's Do. In a body, $PLAN stands
@@ -45,5 +48,25 @@ func Fill(t testing.TB, do func(method, path string, body any) (int, map[string]
 		if plan == "" && r.Path == "/subscription-plans" {
 			plan, _ = answer["id"].(string)
 		}
+	}
+}
+
+// SoftDelete undeploys and marks the API at a path of an emulated gateway, as the provider does for the deleted
+// resource owner. The fields of more replace those of the API's spec.
+func SoftDelete(t testing.TB, do func(method, path string, body any) (int, map[string]any), path, owner string, more map[string]any) {
+	t.Helper()
+	status, api := do(http.MethodGet, path, nil)
+	metadata, _ := api["metadata"].(map[string]any)
+	spec, _ := api["spec"].(map[string]any)
+	if metadata == nil || spec == nil {
+		t.Fatalf("GET %s: %d %v", path, status, api)
+		return
+	}
+	metadata["annotations"] = map[string]string{v1alpha1.AnnotationOwner: owner, v1alpha1.AnnotationSoftDeleted: "true"}
+	spec["deploymentState"] = "undeployed"
+	maps.Copy(spec, more)
+	delete(api, "status")
+	if status, answer := do(http.MethodPut, path, api); status != http.StatusOK {
+		t.Fatalf("PUT %s: %d %v", path, status, answer)
 	}
 }

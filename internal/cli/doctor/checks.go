@@ -42,8 +42,8 @@ func checks() []check {
 	return []check{
 		{"startup", checkStartup}, {"capacity", checkCapacity}, {"policies", checkPolicies}, {"policies", checkKeyPolicies}, {"contexts", checkContexts},
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
-		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnusedSecrets},
-		{"owners", checkLostTokens}, {"owners", checkEditedTokens}, {"specs", checkSpecs},
+		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnmanagedAPIs},
+		{"owners", checkUnusedSecrets}, {"owners", checkLostTokens}, {"owners", checkEditedTokens}, {"specs", checkSpecs},
 	}
 }
 

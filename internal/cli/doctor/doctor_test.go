@@ -76,7 +76,8 @@ func (f *fixture) addAPI(handle, context string, more fields) {
 	f.do(http.MethodPost, "/rest-apis", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi", "metadata": fields{"name": handle}, "spec": spec})
 }
 
-// check runs doctor, and returns one line for each finding, note and gap.
+// check runs doctor, and returns one line for each finding, note and gap. Nearly every API of these tests is made by
+// hand, so it leaves the lines about that to apis_test.go.
 func (f *fixture) check(code int, args ...string) (about Gateway, lines []string) {
 	f.Helper()
 	f.gw.ResetJournal()
@@ -85,6 +86,8 @@ func (f *fixture) check(code int, args ...string) (about Gateway, lines []string
 	if err := json.Unmarshal([]byte(run.Stdout), &r); err != nil || run.Code != code || f.gw.Writes() > 0 || strings.Contains(run.Stdout, "SECRET") {
 		f.Fatalf("got %+v after %d writes, want exit %d", run, f.gw.Writes(), code)
 	}
+	r.Notes = slices.DeleteFunc(r.Notes, func(n Finding) bool { return strings.HasPrefix(n.Problem, unmanagedAPIs) })
+	r.NotChecked = slices.DeleteFunc(r.NotChecked, func(g Gap) bool { return g.Subject == unjudgedAPIs })
 	names := func(objects []Object) (text string) {
 		for _, o := range objects {
 			text += " " + o.Name
@@ -300,7 +303,7 @@ func TestAccess(t *testing.T) {
 
 	f.gw.Inject(emulator.Always(emulator.Match{Kind: emulator.MCPProxies}, emulator.Status(http.StatusInternalServerError, "down")))
 	_, lines = f.check(2, "--skip", "access,startup,capacity,expiry")
-	f.want(lines, "contexts not checked", "fields not checked", "specs not checked")
+	f.want(lines, "contexts not checked", "fields not checked", "owners not checked", "specs not checked")
 }
 
 func TestManyObjectsStayReadable(t *testing.T) {

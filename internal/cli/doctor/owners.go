@@ -33,52 +33,53 @@ func checkOwners(out findings, f *facts) {
 		}
 		return
 	}
-	reportUnownedSubscriptions(out, f)
-	reportUnownedKeys(out, f)
+	// A soft-deleted API exists for its subscriptions and keys, so only the API's own finding counts them.
+	softDeleted := f.SoftDeleted()
+	reportUnownedSubscriptions(out, f, softDeleted)
+	reportUnownedKeys(out, f, softDeleted)
 }
 
 const manageOrDelete = "Unless another cluster or tool manages them, manage them here or delete them at the gateway."
 
-func reportUnownedSubscriptions(out findings, f *facts) {
+func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.APIKeyParent]bool) {
 	var (
 		objects                 []Object
 		forUnknown, forObserved string
 	)
 	for _, s := range f.Subscriptions {
-		if f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt) != nil {
+		if softDeleted[s.Parent()] || f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt) != nil {
 			continue
 		}
-		var details []string
+		var about []string
 		if s.ApplicationID != "" {
-			details = append(details, "application "+s.ApplicationID)
+			about = append(about, "application "+s.ApplicationID)
 		}
 		if observers := f.cluster.Observers(gateway.KindSubscription, s.ID, s.CreatedAt); len(observers) > 0 {
 			// export skips a subscription whose resource has another name than export would choose.
-			details = append(details, "observed by "+observers[0].String())
+			about = append(about, observedBy(observers))
 			forObserved = " Where a Subscription only observes, give it a spec.writeConnectionSecretToRef, and set spec.managementPolicies to ['*']."
 		} else {
 			forUnknown = " For those without a Subscription, kubectl apiplatform export --manage --take-over prints manifests."
 		}
-		api := gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: s.API}
-		objects = append(objects, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: api.Path(), Detail: strings.Join(details, ", ")})
+		objects = append(objects, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: s.Parent().Path(), Detail: strings.Join(about, ", ")})
 	}
 	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", manageOrDelete+forUnknown+forObserved, objects)
 }
 
-func reportUnownedKeys(out findings, f *facts) {
+func reportUnownedKeys(out findings, f *facts, softDeleted map[gateway.APIKeyParent]bool) {
 	var (
 		objects                []Object
 		forUnknown, forWritten string
 	)
 	for _, k := range f.Keys {
 		id := inventory.KeyID(k.Parent, k.Name)
-		if f.cluster.Owner(gateway.KindAPIKey, id, k.CreatedAt) != nil {
+		if softDeleted[k.Parent] || f.cluster.Owner(gateway.KindAPIKey, id, k.CreatedAt) != nil {
 			continue
 		}
 		o := Object{Kind: gateway.KindAPIKey, Name: k.Name, Parent: k.Parent.Path()}
 		switch observers, writer := f.cluster.Observers(gateway.KindAPIKey, id, k.CreatedAt), translate.ReadAPIKeyRecord(&k.APIKey).Owner; {
 		case len(observers) > 0:
-			o.Detail = "observed by " + observers[0].String()
+			o.Detail = observedBy(observers)
 		case writer != "":
 			o.Detail = "written by " + writer
 			forWritten = " A key written by a former owner needs an ApiKey with that owner's --cluster-id, namespace and name; kubectl apiplatform export --take-over prints its manifest."

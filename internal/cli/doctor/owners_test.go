@@ -56,7 +56,9 @@ func TestRemediesForUnownedObjects(t *testing.T) {
 			s := &v1alpha1.Subscription{ObjectMeta: meta}
 			observer, s.Status.AtProvider.ID, s.Status.AtProvider.Endpoint = s, "id", f.gw.Endpoint()
 		}
-		cluster := fake.NewClientBuilder().WithScheme(manifest.Scheme())
+		api := &v1alpha1.RestApi{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "books"}}
+		api.Status.Deployed, api.Status.AtProvider.ID, api.Status.AtProvider.Endpoint = true, "books", f.gw.Endpoint()
+		cluster := fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(api)
 		if tc.isObserved {
 			cluster.WithObjects(observer)
 		}

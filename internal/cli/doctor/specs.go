@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"maps"
 	"slices"
-	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
@@ -42,8 +41,11 @@ func checkSpecs(out findings, f *facts) {
 	for _, a := range f.Artifacts {
 		g.Specs[routing.ID{Kind: a.Kind(), Handle: a.Metadata.Name}] = a.Spec
 	}
-	objects := map[specnote.Note][]Object{}
+	objects, softDeleted := map[specnote.Note][]Object{}, f.SoftDeleted()
 	for id, notes := range g.Notes() {
+		if softDeleted[gateway.APIKeyParent{Kind: id.Kind, Handle: id.Handle}] {
+			continue // There is no spec to correct.
+		}
 		for _, n := range append(notes, celnote.Notes(g.Specs[id])...) {
 			if !n.OnSubscriptions { // checkPolicies reports those.
 				objects[n] = append(objects[n], Object{Kind: id.Kind, Name: id.Handle})
@@ -56,6 +58,6 @@ func checkSpecs(out findings, f *facts) {
 		}
 	}
 	for _, n := range slices.SortedFunc(maps.Keys(objects), func(a, b specnote.Note) int { return cmp.Compare(a.String(), b.String()) }) {
-		out.group(Note, n.Field+" "+n.Effect, strings.ToUpper(n.Correction[:1])+n.Correction[1:]+".", objects[n])
+		out.group(Note, n.Field+" "+n.Effect, sentence(n.Correction), objects[n])
 	}
 }

@@ -29,6 +29,17 @@ func (g *Gateway) Routed() (all []gateway.Routed) {
 	return all
 }
 
+// SoftDeleted returns the set of the soft-deleted artifacts.
+func (g *Gateway) SoftDeleted() map[gateway.APIKeyParent]bool {
+	found := map[gateway.APIKeyParent]bool{}
+	for i := range g.Artifacts {
+		if a := &g.Artifacts[i]; translate.IsSoftDeleted(a.Routed()) {
+			found[asParent(a)] = true
+		}
+	}
+	return found
+}
+
 // Unknown names the fields of an object that this version does not know.
 type Unknown struct {
 	Kind   gateway.Kind

@@ -64,6 +64,11 @@ type Subscription struct {
 	API string
 }
 
+// Parent returns the subscription's API.
+func (s Subscription) Parent() gateway.APIKeyParent {
+	return gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: s.API}
+}
+
 // A Key comes with its parent.
 type Key struct {
 	gateway.APIKey
