@@ -22,6 +22,9 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 )
@@ -106,6 +109,8 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 	}
 	name, _, _ := strings.Cut(c.host, ":")
 	switch {
+	case translate.IsSoftDeleted(a.Routed):
+		all = append(all, a.missOfSoftDeleted())
 	case !a.Deployed:
 		all = append(all, miss{1, "the nearest route is undeployed", a.edit("set deploymentState: deployed")})
 	case translate.IsPrivateHost(r.Key.Host):
@@ -130,6 +135,20 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 		all = append(all, miss{1, "the nearest route needs the headers " + strings.ReplaceAll(r.HeaderKey(), "\n", ", "), "send them, and name them here with -H"})
 	}
 	return all, true
+}
+
+// missOfSoftDeleted is farther than the miss of an undeployed route, which may be that of the API's successor.
+func (a *artifact) missOfSoftDeleted() miss {
+	resource := string(a.Kind)
+	if owner, ok := record.ParseOwner(a.Metadata.Annotations[v1alpha1.AnnotationOwner]); ok {
+		resource += " " + owner.Namespace + "/" + owner.Name
+	}
+	m := miss{2, fmt.Sprintf("the API is soft-deleted, because its %s was deleted", resource), remedy.RestoreSoftDeleted(a.parent())}
+	if a.owner != nil && a.owner.GetDeletionTimestamp() == nil {
+		// The manifest is back, and the provider has not deployed it.
+		m.fix = a.edit("fix what the condition Applied reports")
+	}
+	return m
 }
 
 // missOfSingleEndpoint gives advice for a kind to which no operation can be added.
