@@ -25,6 +25,7 @@ import (
 	"strconv"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -46,12 +47,17 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 	for _, a := range gateway.Only[S](e.objects.Artifacts) {
 		c := artifactCandidate(&a)
 		c.unwanted = e.options.api != "" && (gateway.KindOf[S]() != gateway.KindRestAPI || c.id != e.options.api)
+		if api := (gateway.APIKeyParent{Kind: gateway.KindOf[S](), Handle: c.id}); e.softDeleted[api] {
+			c.partOf = fmt.Sprintf("the deleted resource %s, and is soft-deleted; %s", c.owner, remedy.RestoreSoftDeleted(api))
+		}
 		c.build = func(d *draft) error {
 			// The provider does not compare these annotations while it only observes.
 			a.Metadata.Annotations = maps.Clone(a.Metadata.Annotations)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationInputs)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationFields)
 			delete(a.Metadata.Annotations, v1alpha1.AnnotationOwner)
+			// The mark of a soft delete outlasts a deployment by hand.
+			delete(a.Metadata.Annotations, v1alpha1.AnnotationSoftDeleted)
 			d.lacks(a.Unknown)
 			if translate.IsPrivateHost(a.Spec.Summary().Vhost) {
 				d.needf("the provider has moved the object to a host that no caller can reach; put its real host into the manifest, or remove the host")
@@ -61,6 +67,15 @@ func artifacts[S gateway.ArtifactSpec[S]](e *exporter, build func(*draft, *gatew
 		all = append(all, c)
 	}
 	return all
+}
+
+// partOfSoftDeleted returns partOf for the subscriptions and keys of a parent. Those of a soft-deleted API get no
+// manifests, because their resources could not become Ready.
+func (e *exporter) partOfSoftDeleted(parent gateway.APIKeyParent) string {
+	if !e.softDeleted[parent] {
+		return ""
+	}
+	return fmt.Sprintf("the soft-deleted %s %q", parent.Kind, parent.Handle)
 }
 
 // checkExpressions reads the manifest, in which references to Secrets have replaced the provider's own expressions.

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -54,7 +55,7 @@ type Command struct {
 
 // Help is the text of --help.
 func (*Command) Help() string {
-	return `Values that look like secrets are left out, and a warning names the other literal values for a backend, except in a URL's path. Objects that already have an owner are skipped, unless you pass --take-over and the owner is not in this cluster. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
+	return `Values that look like secrets are left out, and a warning names the other literal values for a backend, except in a URL's path. Objects that already have an owner are skipped, unless you pass --take-over and the owner is not in this cluster. A soft-deleted API is always skipped, with its subscriptions and keys. A manifest that would be refused, or would differ from the gateway, is written as a comment with the reason, and the exit code is 1. No file is ever deleted; a warning names each manifest in --output-dir whose object the gateway no longer has.
 
 Examples:
 
@@ -120,6 +121,8 @@ func (c *Command) read(ctx context.Context, env *command.Env, gw *connect.Gatewa
 		return nil, objects.Failed[gateway.KindRestAPI]
 	case !slices.ContainsFunc(objects.APIs, func(a gateway.RestAPI) bool { return a.Metadata.Name == c.API }):
 		return nil, fmt.Errorf("the gateway has no RestApi with the handle %q; correct --api, or leave it out to export all APIs", c.API)
+	case objects.SoftDeleted()[api]:
+		return nil, fmt.Errorf("the RestApi %q is soft-deleted, so it gets no manifest; %s", c.API, remedy.RestoreSoftDeleted(api))
 	}
 	if slices.ContainsFunc(objects.APIs, func(a gateway.RestAPI) bool {
 		return a.Metadata.Name == c.API && len(translate.CertificateNames(a.Spec)) > 0

@@ -69,6 +69,8 @@ type exporter struct {
 	names map[objectID]string
 	// listed has every object that was read, with or without a manifest.
 	listed map[objectID]bool
+	// softDeleted has the APIs that were deleted on purpose, and that no manifest may bring back.
+	softDeleted map[gateway.APIKeyParent]bool
 }
 
 type objectID struct {
@@ -131,7 +133,7 @@ type result struct {
 }
 
 func (e *exporter) run(ctx context.Context) (r result) {
-	e.names, e.listed = map[objectID]string{}, map[objectID]bool{}
+	e.names, e.listed, e.softDeleted = map[objectID]string{}, map[objectID]bool{}, e.objects.SoftDeleted()
 	candidatesOf := map[gateway.Kind]func() []candidate{
 		gateway.KindCertificate: e.certificates, gateway.KindManagedSecret: e.secrets,
 		gateway.KindSubscriptionPlan: e.plans, gateway.KindRestAPI: e.apis, gateway.KindSubscription: e.subscriptions,

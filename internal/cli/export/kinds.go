@@ -108,7 +108,7 @@ func (e *exporter) subscriptions() (all []candidate) {
 		s := &e.objects.Subscriptions[i]
 		all = append(all, candidate{
 			id: s.ID, externalName: s.ID, title: fmt.Sprintf("%q of API %q", s.ID, s.API),
-			name: s.API + "-" + s.ApplicationID, hashed: true, created: s.CreatedAt,
+			name: s.API + "-" + s.ApplicationID, hashed: true, created: s.CreatedAt, partOf: e.partOfSoftDeleted(s.Parent()),
 			build: func(d *draft) error {
 				mg := &v1alpha1.Subscription{Spec: v1alpha1.SubscriptionSpec{ForProvider: e.subscriptionParameters(s, planNames)}}
 				d.resource = mg
@@ -161,7 +161,7 @@ func optional(text string) *string {
 func (e *exporter) keys() (all []candidate) {
 	newest := newestKeys(e.objects.Keys)
 	for _, key := range e.objects.Keys {
-		name, owner, partOf := key.Name, translate.ReadAPIKeyRecord(&key.APIKey).Owner, ""
+		name, owner, partOf := key.Name, translate.ReadAPIKeyRecord(&key.APIKey).Owner, e.partOfSoftDeleted(key.Parent)
 		if owner != "" {
 			// An ApiKey finds the keys of its rotations by its first name.
 			name = gateway.APIKeyFirstName(key.Name)

@@ -76,6 +76,8 @@ func (e *exporter) reportStale(log *terminal.Log, dir string, drafts []*draft) {
 		switch id, found := check.find(l, parent); {
 		case !found:
 			log.Warnf("%s: the gateway has no %s %q, and applying this manifest can create it; if it was deleted on purpose, remove the manifest", l.doc.Place(), l.kind, l.externalName)
+		case e.softDeleted[gateway.APIKeyParent{Kind: l.kind, Handle: l.externalName}]:
+			log.Warnf("%s: %s %q is soft-deleted, and applying this manifest can bring it back with its tokens and keys; if it was deleted on purpose, remove the manifest", l.doc.Place(), l.kind, l.externalName)
 		case e.names[id] != "":
 			log.Warnf("%s: %s %q is now in %s; keep only one of the two manifests", l.doc.Place(), l.kind, l.externalName, fileName(l.kind, e.names[id]))
 		}
