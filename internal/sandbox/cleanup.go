@@ -35,6 +35,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -94,19 +95,20 @@ func (c *cleanup) run(ctx context.Context, failure func() error) error {
 	}
 }
 
-// listTimeout is for the last request, which is also sent after the cleanup's time has run out.
+// listTimeout is for the last requests, which are also sent after the cleanup's time has run out.
 const listTimeout = 5 * time.Second
 
 // describeKept lists the created objects that stay, and then the secrets that the gateway still has.
 func (c *cleanup) describeKept(ctx context.Context) ([]string, error) {
 	objects, written := c.history.leftovers()
 	maps.Copy(objects, c.kept)
-	kept := slices.Sorted(maps.Values(objects))
-	if len(written) == 0 {
-		return kept, nil
-	}
 	ctx, cancel := context.WithTimeout(context.WithoutCancel(ctx), listTimeout)
 	defer cancel()
+	softDeleted, err := c.describeSoftDeleted(ctx)
+	kept := append(slices.Sorted(maps.Values(objects)), softDeleted...)
+	if err != nil || len(written) == 0 {
+		return kept, err
+	}
 	secrets, err := c.gateway.ListManagedSecrets(ctx)
 	if gateway.LacksRole(err) {
 		return kept, nil // This user cannot have written a secret either.
@@ -117,6 +119,21 @@ func (c *cleanup) describeKept(ctx context.Context) ([]string, error) {
 		}
 	}
 	return kept, errors.Wrap(err, "cannot list the secrets that the sandbox has written")
+}
+
+// describeSoftDeleted lists the created APIs that the provider has left at the gateway in place of deleting them.
+func (c *cleanup) describeSoftDeleted(ctx context.Context) (found []string, _ error) {
+	for api, name := range c.history.mayBeSoftDeleted() {
+		switch artifact, err := c.gateway.GetArtifact(ctx, api.Kind, api.Handle); {
+		case gateway.IsAbsent(err):
+		case err != nil:
+			return found, errors.Wrapf(err, "cannot check whether %s is deleted", name)
+		case translate.IsSoftDeleted(artifact.Routed()):
+			found = append(found, fmt.Sprintf("%s, which is soft-deleted; to delete it with its tokens and keys, send DELETE /%s/%s to the management API", name, api.Kind.Path(), api.Handle))
+		}
+	}
+	slices.Sort(found)
+	return found, nil
 }
 
 // round removes the resources that can go now, and describes the objects that are still to be deleted.

@@ -42,6 +42,10 @@ func observed(mg *unstructured.Unstructured, field string) string {
 
 // originOf returns where a resource's object comes from, or "" if the resource does not say so yet.
 func (h *history) originOf(mg *unstructured.Unstructured) v1alpha1.Origin {
+	if h.deletedAPIs[ownAPIOf(mg)] != "" && ownsObject(mg) {
+		// A resource that brings a soft-deleted API back reports an import.
+		return v1alpha1.OriginCreated
+	}
 	if gateway.Kind(mg.GetKind()) != gateway.KindAPIKey {
 		return v1alpha1.Origin(observed(mg, "origin"))
 	}
@@ -70,6 +74,17 @@ func keyOf(mg *unstructured.Unstructured, a *record.Attempt) ownKey {
 	return ownKey{resource: mg.GetUID(), parent: a.APIID, name: a.RequestedID}
 }
 
+// An ownAPI has the creation time, because somebody else may use the handle of a deleted API.
+type ownAPI struct {
+	gateway.APIKeyParent
+
+	created string
+}
+
+func ownAPIOf(mg *unstructured.Unstructured) ownAPI {
+	return ownAPI{gateway.APIKeyParent{Kind: gateway.Kind(mg.GetKind()), Handle: observed(mg, "id")}, observed(mg, "creationStamp")}
+}
+
 func ownsObject(mg *unstructured.Unstructured) bool {
 	deployed, _, _ := unstructured.NestedBool(mg.Object, "status", "deployed")
 	return deployed || mg.GetAnnotations()[v1alpha1.AnnotationBaseline] != ""
@@ -84,6 +99,8 @@ type history struct {
 	createdKeys map[ownKey]bool
 	// orphans describes the created objects whose resources were deleted without them.
 	orphans map[types.UID]string
+	// deletedAPIs describes the created APIs whose resources were deleted. The provider may have soft-deleted them.
+	deletedAPIs map[ownAPI]string
 	// secrets has the resource of each gateway secret that the provider has written.
 	secrets map[string]writer
 }
@@ -94,7 +111,10 @@ type writer struct {
 }
 
 func newHistory() *history {
-	return &history{takeovers: map[types.UID]bool{}, createdKeys: map[ownKey]bool{}, orphans: map[types.UID]string{}, secrets: map[string]writer{}}
+	return &history{
+		takeovers: map[types.UID]bool{}, createdKeys: map[ownKey]bool{}, orphans: map[types.UID]string{},
+		deletedAPIs: map[ownAPI]string{}, secrets: map[string]writer{},
+	}
 }
 
 func (h *history) record(mg *unstructured.Unstructured) {
@@ -117,6 +137,20 @@ func (h *history) record(mg *unstructured.Unstructured) {
 	} else {
 		delete(h.orphans, mg.GetUID())
 	}
+	if api := ownAPIOf(mg); meta.WasDeleted(mg) && deletesObject && !h.takeovers[mg.GetUID()] && api.Kind.HasKeys() && api.Handle != "" {
+		h.deletedAPIs[api] = describe(mg)
+	}
+}
+
+// mayBeSoftDeleted returns a copy of deletedAPIs, with one entry for each handle.
+func (h *history) mayBeSoftDeleted() map[gateway.APIKeyParent]string {
+	h.mu.Lock()
+	defer h.mu.Unlock()
+	apis := map[gateway.APIKeyParent]string{}
+	for api, name := range h.deletedAPIs {
+		apis[api.APIKeyParent] = name
+	}
+	return apis
 }
 
 // recordSecrets takes only the handles that an update adds. A manifest that was copied from another cluster lists

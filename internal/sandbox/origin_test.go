@@ -18,15 +18,20 @@ package sandbox
 
 import (
 	"strconv"
+	"strings"
 	"testing"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 	"k8s.io/apimachinery/pkg/types"
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // shown returns a resource as the provider stores it.
@@ -94,5 +99,38 @@ func TestCopiedManifestNamesNoSecretOfTheSandbox(t *testing.T) {
 	history.recordSecrets(copied, written)
 	if _, secrets := history.leftovers(); len(secrets) != 1 || secrets["ours"] == "" {
 		t.Errorf("got the secrets %v", secrets)
+	}
+}
+
+func TestSoftDeletedAPIStaysTheSandboxes(t *testing.T) {
+	api := func(uid int, origin v1alpha1.Origin, created string) *unstructured.Unstructured {
+		mg := shown(uid, gateway.KindRestAPI, origin, true)
+		framework.Must(t, unstructured.SetNestedStringMap(mg.Object, map[string]string{"id": "books", "origin": string(origin), "creationStamp": created}, "status", "atProvider"))
+		framework.Must(t, unstructured.SetNestedStringSlice(mg.Object, []string{"*"}, "spec", "managementPolicies"))
+		return mg
+	}
+	gw, err := emulator.Start(t.Context(), emulator.Options{})
+	framework.Must(t, err)
+	t.Cleanup(gw.Close)
+	endpoint, err := gateway.ParseEndpoint(gw.URL())
+	framework.Must(t, err)
+	c := &cleanup{history: newHistory(), gateway: gateway.New(gateway.Options{Endpoint: endpoint})}
+
+	gw.AddAPI("books")
+	first := api(1, v1alpha1.OriginCreated, "then")
+	first.SetDeletionTimestamp(new(metav1.Now()))
+	c.history.record(first)
+	clitest.SoftDelete(t, gw.Do, "/rest-apis/books", "sandbox/default/books", nil)
+	if kept, err := c.describeKept(t.Context()); err != nil || len(kept) != 1 || !strings.Contains(kept[0], "DELETE /rest-apis/books") {
+		t.Errorf("the cleanup names %q, with the error %v", kept, err)
+	}
+
+	back := api(2, v1alpha1.OriginImported, "then")
+	if c.history.record(back); c.history.fateOf(back, false) != deleted {
+		t.Error("the cleanup leaves the API after its return")
+	}
+	theirs := api(3, v1alpha1.OriginImported, "later")
+	if c.history.record(theirs); c.history.fateOf(theirs, true) != ignored {
+		t.Error("the cleanup takes another API with the same handle for its own")
 	}
 }
