@@ -45,7 +45,8 @@ limitations under the License.
 // something impossible. It keeps its API and plan, and conditions say what was refused and who
 // can fix it. Suspension still works in all these cases. Likewise, an API or plan that is
 // removed from its product is kept while an access uses it. The provider keeps an API with an
-// externalName for the callers that only the gateway knows (producthandover.go).
+// externalName for the callers that only the gateway knows (producthandover.go), unless the product
+// has the annotation delete-credentials (productcredentials.go).
 //
 // The function drops only the second Subscription that a restore can cause: see accessrestore.go.
 //

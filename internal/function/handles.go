@@ -53,8 +53,8 @@ func checkHandle(externalName string, p part) part {
 		p.reason, p.failsProduct = reasonImmutable, true
 		p.message = fmt.Sprintf("externalName cannot change the handle from %q to %q once the API exists; remove externalName, or add the API under another name", owned, externalName)
 	case p.message == "":
-		// This is only a warning, because the handle may be from an annotation that somebody gave the RestApi.
-		p.message = fmt.Sprintf("a rebuild from Git would not find its handle; set its externalName to %q", owned)
+		// This is only a warning, because the handle may be inherited in a rename, or from an annotation that somebody gave the RestApi.
+		p.message = fmt.Sprintf("a rebuild from Git finds its handle only by its displayName and version; set its externalName to %q", owned)
 	}
 	return p
 }

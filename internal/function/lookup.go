@@ -31,6 +31,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
 // Names of requirements.
@@ -138,6 +139,8 @@ func (l lookup) productFacts(xr map[string]any) (productFacts, error) {
 		Plans:         map[string]*resource{},
 		PlansLookedUp: map[string]bool{},
 	}
+	product := &unstructured.Unstructured{Object: xr}
+	c.DeletesCredentials, c.DeleteCredentialsErr = withdrawal.DeletesCredentials(product), withdrawal.CheckDeleteCredentials(product)
 	if c.needsAPILookup() {
 		c.APIs, _ = l.byLabels(requireAPIs, gatewayAPIVersion, v1alpha1.RestApiKind, c.Namespace, nil)
 		c.observeDroppedAPIs()

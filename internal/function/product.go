@@ -68,6 +68,9 @@ type productFacts struct {
 	Spec            productSpec
 	Status          productStatus
 	Now             time.Time
+	// DeletesCredentials is true if the annotation delete-credentials is "true". The error is for an invalid value.
+	DeletesCredentials   bool
+	DeleteCredentialsErr error
 	// Observed holds the composed resources by composition name, and the dropped RestApis whose deletion waits.
 	Observed map[string]*resource
 	// APIs are all RestApis of the namespace, while an API is withdrawn.
@@ -110,6 +113,8 @@ func decideProduct(c productFacts) decision {
 		decide = c.decideModel
 	}
 	v := decide()
+	c.passOnDeleteCredentials(&v)
+	c.refuseDeleteCredentials(&v)
 	v.Conditions = append(v.Conditions, c.decideProtection(&v))
 	c.protectWhileInUse(&v)
 	c.showWaiting(&v)
@@ -193,7 +198,7 @@ func (c productFacts) decideAPIs() decision {
 			continue
 		}
 		c.protect(&v, prefixAPIUsage+a.Name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, object, apiReason(c.Name))
-		if r := c.Observed[name]; a.ExternalName != "" || hasOtherHandle(r) || waitsForCallers(r) {
+		if r := c.Observed[name]; a.ExternalName != "" || c.hasOutsideHandle(r) || waitsForCallers(r) {
 			keepWhileUsed(v.Composed[name].Object)
 		}
 	}
@@ -257,15 +262,13 @@ func (c productFacts) keepAPI(v *decision, name string, w withdrawnAPI, planRefs
 	r := c.Observed[name]
 	entry := part{name: strings.TrimPrefix(name, prefixAPI), object: r.Object.GetName(), withdrawn: w.why}
 	if w.stage == dropped {
+		if c.owesDeleteCredentials(r) {
+			c.endKeptAPI(v, name, planRefs)
+		}
 		entry.ready, entry.observed = true, r
 		return entry
 	}
-	spec := c.observedSpec(r)
-	spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", planRefs)
-	kept := c.object(v1alpha1.RestApiKind, entry.object, spec)
-	if handle := meta.GetExternalName(r.Object); handle != entry.object {
-		setHandle(kept, handle, r)
-	}
+	kept := c.removedAPI(r, planRefs)
 	if entry = c.compose(v, name, kept, entry); w.keepsWhileUsed {
 		keepWhileUsed(kept)
 	}
@@ -273,6 +276,17 @@ func (c productFacts) keepAPI(v *decision, name string, w withdrawnAPI, planRefs
 		c.protect(v, prefixAPIUsage+entry.name, v1alpha1.SchemeGroupVersion.String(), v1alpha1.RestApiKind, entry.object, apiReason(c.Name))
 	}
 	return entry
+}
+
+// removedAPI returns the desired RestApi for an API that the spec no longer has.
+func (c productFacts) removedAPI(r *resource, planRefs []any) map[string]any {
+	spec := c.observedSpec(r)
+	spec["forProvider"] = with(fields(r.Object.Object, "spec", "forProvider"), "subscriptionPlanRefs", planRefs)
+	api := c.object(v1alpha1.RestApiKind, r.Object.GetName(), spec)
+	if handle := meta.GetExternalName(r.Object); handle != r.Object.GetName() {
+		setHandle(api, handle, r)
+	}
+	return api
 }
 
 // compose adds a desired resource, and returns p with the resource's readiness and message.

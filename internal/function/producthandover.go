@@ -40,9 +40,14 @@ const leftToProvider = "no access uses it, so it is about to be deleted, unless 
 // an earlier release lacks the annotation, and would otherwise make its product unready.
 func keepWhileUsed(api map[string]any) { annotate(api, grant.AnnotationKeepWhileUsed, "true") }
 
-// hasOtherHandle reports whether a RestApi owns an API under another handle than its name.
-func hasOtherHandle(api *resource) bool {
-	return ownedHandle(api) != "" && ownedHandle(api) != api.Object.GetName()
+// hasOutsideHandle reports whether a RestApi owns an API that may be from before its product. The handle that a renamed
+// entry has inherited does not count, or a rename would keep the API serving after the entry's removal.
+func (c productFacts) hasOutsideHandle(api *resource) bool {
+	handle := ownedHandle(api)
+	if handle == "" || handle == api.Object.GetName() {
+		return false
+	}
+	return grant.KeepsWhileUsed(api.Object) || !strings.HasPrefix(handle, objectName(c.Name, ""))
 }
 
 // waitsForCallers reports whether a RestApi is deleted, and the provider keeps its API while that is in use.
@@ -103,9 +108,12 @@ func (c productFacts) isBack(a productAPI) bool {
 	return api.dropped || hasNewUsage
 }
 
-// deletionNote says beforehand what a product's deletion waits for, because Crossplane does not call the function for a
+// deletionNote says beforehand what a product's deletion does, because Crossplane does not call the function for a
 // deleted product.
 func (c productFacts) deletionNote() string {
+	if c.DeletesCredentials {
+		return ". It has the annotation " + v1alpha1.AnnotationDeleteCredentials + ", so that ends every token and key of its APIs for good"
+	}
 	if !slices.ContainsFunc(c.Spec.APIs, func(a productAPI) bool { return a.ExternalName != "" }) {
 		return ""
 	}

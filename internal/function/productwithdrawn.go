@@ -47,7 +47,7 @@ type removalStage int
 const (
 	// used means that Subscriptions use the API, or may use it.
 	used removalStage = iota
-	// unused means that the RestApi stays only until its Usage is gone, and it has the annotation that it needs.
+	// unused means that the RestApi stays only until its Usage is gone, and it has the annotations that it needs.
 	unused
 	// dropped means that the RestApi is no longer composed, and the provider decides about the API.
 	dropped
@@ -146,7 +146,7 @@ func (c productFacts) withdrawAPI(name string) (w withdrawnAPI, kept bool) {
 		uses = blocksHandOver(r)
 	}
 	annotated := grant.KeepsWhileUsed(r.Object)
-	w.keepsWhileUsed = annotated || successor != "" || hasOtherHandle(r)
+	w.keepsWhileUsed = annotated || successor != "" || c.hasOutsideHandle(r)
 	hasUsage := c.Observed[prefixAPIUsage+strings.TrimPrefix(name, prefixAPI)] != nil
 	switch n := c.users(uses); {
 	case n > 0 && successor != "":
@@ -158,8 +158,8 @@ func (c productFacts) withdrawAPI(name string) (w withdrawnAPI, kept bool) {
 		w.why = "it is not known yet whether an access uses it"
 	case !w.keepsWhileUsed:
 		w.why, w.stage = "no access uses it, so it is about to be deleted", unused
-		return w, hasUsage
-	case hasUsage || !annotated || !partOf(c.Status.APIs, r.Object.GetName()).Withdrawn:
+		return w, hasUsage || c.owesDeleteCredentials(r)
+	case hasUsage || !annotated || c.owesDeleteCredentials(r) || !partOf(c.Status.APIs, r.Object.GetName()).Withdrawn:
 		// Only status remembers a dropped RestApi, and Crossplane can fail to write status after it has dropped one.
 		w.why, w.stage = leftToProvider, unused
 	default:

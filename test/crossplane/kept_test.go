@@ -44,6 +44,7 @@ import (
 const (
 	byEntry, inBackground, inForeground, withNamespace = "entry", "background", "foreground", "namespace"
 	leaveAPI, endAPI, passAPIOn, bringBack             = "leave", "end", "pass", "back"
+	endByProduct                                       = "annotate"
 )
 
 // A used API with externalName is kept in the same way, however its product goes, and each advice ends the wait.
@@ -59,7 +60,7 @@ func TestKeptAPIs(t *testing.T) {
 		removal string
 		advice  []string
 	}{
-		{byEntry, []string{leaveAPI, endAPI, passAPIOn, bringBack}},
+		{byEntry, []string{leaveAPI, endAPI, endByProduct, passAPIOn, bringBack}},
 		{inBackground, []string{leaveAPI, endAPI, passAPIOn, bringBack}},
 		{inForeground, []string{leaveAPI, endAPI, passAPIOn}},
 		// Kubernetes empties each namespace in another order of kinds. The last four tries force the worst order.
@@ -121,10 +122,13 @@ func (k keptAPI) run(w *world) {
 			w.edit(plan, `{"spec":{"managementPolicies":["Observe"]}}`)
 		}
 		w.gone(waiting...)
-	case endAPI:
+	case endAPI, endByProduct:
 		stopCalling()
-		_, command, _ := strings.Cut(message, "for good, run ")
-		w.shell(command)
+		if _, command, _ := strings.Cut(message, "for good, run "); k.advice == endAPI {
+			w.shell(command)
+		} else {
+			w.edit(n.product, `{"metadata":{"annotations":{"gateway.apiplatform.crossplane.io/delete-credentials":"true"}}}`)
+		}
 		w.gone(waiting...)
 		if _, err := w.management().GetRestAPI(w.t.Context(), n.name); !gateway.IsNotFound(err) {
 			w.t.Errorf("the API is not deleted: %v", err)

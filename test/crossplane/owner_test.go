@@ -266,6 +266,7 @@ func ownerIsConfined(owner *world, product, ask *unstructured.Unstructured) {
 		set("/spec/crossplane/compositionRef/name", `"other"`):                                            "spec.crossplane is not",
 		remove("/spec/replacementPolicy"):                                                                 "spec.replacementPolicy is not",
 		set("/metadata/annotations", `{"crossplane.io/paused":"true"}`):                                   "metadata is not",
+		set("/metadata/annotations", `{"gateway.apiplatform.crossplane.io/delete-credentials":"true"}`):   "metadata is not",
 		set("/metadata/ownerReferences", `[{"apiVersion":"v1","kind":"ConfigMap","name":"a","uid":"b"}]`): "metadata is not",
 	} {
 		if err := owner.patch(product, operation, client.DryRunAll); !kerrors.IsForbidden(err) || !strings.Contains(err.Error(), want) {
