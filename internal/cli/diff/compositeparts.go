@@ -71,6 +71,9 @@ func (s *simulation) newPart(c *composite, role string, desired fields) *part {
 	case s.change.objects[name] != nil:
 		part.taken = "the manifest at " + s.change.objects[name].Place()
 	case stored == nil || s.change.removes(name):
+	case meta.WasDeleted(stored) && grant.KeepsWhileUsed(stored) && textAt(desired, "metadata", "annotations", v1alpha1.AnnotationDeleteCredentials) == "true" &&
+		compact(fieldsAt(desired, "spec")["managementPolicies"]) != `["Observe"]`:
+		part.stored = stored // The product ends its kept API.
 	case meta.WasDeleted(stored) && grant.KeepsWhileUsed(stored):
 		// The entry of a kept API is back. The function lets the deleted RestApi go, and a new one finds the API.
 		if _, releases := fieldsAt(desired, "spec")["managementPolicies"]; !releases {

@@ -25,6 +25,7 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -35,6 +36,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/function"
 )
 
@@ -266,6 +268,11 @@ func (s *simulation) drop(c *composite, part *part) {
 		// The function may have added the annotation in an earlier round, and it decides what the deletion does.
 		part.stored = deepCopy(part.stored)
 		meta.AddAnnotations(part.stored, map[string]string{grant.AnnotationKeepWhileUsed: "true"})
+	}
+	if part.mg != nil && part.stored != nil && withdrawal.DeletesCredentials(part.mg) != withdrawal.DeletesCredentials(part.stored) {
+		// The same holds for the annotation that the product passes on, or takes back.
+		part.stored = deepCopy(part.stored)
+		meta.AddAnnotations(part.stored, map[string]string{v1alpha1.AnnotationDeleteCredentials: strconv.FormatBool(withdrawal.DeletesCredentials(part.mg))})
 	}
 	part.desired, part.seen, part.mg, c.saw = nil, nil, nil, nil
 	s.set(part.name, nil)
