@@ -64,7 +64,7 @@ func prerequisites(t *testing.T) map[string]commit {
 		"tutorial/2-subscription.yaml":   {history: needs(plans, "tutorial/1-api.yaml")},
 
 		"restapi/full.yaml":     {history: needs(plans, "subscriptionplan/simple.yaml")},
-		"restapi/import.yaml":   {atGateway: addAPI("orders-v1")},
+		"restapi/import.yaml":   {atGateway: addAPI("orders-v1"), notes: []string{"owners"}},
 		"restapi/takeover.yaml": {atGateway: addAPI("payments")},
 		"restapi/template.yaml": {history: needs("managedsecret/weather-key.yaml")},
 

@@ -146,6 +146,7 @@ func table(t *testing.T) map[string]commit {
 		"Wrong-copy-of-plan":        {history: after(books), content: books.with(example(t, "subscriptionplan/full.yaml")), fails: "gold"},
 		"Wrong-taken-handle": {
 			history: after(defaultConfig(t)), atGateway: addAPI("hello"), content: defaultConfig(t).with(example(t, "restapi/simple.yaml")), fails: "hello",
+			notes: []string{"owners"},
 		},
 		"Wrong-token-on-legacy": {
 			history: after(neverReplaced), legacy: true, content: neverReplaced.replace(t, "token-of-a-partner", "another-token"), fails: "the-partner", calls: isRefused,
