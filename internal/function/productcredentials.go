@@ -57,6 +57,13 @@ func (c productFacts) owesDeleteCredentials(api *resource) bool {
 	return c.DeletesCredentials && !isSet && (!meta.WasDeleted(api.Object) || waitsForCallers(api))
 }
 
+// takesDeleteCredentialsBack reports whether a removed API may still have the annotation that its product has lost in
+// the same commit. Composing the API once removes that annotation, unless a person has set it. Status records that round.
+func (c productFacts) takesDeleteCredentialsBack(api *resource) bool {
+	value, _ := deleteCredentialsOn(api)
+	return !c.DeletesCredentials && value == "true" && !meta.WasDeleted(api.Object) && !partOf(c.Status.APIs, api.Object.GetName()).Withdrawn
+}
+
 // endKeptAPI composes the deleted RestApi of a kept API once more, so that it gets the annotation. If that RestApi
 // has gone meanwhile, Crossplane creates it again, and its management policies then keep it from creating the API.
 func (c productFacts) endKeptAPI(v *decision, name string, planRefs []any) {

@@ -158,7 +158,7 @@ func (c productFacts) withdrawAPI(name string) (w withdrawnAPI, kept bool) {
 		w.why = "it is not known yet whether an access uses it"
 	case !w.keepsWhileUsed:
 		w.why, w.stage = "no access uses it, so it is about to be deleted", unused
-		return w, hasUsage || c.owesDeleteCredentials(r)
+		return w, hasUsage || c.owesDeleteCredentials(r) || c.takesDeleteCredentialsBack(r)
 	case hasUsage || !annotated || c.owesDeleteCredentials(r) || !partOf(c.Status.APIs, r.Object.GetName()).Withdrawn:
 		// Only status remembers a dropped RestApi, and Crossplane can fail to write status after it has dropped one.
 		w.why, w.stage = leftToProvider, unused
