@@ -97,7 +97,7 @@ func TestAProductDeletesCredentials(t *testing.T) {
 					t.Errorf("the API exists: %t, with the subscriptions %v", exists, w.Gateway.Subscriptions())
 				}
 				notes := strings.Join(last.Notes, "\n")
-				if ends := last.Action == Delete && !strings.Contains(notes, v1alpha1.AnnotationDeleteCredentials+"=true") && !strings.Contains(notes, "soft-delete"); ends == tc.stays {
+				if ends := last.Action == Delete && !strings.Contains(notes, v1alpha1.AnnotationDeleteCredentials+"=true") && !strings.Contains(notes, "to bring it back"); ends == tc.stays {
 					t.Errorf("diff predicts %+v", last)
 				}
 			})
