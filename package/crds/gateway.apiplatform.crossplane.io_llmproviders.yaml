@@ -65,7 +65,9 @@ spec:
           handle, its unique name on the gateway, is the crossplane.io/external-name
           annotation or, if that is unset, metadata.name. The handle is a lower-case
           DNS name and cannot be changed. An LLM provider is not deleted while an
-          LLM proxy on the gateway names it. Its API keys are deleted with it.
+          LLM proxy on the gateway names it. Its API keys are deleted with it. If
+          nobody could create one of them again, it is only undeployed and stays at
+          the gateway.
         properties:
           apiVersion:
             description: 'APIVersion defines the versioned schema of this representation

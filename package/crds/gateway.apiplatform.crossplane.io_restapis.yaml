@@ -69,7 +69,7 @@ spec:
           or, if that is unset, metadata.name. The handle cannot be changed. Deleting
           a RestApi also deletes the API's subscriptions and API keys on the gateway.
           If nobody could create one of them again, the API is only undeployed and
-          the deletion waits, unless the annotation gateway.apiplatform.crossplane.io/delete-credentials
+          stays at the gateway, unless the annotation gateway.apiplatform.crossplane.io/delete-credentials
           is "true".
         properties:
           apiVersion:

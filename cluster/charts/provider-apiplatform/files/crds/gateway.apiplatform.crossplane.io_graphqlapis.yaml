@@ -66,8 +66,8 @@ spec:
           The API's handle, its unique name on the gateway, is the crossplane.io/external-name
           annotation or, if that is unset, metadata.name. The handle cannot be changed.
           Deleting a GraphQLApi also deletes the API's keys on the gateway. If nobody
-          could create one of them again, the API is only undeployed and the deletion
-          waits, unless the annotation gateway.apiplatform.crossplane.io/delete-credentials
+          could create one of them again, the API is only undeployed and stays at
+          the gateway, unless the annotation gateway.apiplatform.crossplane.io/delete-credentials
           is "true".
         properties:
           apiVersion:
