@@ -25,12 +25,14 @@ import (
 	"github.com/google/go-cmp/cmp/cmpopts"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
 
+	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
-// upgradeTerminating takes over deletions that have begun. A rename finishes, an API whose deletion waited stays
-// offline, and no token or key ends.
+// upgradeTerminating takes over deletions that have begun. A rename finishes, an API whose deletion waited is
+// soft-deleted, and no token or key ends.
 func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
 	w, objects, recorded := resumeRecording(t, g, dir)
 	defer w.empty()
@@ -39,20 +41,21 @@ func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
 		if o.GetDeletionTimestamp() == nil {
 			continue
 		}
+		framework.Gone(w.t, w.kube, patience, w.asManaged(o))
 		i := slices.IndexFunc(objects, func(next unstructured.Unstructured) bool {
 			return next.GetDeletionTimestamp() == nil && next.GetKind() == o.GetKind() && externalName(&next) == externalName(&o)
 		})
 		if i >= 0 {
-			framework.Gone(w.t, w.kube, patience, w.asManaged(o))
 			w.ready(w.asManaged(objects[i]))
 			continue
 		}
-		w.readAgain(w.readsOf(o.GetKind(), externalName(&o)))
-		if n := w.gw.Count(emulator.Match{Writes: true, ID: externalName(&o)}); n > 0 {
-			t.Errorf("%s %s: %d writes to an API that is undeployed already", o.GetKind(), o.GetName(), n)
+		_, doc := w.gw.Do(http.MethodGet, "/"+gateway.Kind(o.GetKind()).Path()+"/"+externalName(&o), nil)
+		state, _, _ := unstructured.NestedString(doc, "spec", "deploymentState")
+		mark, _, _ := unstructured.NestedString(doc, "metadata", "annotations", gatewayv1alpha1.AnnotationSoftDeleted)
+		if state != "undeployed" || mark == "" {
+			t.Errorf("%s %s is not soft-deleted: %v", o.GetKind(), o.GetName(), doc)
 		}
 	}
-
 	for _, r := range w.gw.Requests(emulator.Match{Method: http.MethodDelete}) {
 		t.Errorf("DELETE of %s %q at the gateway", r.Kind, r.ID)
 	}
@@ -69,16 +72,4 @@ func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
 			t.Errorf("key %q has another value", name)
 		}
 	}
-}
-
-// readAgain waits until the gateway has been read three more times.
-func (w *world) readAgain(m emulator.Match) {
-	w.t.Helper()
-	before := w.gw.Count(m)
-	framework.Eventually(w.t, patience, "the gateway is read three more times", func() error {
-		if w.gw.Count(m) < before+3 {
-			return errNotYet
-		}
-		return nil
-	})
 }

@@ -266,8 +266,13 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 		}
 	}
 
-	for _, mg := range all {
-		framework.Delete(w.t, w.kube, mg)
+	// An API that is deleted before its imported customers is soft-deleted.
+	for _, credentials := range []bool{true, false} {
+		for _, mg := range all {
+			if _, is := mg.(gatewayv1alpha1.Credential); is == credentials {
+				framework.Delete(w.t, w.kube, mg)
+			}
+		}
 	}
 	for _, mg := range all {
 		framework.Gone(w.t, w.kube, patience, mg)

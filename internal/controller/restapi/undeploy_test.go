@@ -22,7 +22,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario/lifecycletest"
 )
 
-// contract: O6
+// contract: O6, R18
 func TestUndeployTravelsAlone(t *testing.T) {
 	fixture.RunUndeploy(t, lifecycletest.ArtifactFields{Policies: "policies", URL: "upstream.main.url"})
 }

@@ -118,7 +118,8 @@ func (s handleScheme[M, O, D]) inheritedHandle(ctx context.Context, mg M, o obse
 	if err != nil || namesake == nil {
 		return "", err
 	}
-	if isOwn(namesake) || s.isSoftDeletedHere(s.adapter.Identify(namesake)) {
+	// An edit of the owner annotation takes no artifact from the resource that manages it.
+	if isOwn(namesake) && s.holder(ctx, mg, handle, o.gateway.Endpoint) == "" || s.isSoftDeletedHere(s.adapter.Identify(namesake)) {
 		return handle, nil
 	}
 	if passes, err := s.succeeds(ctx, mg, o, namesake); !passes {
