@@ -70,10 +70,11 @@ rules:
   - subscriptions/finalizers
   verbs: [update]
 # The provider reads tokens and credentials, and writes connection Secrets. It watches
-# only the metadata of Secrets.
+# only the metadata of Secrets. It deletes none, but OwnerReferencesPermissionEnforcement
+# demands that verb to change a Secret's owner, as in a rename or a restore.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [get, list, watch, create, patch]
+  verbs: [get, list, watch, create, patch, delete]
 # For CA certificates, namespace labels and the UID of kube-system, which is the cluster
 # ID unless --cluster-id is set.
 - apiGroups: [""]

@@ -37,6 +37,8 @@ type Preview struct {
 	Index func(ctx context.Context, indexer client.FieldIndexer) error
 	// Plan runs the controller's Observe, which changes the resource in memory. Give it a read-only gateway client.
 	Plan func(ctx context.Context, mg v1alpha1.Managed, in scheduling.PreviewInput, before Before) (Planned, error)
+	// Handover returns what a deleted resource would pass to its successor, or nil.
+	Handover func(ctx context.Context, kube client.Reader, mg v1alpha1.Managed) (*writeplan.Handover, error)
 	// Withdrawal describes a pending withdrawal that the resource alone does not show, such as a CA that has
 	// left a Certificate's source, or returns "".
 	Withdrawal func(ctx context.Context, mg v1alpha1.Managed, now time.Time) string
@@ -67,6 +69,12 @@ func previewOf[T v1alpha1.Managed](k *scheduling.Kind[T]) Preview {
 		Kind:  k.GroupVersionKind.Kind,
 		New:   func() v1alpha1.Managed { return k.New() },
 		Index: k.AddIndexes,
+		Handover: func(ctx context.Context, kube client.Reader, mg v1alpha1.Managed) (h *writeplan.Handover, err error) {
+			if typed, ok := mg.(T); ok && k.Handover != nil {
+				h, err = k.Handover(ctx, kube, typed)
+			}
+			return h, err
+		},
 		Withdrawal: func(ctx context.Context, mg v1alpha1.Managed, now time.Time) string {
 			if typed, ok := mg.(T); ok && k.Withdrawal != nil {
 				return k.Withdrawal(ctx, typed, now)

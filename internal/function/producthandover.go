@@ -27,6 +27,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/succession"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
 // An API from before its product can have subscriptions and keys that only the gateway knows, and whose values nobody
@@ -127,28 +129,34 @@ func (c productFacts) successorOf(api *resource) string {
 	if handle == "" {
 		return ""
 	}
-	var names []string
+	old := describeAPI(api.Object, handle)
+	var candidates []succession.Resource
 	for _, a := range c.Spec.APIs {
-		if object := objectName(c.Name, a.Name); cmp.Or(ownedHandle(c.Observed[prefixAPI+a.Name]), a.ExternalName, object) == handle {
-			names = append(names, object)
-		}
+		entry, object := old, objectName(c.Name, a.Name)
+		entry.Name, entry.Acts, entry.IDs = object, true, []string{cmp.Or(ownedHandle(c.Observed[prefixAPI+a.Name]), a.ExternalName, object)}
+		candidates = append(candidates, entry)
 	}
 	for _, o := range c.APIs {
-		if o.GetName() != api.Object.GetName() && cmp.Or(meta.GetExternalName(o), o.GetName()) == handle && mayTakeOver(o) {
-			names = append(names, o.GetName())
-		}
+		candidates = append(candidates, describeAPI(o, cmp.Or(meta.GetExternalName(o), o.GetName())))
 	}
-	if len(names) == 0 {
-		return ""
+	if i, _ := succession.Choose(old, candidates); i >= 0 {
+		return candidates[i].Name
 	}
-	return slices.Min(names) // The order of a list may change, and the message must not.
+	return ""
 }
 
-// mayTakeOver reports whether a RestApi may send the update that makes it the owner of an API.
-func mayTakeOver(api *unstructured.Unstructured) bool {
+// describeAPI describes a RestApi for the rule of succession.
+func describeAPI(api *unstructured.Unstructured, handle string) succession.Resource {
 	policies, isSet, _ := unstructured.NestedStringSlice(api.Object, "spec", "managementPolicies")
+	// It takes an update to change the owner of an API.
 	mayUpdate := !isSet || slices.Contains(policies, string(xpv2.ManagementActionAll)) || slices.Contains(policies, string(xpv2.ManagementActionUpdate))
-	return mayUpdate && !meta.WasDeleted(api)
+	config := func(field, otherwise string) string {
+		return cmp.Or(text(api.Object, "spec", "providerConfigRef", field), otherwise)
+	}
+	return succession.Resource{
+		Name: api.GetName(), Config: config("kind", "ClusterProviderConfig") + "/" + config("name", "default"), IDs: []string{handle},
+		Acts: mayUpdate && !meta.WasDeleted(api) && !meta.IsPaused(api), DeletesCredentials: withdrawal.DeletesCredentials(api),
+	}
 }
 
 // blocksHandOver matches the Subscriptions that cannot follow an API to another RestApi: those of accesses, and those

@@ -452,6 +452,14 @@ spec:
                     description: True if the provider has sent a new expiry that expiresAt
                       may not show yet.
                     type: boolean
+                  formerOwners:
+                    description: ApiKeys, as namespace/name, whose keys this ApiKey
+                      has got in a rename or an import. Each stays listed while the
+                      record of one of those keys names it.
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
                   gatewayId:
                     description: ID that the gateway reports for itself. Unset until
                       the provider has read a plan or a subscription from the gateway.
@@ -790,6 +798,10 @@ spec:
                 description: Why access should have ended, while the gateway may still
                   allow it. Absent otherwise.
                 type: string
+              suspendedByRename:
+                description: True if spec.suspended came with a rename. The next rename
+                  does not keep that suspension, so a revert undoes both.
+                type: boolean
             type: object
         required:
         - spec

@@ -43,10 +43,14 @@ type draft struct {
 	disturbed map[string]bool
 	// rotated and leaked have the callers whose value the commit ends in that way.
 	rotated, leaked map[string]bool
+	// misled has the callers whose reference leads to another caller's API.
+	misled map[string]bool
+	// before is a revision that is pushed just before the commit, or nil.
+	before *revision
 }
 
 func (r *repository) newDraft() *draft {
-	return &draft{repository: r, next: r.head.clone(), disturbed: map[string]bool{}, rotated: map[string]bool{}, leaked: map[string]bool{}}
+	return &draft{repository: r, next: r.head.clone(), disturbed: map[string]bool{}, rotated: map[string]bool{}, leaked: map[string]bool{}, misled: map[string]bool{}}
 }
 
 // size counts the roles whose manifest the commit changes.
@@ -91,6 +95,11 @@ var changes = map[string]change{
 		annotate(v1alpha1.AnnotationDeleteCredentials, "true")(api)
 	}),
 	"add a caller":          (*draft).addNewCaller,
+	renameCaller:            renamingCaller(true, false),
+	renameCallerAndSecret:   renamingCaller(true, true),
+	renameCallerOnly:        renamingCaller(false, false),
+	renameCallerTwice:       (*draft).renameTwice,
+	"copy the caller":       mistake((*draft).copyCaller),
 	"import the caller":     (*draft).importCaller,
 	pruneCaller:             ofCaller((*draft).pruneCaller),
 	suspendCaller:           ofCaller(func(_ *draft, c *caller, o object) { c.kind.Suspend(o, true) }),
@@ -282,7 +291,7 @@ func referring(to func(*caller) string) change {
 		return c != nil && c.API != byValue && ofCaller(func(d *draft, c *caller, o object) {
 			name := to(c)
 			if api := d.next.api(name); api != nil {
-				name = api.Name
+				name, d.misled[role] = api.Name, true
 			}
 			c.API.nameAPI(o, name, to(c))
 		})(d, role)

@@ -17,9 +17,11 @@ limitations under the License.
 package life
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"maps"
+	"math"
 	"reflect"
 	"slices"
 	"time"
@@ -75,18 +77,23 @@ func (v revision) inventory() map[string]client.Object {
 }
 
 // push makes a revision the head. It applies all manifests, and then prunes, without waiting for any result.
-// The provider gets the given number of turns between the two.
-func (r *repository) push(next revision, turns int) {
+// The provider gets some turns between the two.
+func (r *repository) push(next revision, p pace) {
 	was, is := r.head.inventory(), next.inventory()
+	prune := func() {
+		for _, key := range slices.Backward(slices.Sorted(maps.Keys(was))) {
+			if live := r.live(was[key]); is[key] == nil && live != nil {
+				framework.Must(r.t, r.Kube.Delete(r.t.Context(), live))
+			}
+		}
+		r.collectGarbage()
+	}
 	r.head = next
 	r.sync()
-	r.giveTurns(turns)
-	for _, key := range slices.Backward(slices.Sorted(maps.Keys(was))) {
-		if live := r.live(was[key]); is[key] == nil && live != nil {
-			framework.Must(r.t, r.Kube.Delete(r.t.Context(), live))
-		}
+	cancel := r.During(cmp.Or(p.PruneAt, math.MaxInt), prune)
+	if r.giveTurns(p.BeforePrune); !cancel() {
+		prune()
 	}
-	r.collectGarbage()
 }
 
 // giveTurns lets the provider reconcile one kind in each turn, so that its work is only partly done.
@@ -212,6 +219,7 @@ func (r *repository) settle() {
 			before, quiet = after, 0
 		}
 		if quiet == 2 {
+			r.wantValuesInSecrets()
 			return
 		}
 	}

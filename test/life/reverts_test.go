@@ -52,6 +52,8 @@ const (
 // A pace says how far the provider gets in the moments in which Flux does not wait for it, in turns of one kind.
 type pace struct {
 	BeforePrune, BeforeRevert int
+	// PruneAt is the moment of a reconcile at which the prune arrives, and Fails the request that fails. Both may be zero.
+	PruneAt, Fails int
 	// Restarts is true if the provider loses its memory before the revert.
 	Restarts bool
 }
@@ -67,6 +69,7 @@ func (r *repository) commitAtRandom() {
 		d.play(f, pace{
 			BeforePrune: rapid.IntRange(0, 4).Draw(t, "turns before a prune"), BeforeRevert: rapid.IntRange(0, 12).Draw(t, "turns before a revert"),
 			Restarts: oneIn(t, 4, "restarts"),
+			PruneAt:  max(rapid.IntRange(-8, 8).Draw(t, "moment of the prune"), 0), Fails: max(rapid.IntRange(-20, 20).Draw(t, "failing request"), 0),
 		})
 	}
 }
@@ -83,6 +86,7 @@ func (r *repository) drawCommit() *draft {
 	// Only the changes of an API touch more than two manifests, and apply can take those back.
 	for tries := 0; want > 0 && d.size() <= maxCommitSize-2 && tries < 20; tries++ {
 		names := either(oneIn(r.t, 3, "deletes an API"), apiDeletions, slices.Sorted(maps.Keys(changes)))
+		names = either(oneIn(r.t, 4, "renames a caller"), callerRenames, names)
 		name := uniform(names).Draw(r.t, "change")
 		if slices.ContainsFunc(rapid.Permutation(roles).Draw(r.t, "roles"), func(role string) bool { return d.apply(name, role) }) {
 			want--
@@ -98,9 +102,9 @@ func uniform(names []string) *rapid.Generator[string] {
 
 // apply adds a change to a commit, unless it does not apply or the commit would get too large.
 func (d *draft) apply(name, role string) bool {
-	next, disturbed := d.next.clone(), maps.Clone(d.disturbed)
+	next, disturbed, before := d.next.clone(), maps.Clone(d.disturbed), d.before
 	if !changes[name](d, role) || d.size() > maxCommitSize {
-		d.next, d.disturbed = next, disturbed
+		d.next, d.disturbed, d.before = next, disturbed, before
 		return false
 	}
 	d.t.Logf("change of %s: %s", role, name)
@@ -114,16 +118,28 @@ func (d *draft) play(f fate, p pace) {
 	d.Advance(time.Hour)
 	was, before := d.head, d.passingCalls()
 	d.noteMovedAPIs()
+	d.noteKeptWithdrawals()
 	ended := d.noteEnded(was, d.next)
+	for _, c := range d.callers {
+		if d.hasNoSuccessor(c) {
+			ended[c], c.held = true, ""
+		}
+	}
 
 	d.steady = slices.DeleteFunc(slices.Clone(before), func(c call) bool {
 		return c.by == nil || ended[c.by] || d.disturbed[c.by.role] || d.disturbed[c.by.api]
 	})
-	if d.push(d.next, p.BeforePrune); f == revertedAtOnce {
+	stop := d.failRequest(p.Fails)
+	if d.before != nil {
+		d.push(*d.before, p)
+	}
+	if d.push(d.next, p); f == revertedAtOnce {
 		d.giveTurns(p.BeforeRevert)
+		d.awaitHandOvers(was, d.next)
 	} else if d.settle(); !d.mistaken {
 		d.wantGrantedAccess()
 	}
+	stop()
 	if d.steady = nil; f == stays {
 		return
 	}
@@ -133,7 +149,7 @@ func (d *draft) play(f fate, p pace) {
 	}
 	lost := d.Events.Count("TokenLost")
 	maps.Copy(ended, d.noteEnded(d.next, was))
-	d.push(was, p.BeforePrune)
+	d.push(was, p)
 	d.settle()
 	after := d.passingCalls()
 	d.wantCallsBack(before, after, ended)

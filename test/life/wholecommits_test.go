@@ -20,7 +20,6 @@ import (
 	"fmt"
 	"testing"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
@@ -33,14 +32,6 @@ type fixedCommit struct {
 }
 
 func commitOf(f fate, changes ...string) fixedCommit { return fixedCommit{fate: f, changes: changes} }
-
-// renameCaller is no random change yet, because the revert of such a rename can lose the credential.
-const renameCaller = "rename the caller with its external name"
-
-func (d *draft) renameCaller(c *caller, o object) {
-	meta.SetExternalName(o, meta.GetExternalName(d.live(o)))
-	o.SetName(d.newName(c.role))
-}
 
 // TestWholeCommits keeps the commits and reverts that once failed.
 //
@@ -64,6 +55,13 @@ func TestWholeCommits(t *testing.T) {
 		"ExpiredImportGetsAnotherYear":   {withTokens(imported), []fixedCommit{commitOf(revertedSettled, resumeCaller, first), commitOf(stays, expireCaller, first), commitOf(stays, extendCaller, first)}},
 		"ExpiredTokenIsRenamed":          {withTokens(created), []fixedCommit{commitOf(stays, expireCaller, first), commitOf(stays, renameCaller, first), commitOf(stays, extendCaller, first)}},
 		"ExpiredTokenIsRenewedInARename": {withTokens(created), []fixedCommit{commitOf(stays, expireCaller, first), commitOf(stays, renameCaller, first, extendCaller, first)}},
+		"RenameWithAMistake":             {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, renameSameHandle, api, unknownPolicy, api)}},
+		"RenameOfAKeyWithAMistake":       {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, renameSameHandle, api, unknownPolicy, api)}},
+		"RenameWithItsSecret":            {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCallerAndSecret, first)}},
+		"RenameWithItsAPI":               {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCallerOnly, first, renameSameTitle, api)}},
+		"RenameOfAKeyWithItsAPI":         {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCallerOnly, first, renameSameTitle, api)}},
+		"RenameThatSuspends":             {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, suspendCaller, first)}},
+		"RenameThatSuspendsAKey":         {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, suspendCaller, first)}},
 		"PrunedImport":                   {withTokens(imported), []fixedCommit{commitOf(revertedSettled, pruneCaller, first)}},
 	} {
 		for generation, legacy := range map[string]bool{"Legacy": true, "InPlace": false} {
@@ -83,9 +81,7 @@ func TestWholeCommits(t *testing.T) {
 func (r *repository) playFixed(c fixedCommit) {
 	d := r.newDraft()
 	for i := 0; i < len(c.changes); i += 2 {
-		if name, role := c.changes[i], c.changes[i+1]; name == renameCaller {
-			ofCaller((*draft).renameCaller)(d, role)
-		} else if !d.apply(name, role) {
+		if name, role := c.changes[i], c.changes[i+1]; !d.apply(name, role) {
 			r.t.Fatalf("%q does not apply to %s", name, role)
 		}
 	}

@@ -319,6 +319,12 @@ type ApiKeyObservation struct { //nolint:revive // Named as the gateway names it
 	// it tells a new value from an expired one while the gateway has no key.
 	// +optional
 	ValueChecksum string `json:"valueChecksum,omitempty"`
+
+	// ApiKeys, as namespace/name, whose keys this ApiKey has got in a rename or an import.
+	// Each stays listed while the record of one of those keys names it.
+	// +optional
+	// +listType=atomic
+	FormerOwners []string `json:"formerOwners,omitempty"`
 }
 
 // An ApiKeySpec is the desired state of an ApiKey.
@@ -372,6 +378,11 @@ type ApiKeyStatus struct { //nolint:revive // Named as the gateway names it.
 	// +optional
 	// +listType=atomic
 	PastRotations []string `json:"pastRotations,omitempty"`
+
+	// True if spec.suspended came with a rename. The next rename does not keep that
+	// suspension, so a revert undoes both.
+	// +optional
+	SuspendedByRename bool `json:"suspendedByRename,omitempty"`
 
 	// Last answer of the APIProduct, if an APIAccess composed this resource.
 	// +optional

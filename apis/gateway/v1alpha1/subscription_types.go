@@ -456,6 +456,11 @@ type SubscriptionStatus struct {
 	// +optional
 	ManagesStatus bool `json:"managesStatus,omitempty"`
 
+	// The value of spec.forProvider.status, if it came with a rename. The next rename
+	// does not keep that status, so a revert undoes both.
+	// +optional
+	StatusOfRename string `json:"statusOfRename,omitempty"`
+
 	// Record of a pending create request, for the provider's own use. Present until
 	// the outcome of the request is known. It confirms the create-attempt annotation,
 	// which users can edit.

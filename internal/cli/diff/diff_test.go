@@ -282,7 +282,7 @@ func TestWithCluster(t *testing.T) {
 	}{
 		"HiddenSecretDoesNotMatter": {subscription("s", "", "token"), 0, ""},
 		"HiddenSecretMatters":       {subscription("s", "", "new-token"), 2, "cannot be compared"},
-		"OwnedByAnotherResource":    {subscription("t", s.ID, "token"), 1, "has no unowned subscription"},
+		"OwnedByAnotherResource":    {subscription("t", s.ID, "token"), 1, "has the same external name"},
 		"OtherGateway": {
 			subscription("s", "", "token") + resourceYAML("RestApi", "a", "", "providerConfigRef: {kind: ClusterProviderConfig, name: other}, "+apiSpec("a", "")),
 			2, "leads to another gateway",

@@ -165,10 +165,15 @@ func (p *preview) indexOf(kind string) int {
 }
 
 func (p *preview) add(name objectName, mg, stored managedResource) *item {
+	it := p.newItem(name, mg, stored)
+	p.items = append(p.items, it)
+	return it
+}
+
+func (p *preview) newItem(name objectName, mg, stored managedResource) *item {
 	i := p.indexOf(name.kind)
 	it := &item{mg: mg, stored: stored, controller: p.controllers[i], stage: p.stage(i, mg)}
 	it.subject = fullName{objectName: name}.subject()
-	p.items = append(p.items, it)
 	return it
 }
 

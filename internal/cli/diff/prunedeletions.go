@@ -39,6 +39,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
@@ -58,6 +59,9 @@ type deletions struct {
 	// by kind, display name and version.
 	successors        map[*item]managedResource
 	claims, namesakes map[string]map[string][]managedResource
+	// byName has all items, and heirs those that a pruned resource hands over to.
+	byName map[fullName]*item
+	heirs  map[*item]handedOver
 	// documents and subscriptions are read once for each gateway.
 	documents     map[string][]gateway.Document
 	subscriptions map[string]map[string][]string
@@ -77,15 +81,27 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 	d := &deletions{preview: p, gone: hidden{}, users: map[*item][]gatewayObject{}, documents: map[string][]gateway.Document{}, subscriptions: map[string]map[string][]string{}}
 	d.successors, d.claims = map[*item]managedResource{}, map[string]map[string][]managedResource{}
 	d.stays, d.namesakes = map[*item]string{}, map[string]map[string][]managedResource{}
+	d.byName, d.heirs = map[fullName]*item{}, map[*item]handedOver{}
 	p.items = slices.DeleteFunc(p.items, func(it *item) bool {
+		if !it.Pruned || d.byName[it.name()] == nil {
+			d.byName[it.name()] = it
+		}
 		if it.Pruned {
 			d.pruned = append(d.pruned, it)
 		}
 		return it.Pruned
 	})
-	if len(d.pruned) == 0 {
+	if d.handOverDeleted(ctx); len(d.pruned) == 0 {
 		d.addAffected()
 		return d
+	}
+	for _, it := range d.pruned {
+		if stored := d.overlay.get(it.mg, it.name().key); stored != nil && d.isPruned(it.name()) && !*it.mg.CommonStatus().Deployed {
+			// A resource that is pruned too succeeds nobody.
+			deleted := deepCopy(stored)
+			deleted.SetDeletionTimestamp(new(metav1.Now()))
+			d.overlay.put(deleted)
+		}
 	}
 	// An object's users come before it.
 	slices.SortStableFunc(d.pruned, func(a, b *item) int { return cmp.Compare(b.stage, a.stage) })
@@ -130,6 +146,9 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 		it.note("it is paused, so its deletion waits until the pause ends")
 		return nil
 	case !policiesOf(it.mg).ShouldDelete():
+		if passed, err := d.handOver(ctx, it); passed || err != nil {
+			return err
+		}
 		it.write = Unchanged
 		it.note("it is pruned, but spec.managementPolicies lacks Delete, so its object stays in force at the gateway")
 		d.removeResource(it) // A subscription or key then has no owner, which matters for the deletion of its API.
@@ -143,6 +162,9 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if err := d.connect(ctx, it); err != nil {
 		return err
 	}
+	if passed, err := d.handOver(ctx, it); passed || err != nil {
+		return err
+	}
 	it.mg = deepCopy(it.mg)
 	it.mg.SetDeletionTimestamp(new(metav1.Now()))
 	owns := d.observeDeleted
@@ -153,7 +175,7 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if err != nil {
 		return err
 	}
-	if d.passSuspension(it); !exists {
+	if d.freeConnectionSecret(ctx, it); !exists {
 		it.write = Unchanged
 		it.note("it is pruned, but owns no object at the gateway")
 		return nil
@@ -162,13 +184,6 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 		return nil
 	}
 	d.successors[it] = d.successorOf(it)
-	d.passConnectionSecret(ctx, it)
-	if key := it.plan.Key; key != nil && key.PassesTo != "" {
-		// The successor is compared with a gateway that lacks the key, which shows the same problems.
-		it.write = Unchanged
-		it.note(fmt.Sprintf("it is pruned, and its object passes to %s %s/%s", it.Kind, it.Namespace, key.PassesTo))
-		return d.hide(ctx, it)
-	}
 	if d.successors[it] != nil && d.stored == nil {
 		// Without the resource's records, the successor's controller cannot be asked about the handover.
 		it.write = Unchanged
@@ -179,8 +194,12 @@ func (d *deletions) start(ctx context.Context, it *item) (err error) {
 	if d.users[it], err = d.usersOf(ctx, it); err != nil {
 		return err
 	}
-	if d.stays[it] = d.whyItStays(ctx, it); d.stays[it] != "" && d.successors[it] == nil && d.stored != nil {
-		d.successors[it] = d.namesakeOf(it)
+	if d.stays[it] = d.whyItStays(ctx, it); d.stays[it] != "" && d.stored != nil {
+		if next := d.namesakeOf(it); next != nil {
+			delete(d.users, it)
+			d.apply(it, lifecycle.Handover(it.mg, next))
+			return nil
+		}
 	}
 	if !d.waits(it) {
 		return d.delete(ctx, it)
@@ -366,15 +385,6 @@ func (d *deletions) staying(it *item, holders map[gatewayObject]*item) (names []
 	return names
 }
 
-// noteInheritedKey corrects the result of the ApiKey that gets a pruned ApiKey's key, and so creates none.
-func (d *deletions) noteInheritedKey(pruned *item) {
-	heir := nameIn(v1alpha1.Group, pruned.Kind, pruned.Namespace, pruned.plan.Key.PassesTo)
-	for _, it := range d.itemsWhere(func(it *item) bool { return it.name() == heir && it.action() == Create }) {
-		it.write = Update
-		it.note(writeplan.OwnerNote)
-	}
-}
-
 // finish explains the deletions that still wait, and those that another resource undoes.
 func (d *deletions) finish(ctx context.Context) {
 	holders, creators := d.holders(), map[gatewayObject]*item{}
@@ -383,13 +393,9 @@ func (d *deletions) finish(ctx context.Context) {
 			creators[it.object(it.Kind, it.plan.ID)] = it
 		}
 	}
+	d.noteHeirs()
 	for _, it := range d.pruned {
-		for _, next := range d.suspendedBy(it) {
-			next.note("it stays suspended like " + it.String() + ", which is pruned; to let the key pass again, set spec.suspended to false afterwards")
-		}
 		switch {
-		case it.plan.Key != nil && it.plan.Key.PassesTo != "":
-			d.noteInheritedKey(it)
 		case d.successors[it] != nil:
 			it.note(fmt.Sprintf("its deletion waits until %s %s/%s can take its object over", it.Kind, it.Namespace, d.successors[it].GetName()))
 		case len(d.users[it]) > 0 && it.partlyRefused:

@@ -78,12 +78,9 @@ func (d *deletions) namesakeOf(it *item) managedResource {
 			}
 		}
 	}
-	for _, next := range d.namesakes[it.Kind][it.mg.CommonStatus().Name] {
-		if successor.IsNeighbour(next, it.mg) {
-			return next
-		}
-	}
-	return nil
+	name := it.mg.CommonStatus().Name
+	next, _ := successor.Choose(it.mg, name, d.namesakes[it.Kind][name], func(managedResource) string { return name })
+	return next
 }
 
 // softDelete marks an item's artifact as soft-deleted. It keeps its name, its subscriptions and its keys.

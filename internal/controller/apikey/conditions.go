@@ -90,7 +90,7 @@ func (e *external) finish(ctx context.Context, err error) error {
 		conditions.Set(e.cr, c.WithMessage(c.Message+"; "+f.leakElsewhere))
 	}
 	e.dropOutdatedReady(f, err)
-	if p := (*rules.Problem)(nil); errors.As(err, &p) {
+	if p := (*rules.Problem)(nil); errors.As(err, &p) && !e.awaitsPredecessor {
 		// The keys of Kind.Occupies are the reasons that another ApiKey can cause.
 		scheduling.Await(ctx, connection.Occupied(string(p.Reason)))
 	}

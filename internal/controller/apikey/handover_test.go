@@ -17,13 +17,19 @@ limitations under the License.
 package apikey_test
 
 import (
+	"context"
 	"fmt"
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
@@ -131,12 +137,10 @@ func TestAHandOverLeavesTheQuotaForRotations(t *testing.T) {
 		w.Add(other)
 		w.ready(other, 1)
 	}
-	expiry := w.holder(first).ExpiresAt
-	w.Delete(old)
-	w.ReconcileTimes(1, old)
-	w.wantCalls(true, first)
-	w.finishPrune(old, renamed)
+	expiry, stop := w.holder(first).ExpiresAt, w.callAtEachRequest(first)
+	w.prune(old, renamed)
 	w.ready(renamed, 0)
+	stop()
 	if w.wantKeys(5); !w.holder(first).ExpiresAt.Equal(*expiry) {
 		t.Error("the key's lifetime has started again")
 	}
@@ -149,10 +153,14 @@ func TestAKeyEndsWithItsSuccessor(t *testing.T) {
 	for reconciles := range 3 {
 		w, old, renamed := startRename(t)
 		w.Delete(old)
-		w.ReconcileTimes(reconciles, old)
+		w.ReconcileTimes(min(reconciles, 1), old)
+		w.ReconcileTimes(reconciles/2, renamed)
 		w.Delete(renamed)
-		w.ReconcileTimes(3, old)
-		w.ReconcileUntilGone(old)
+		for _, k := range []key{old, renamed} {
+			if w.Exists(k) {
+				w.ReconcileUntilGone(k)
+			}
+		}
 		w.wantCalls(false, first)
 		w.wantKeys(0)
 	}
@@ -167,8 +175,8 @@ func TestOnlyASuccessorGetsTheKey(t *testing.T) {
 		"Config": func(k key) {
 			k.Spec.ProviderConfigReference = &xpv2.ProviderConfigReference{Kind: "ProviderConfig", Name: "other"}
 		},
-		"Observer":  policies(xpv2.ManagementActionObserve),
-		"Suspended": suspended(true),
+		"Observer": policies(xpv2.ManagementActionObserve),
+		"Paused":   func(k key) { meta.AddAnnotations(k, map[string]string{meta.AnnotationKeyReconciliationPaused: "true"}) },
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, old, _ := startRename(t, change)
@@ -176,6 +184,11 @@ func TestOnlyASuccessorGetsTheKey(t *testing.T) {
 			w.wantCalls(false, first)
 		})
 	}
+	t.Run("Suspended", func(t *testing.T) {
+		w, old, renamed := startRename(t, suspended(true))
+		w.prune(old, renamed)
+		w.wantCalls(false, first)
+	})
 	t.Run("Value", func(t *testing.T) {
 		w, old, _ := startRename(t)
 		w.editSecret("copy", func(s *corev1.Secret) { s.Data["apiKey"] = []byte(second) })
@@ -318,4 +331,91 @@ func TestTheKeyOfAnAccessHasNoSuccessor(t *testing.T) {
 	w.Settle(renamed)
 	w.Advance(routerPoll)
 	w.wantOnly(renamed, value)
+}
+
+// contract: A14
+func TestAKeyOutlastsATypoInItsSuccessorsParent(t *testing.T) {
+	typo := func(k key) {
+		k.Spec.ForProvider.Parent.ID, k.Spec.ForProvider.Parent.IDRef = nil, &v1alpha1.Reference{Name: "mistyped"}
+	}
+	old, renamed := newKey(), newKey(renamedToStore, typo)
+	w, value := startSlow(t, old)
+	w.Add(renamed)
+	w.prune(old, renamed)
+	w.collectSecret(renamed)
+	w.wantCalls(true, value)
+	w.Edit(renamed, func(k key) { k.Spec.ForProvider.Parent = old.Spec.ForProvider.Parent })
+	w.Settle(renamed)
+	if w.wantCalls(true, value); w.published() != value {
+		t.Error("the Secret has another value")
+	}
+}
+
+// contract: A14
+func TestARenameWithoutTheExternalNameKeepsTheKey(t *testing.T) {
+	manifest := func(k key) { k.Name = "store" }
+	old, renamed := newKey(), newKey(manifest)
+	w, value := startSlow(t, old)
+	stop := w.callAtEachRequest(value)
+	w.Add(renamed)
+	w.prune(old, renamed)
+	w.collectSecret(renamed)
+	w.ready(renamed, 0)
+
+	// After a rebuild from Git, only the key's record links it to the manifest.
+	w.Edit(renamed, func(k key) { k.Finalizers = nil })
+	w.Delete(renamed)
+	w.editSecret("shop", func(s *corev1.Secret) { s.OwnerReferences = nil })
+	rebuilt := newKey(manifest, func(k key) { k.UID = "rebuilt" })
+	w.Add(rebuilt)
+	w.ReconcileTimes(3, rebuilt)
+	w.ready(rebuilt, 0)
+	stop()
+	w.wantKeys(2) // The key, and the holder of its record.
+}
+
+// contract: A14
+func TestAnOrphanedKeyMovesToAnotherNamespace(t *testing.T) {
+	for name, tc := range map[string]struct {
+		value            string
+		ownerGone, moves bool
+	}{"Moved": {first, true, true}, "WrongValue": {second, true, false}, "OwnerExists": {first, false, false}} {
+		t.Run(name, func(t *testing.T) {
+			old, moved := newKey(own), newKey(own, otherTeam, externalName("shop"))
+			w, _ := startSlow(t, old)
+			if tc.ownerGone {
+				w.Edit(old, policies(xpv2.ManagementActionObserve))
+				w.Delete(old)
+				w.ReconcileUntilGone(old)
+			}
+			source := metav1.ObjectMeta{Namespace: moved.Namespace, Name: moved.Spec.ForProvider.APIKeySecretRef.Name}
+			w.Add(&corev1.Secret{ObjectMeta: source, Data: map[string][]byte{"apiKey": []byte(tc.value)}}, moved)
+			stop := w.callAtEachRequest(first)
+			w.ReconcileTimes(3, moved)
+			stop()
+			w.Edit(moved, suspended(true))
+			w.ReconcileTimes(3, moved)
+			w.Advance(routerWait)
+			w.wantCalls(!tc.moves, first)
+		})
+	}
+}
+
+// contract: A14
+func TestASuspensionDoesNotWaitForTheHandOver(t *testing.T) {
+	old, renamed := newKey(), newKey(renamedToStore, suspended(true))
+	w, value := startSlow(t, old)
+	w.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+		if _, isSecret := o.(*corev1.Secret); isSecret {
+			return kerrors.NewForbidden(corev1.Resource("secrets"), o.GetName(), errors.New("a policy denies this"))
+		}
+		return c.Patch(ctx, o, p, opts...)
+	}})
+	w.Add(renamed)
+	w.Delete(old)
+	w.ReconcileTimes(1, old)
+	w.Advance(routerPoll)
+	if w.wantCalls(false, value); !w.Exists(old) {
+		t.Error("the old ApiKey has left, and the garbage collector takes its Secret")
+	}
 }

@@ -17,7 +17,6 @@ limitations under the License.
 package apikey
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -52,9 +51,7 @@ func (e *external) valueHolder(ctx context.Context) string {
 	}
 	var holders []string
 	for _, o := range readers.Items {
-		theirs, at := o.Spec.ForProvider.APIKeySecretRef, o.Status.AtProvider
-		sameSource := theirs != nil && theirs.Name == ref.Name && cmp.Or(theirs.Key, keyValue) == cmp.Or(ref.Key, keyValue)
-		if sameSource && o.UID != e.cr.UID && at.CreationStamp != nil && at.Endpoint == e.Target.Endpoint {
+		if at := o.Status.AtProvider; sameSource(e.cr, &o) && o.UID != e.cr.UID && at.CreationStamp != nil && at.Endpoint == e.Target.Endpoint {
 			holders = append(holders, o.Name)
 		}
 	}

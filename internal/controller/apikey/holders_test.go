@@ -28,7 +28,7 @@ func TestConflictNamesOnlyANeighbour(t *testing.T) {
 	sameName, sameValue, stranger := newKey(externalName("taken")), newKey(called("same-value"), own), newKey(otherTeam, externalName("taken"))
 	w := startWith(t, scenario.Options{Unrecorded: true}, holder, sameName, sameValue, stranger)
 	w.ready(holder, 1)
-	w.refused(sameName, 0, v1alpha1.ReasonConflict, `from ApiKey "holder" in the same namespace`)
+	w.refused(sameName, 0, v1alpha1.ReasonConflict, `ApiKey "holder" has the same external name`)
 	w.refused(sameValue, 1, v1alpha1.ReasonConflict, `ApiKey "holder" in the same namespace reads that Secret too`)
 	w.refused(stranger, 0, v1alpha1.ReasonConflict, "does not own it; if you")
 }

@@ -29,8 +29,10 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // Keys of a baseline's fields. They are permanent.
@@ -89,6 +91,12 @@ func loadRecords(cr apiKey) (location, error) {
 // does not own the recorded key, and no pending create can still make that key.
 func (e *external) locate(ctx context.Context) (location, error) {
 	l, err := loadRecords(e.cr)
+	if err == nil && l.id.Name == "" {
+		err = e.rename.AwaitPredecessor(ctx, e.Env, e.cr)
+		if e.awaitsPredecessor = err != nil; errors.As(err, new(*rules.Problem)) && meta.GetExternalName(e.cr) != "" {
+			withdrawal.SetCheck(e.cr, true) // The key that it names is the other resource's, so a suspended copy raises no alarm.
+		}
+	}
 	if err == nil {
 		l.spec, err = e.resolveParent(ctx, l)
 	}
@@ -163,6 +171,18 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		return l, rules.ReadFailed(ctx, err)
 	}
 	l.keys = slices.DeleteFunc(slices.Clone(family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
+	if len(l.keys) > 0 && !e.cr.Status.Deployed {
+		// The record may name an earlier resource of this name, which has handed the key over.
+		rivals, err := e.rivals(ctx, l.id)
+		if err != nil {
+			return l, err
+		}
+		if slices.ContainsFunc(rivals, func(o v1alpha1.ApiKey) bool {
+			return slices.Contains(o.Status.AtProvider.FormerOwners, client.ObjectKeyFromObject(e.cr).String())
+		}) {
+			l.keys = nil
+		}
+	}
 	key, own := named(family, l.id.Name), len(l.keys) > 0
 	if lagging != nil && !own && key == nil && !l.parentMissing {
 		return l, lagging
@@ -170,6 +190,7 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	e.Lag.End()
 	e.forgetDeleted(names(family)...)
 	f := facts{own: own, present: own || key != nil, foreign: !own && key != nil && hasRecord(*key), deleting: meta.WasDeleted(e.cr), observeOnly: e.ObserveOnly()}
+	var orphaned []gateway.APIKey
 	if f.own && l.baseline.Endpoint == e.Target.Endpoint {
 		e.Target.GatewayID = cmp.Or(e.Target.GatewayID, l.baseline.GatewayID) // A restart must not erase the ID.
 	} else if !f.own {
@@ -179,28 +200,43 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		if f.elsewhere, err = e.isElsewhere(ctx, l); err != nil {
 			return l, err
 		}
-		owners := &v1alpha1.ApiKeyList{}
-		if err := e.Kube.List(ctx, owners, client.MatchingFields{indexOwns: e.Target.Endpoint + l.id.String()}); err != nil {
-			return l, errors.Wrap(err, "cannot list the other ApiKeys")
+		rivals, err := e.rivals(ctx, l.id)
+		if err != nil {
+			return l, err
 		}
 		// Another owner's rotated key has a suffix, so its first name looks free. Creating a key there would hide
 		// the rotated key, as after a rebuild under another cluster ID. Long names are exempt: they are cut to
 		// make room for the suffix, so the rotated key may be unrelated.
 		rotated := l.baseline.ID == "" && gateway.APIKeyFamily(l.id.Name) == l.id.Name && key == nil && slices.ContainsFunc(family, hasRecord)
-		l.rival = slices.ContainsFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID != e.cr.UID })
-		f.foreign = f.foreign || rotated || l.rival
+		l.rival = len(rivals) > 0
+		if f.foreign = f.foreign || rotated || l.rival; f.foreign && !l.rival && !f.observeOnly && !f.deleting {
+			if orphaned, err = e.orphanedKeys(ctx, l); err != nil {
+				return l, err
+			}
+			f.present, f.foreign = f.present || len(orphaned) > 0, len(orphaned) == 0
+		}
 	}
-	if l.action = decide(f); !own && (l.action == adopt || l.action == watch) {
+	switch l.action = decide(f); {
+	case l.action == adopt && len(orphaned) > 0:
+		l.keys = orphaned
+	case !own && (l.action == adopt || l.action == watch):
 		l.keys, l.watchedBefore = []gateway.APIKey{*key}, hasShown(e.cr, *key)
 	}
 	return l, e.noteMove(ctx, l, own)
+}
+
+// rivals returns the other ApiKeys whose status has a key.
+func (e *external) rivals(ctx context.Context, id gateway.APIKeyID) ([]v1alpha1.ApiKey, error) {
+	owners := &v1alpha1.ApiKeyList{}
+	err := e.Kube.List(ctx, owners, client.MatchingFields{indexOwns: e.Target.Endpoint + id.String()})
+	return slices.DeleteFunc(owners.Items, func(o v1alpha1.ApiKey) bool { return o.UID == e.cr.UID || successor.HasTaken(e.cr, &o) }), errors.Wrap(err, "cannot list the other ApiKeys")
 }
 
 // owns goes by the owner in a key's record. If another client's PUT has erased the record, it compares the
 // key's creation time with status.
 func (e *external) owns(k gateway.APIKey) bool {
 	if hasRecord(k) {
-		return recordOf(k).Owner == e.owner()
+		return e.isOwner(recordOf(k).Owner)
 	}
 	return e.cr.Status.Deployed && isInStatus(e.cr, k)
 }
@@ -221,7 +257,7 @@ type action string
 const (
 	create    action = "create"
 	manage    action = "manage"    // The key is the resource's own.
-	adopt     action = "adopt"     // The key has no owner, and is imported if the resource has its value.
+	adopt     action = "adopt"     // The key has no owner any more, and is imported if the resource has its value.
 	watch     action = "watch"     // The key is only shown.
 	ignore    action = "ignore"    // For this resource there is no key.
 	conflict  action = "conflict"  // Another owner has the name.

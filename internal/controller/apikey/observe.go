@@ -19,7 +19,6 @@ package apikey
 import (
 	"cmp"
 	"context"
-	"maps"
 	"slices"
 	"strings"
 	"time"
@@ -33,8 +32,6 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
@@ -70,8 +67,10 @@ type step struct {
 	sendsValueFirst bool
 	// inPlace is set if only the expiry of that key changes. One PUT can then replace the DELETE and the POST.
 	inPlace *gateway.APIKey
-	// nextOwner is set if the step of a deletion hands the key over.
-	nextOwner *nextOwner
+	// rewrites is set if the step only puts the resource's own record on that key.
+	rewrites *gateway.APIKey
+	// handover takes the place of a deletion.
+	handover *writeplan.Handover
 	// shortens is true for a result of shortenExpiry, which other steps may follow.
 	shortens bool
 }
@@ -84,13 +83,8 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 			return managed.ExternalObservation{}, err
 		}
 	}
-	if e.Preview && meta.WasDeleted(e.cr) {
-		e.toSuspend, _ = successorsToSuspend(ctx, e.Kube, e.cr) // A preview lists from memory.
-	}
+	e.cr.Status.SuspendedByRename = e.cr.Status.SuspendedByRename && e.cr.Spec.Suspended
 	unmoved := e.moveSecret(ctx)
-	if err := e.inheritSecretName(ctx); err != nil {
-		return managed.ExternalObservation{}, err
-	}
 	err := e.planNext(ctx)
 	if err == nil && e.found.applied && e.next.reason == "" {
 		// The key works from the old Secret, so a failed move counts only if it holds nothing up.
@@ -103,6 +97,12 @@ func (e *external) Observe(ctx context.Context, _ apiKey) (managed.ExternalObser
 // planNext reads the keys, and puts the next step into e.next.
 func (e *external) planNext(ctx context.Context) error {
 	e.hasEnded = false
+	if meta.WasDeleted(e.cr) {
+		if s, found, err := e.planHandover(ctx); found || err != nil {
+			e.next = s
+			return err
+		}
+	}
 	l, err := e.locate(ctx)
 	if len(e.cr.Status.Leaks) > 0 && l.action != elsewhere && !meta.WasDeleted(e.cr) {
 		e.next, err = e.planWithLeaks(ctx, l, err)
@@ -153,8 +153,18 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 		// A suspension must not wait for the user's Secret, if another client has posted the published value again.
 		known = v.stored(keyValue)
 	}
-	if l.action == adopt && (meta.GetExternalName(e.cr) == "" || !translate.EndsLikeAPIKey(known, &l.keys[0])) {
-		return step{}, e.refuseKey(l, v)
+	if l.action == adopt {
+		if !e.mayImport(l, known) {
+			return step{}, e.refuseKey(l, v)
+		}
+		e.noteFormerOwners(l.keys)
+	}
+	if l.action == create && v.foreign && l.baseline.ID == "" && !l.parentMissing {
+		// A restored Secret may name the key of a rename.
+		keys, _ := e.Gateway.ListAPIKeys(ctx, l.id.Parent) // The problem of the Secret is reported otherwise.
+		if err := e.findInheritedName(ctx, l, keys); err != nil {
+			return step{}, err
+		}
 	}
 	return e.planFor(ctx, l, v)
 }
@@ -207,7 +217,7 @@ func (e *external) planFor(ctx context.Context, l location, v value) (s step, er
 		e.announceExpiry()
 	}
 	s, _ = e.planRepair(ctx, s)
-	return s, nil
+	return e.planRecord(ctx, s), nil
 }
 
 // planDeletion deletes all keys, and then repairs the stale names, so that the router drops their values too.
@@ -223,16 +233,19 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 		s.reason = writeplan.ResourceDeleted
 	}
 	e.trackStale(s)
-	s, waits, err := e.planHandOver(ctx, s)
-	if err != nil {
-		return s, err
+	if !e.cr.Status.Deployed && l.action == manage && s.keys.current() != nil {
+		// A hand-over passes status, which a restore or a crash has left without the key.
+		was := *e.cr.Status.DeepCopy()
+		e.showKey(s)
+		if passes, found, err := e.planHandover(ctx); found || err != nil {
+			return passes, err
+		}
+		e.cr.Status = was
 	}
 	s, until := e.planRepair(ctx, s)
 	s.exists = s.reason != ""
 	switch lost := e.lostPost; {
 	case s.exists:
-	case waits:
-		return s, awaitSuccessor()
 	case e.Now().Before(lost):
 		return s, rules.WaitFor(lost.Sub(e.Now()), "waiting for an earlier update: its response was lost, and it may still take effect")
 	case e.Now().Before(until):
@@ -246,82 +259,6 @@ func (e *external) planDeletion(ctx context.Context, l location) (step, error) {
 		e.Recorder.Event(e.cr, event.Warning(event.Reason(v1alpha1.TypeStaleAtRouter), errors.Errorf("the router may %s of the %s until the gateway's controller restarts; %s", effect, l.id, specnote.AfterRestart)))
 	}
 	return s, nil
-}
-
-// issuedAt returns when a key, which may be nil, got its value. The key, the connection Secret, the baseline
-// and status each record that time. Any one is enough, so losing the others does not restart expiresIn.
-func (e *external) issuedAt(s step, key *gateway.APIKey) time.Time {
-	return cmp.Or(translate.ReadAPIKeyRecord(key).IssuedAt, recordedIssue(e.cr, s), ptr.Deref(key, gateway.APIKey{}).CreatedAt, e.Now()).Truncate(time.Second)
-}
-
-func recordedIssue(cr apiKey, s step) time.Time {
-	return cmp.Or(s.value.annotatedTime(v1alpha1.AnnotationTokenIssuedAt), parseTime(s.baseline.Fields[fieldIssuedAt]), ptr.Deref(cr.Status.AtProvider.IssuedAt, metav1.Time{}).UTC())
-}
-
-// show fills status from the keys, and records the resource as their owner unless it only observes.
-func (e *external) show(ctx context.Context, s step) error {
-	at, key := &e.cr.Status.AtProvider, s.keys.current()
-	at.ExpiryChanging = false
-	if key == nil {
-		e.showNoKey()
-		return nil
-	}
-	e.forgetSecondKeys(s)
-	e.forgetEndedNames(s)
-	e.rememberValue(s)
-	issuedAt := e.issuedAt(s, key)
-	at.ID, at.ParentKind, at.ParentID, at.Endpoint, at.GatewayID = s.id.Name, string(s.id.Parent.Kind), s.id.Parent.Handle, e.Target.Endpoint, e.Target.GatewayID
-	at.CurrentID, at.CreatedBy, at.CreationStamp, at.IssuedAt, at.ExpiresAt = unless(key.Name, s.id.Name), key.CreatedBy, conditions.Microseconds(key.CreatedAt), conditions.Seconds(issuedAt), statusTime(key.ExpiresAt)
-	e.cr.Status.Deployed = s.action != watch
-	if !e.cr.Status.Deployed {
-		return nil
-	}
-	if was, ok := s.baseline.Fields[fieldIssuer]; ok && was != e.cr.Spec.ForProvider.Issuer && !e.mustEnd(s.location) {
-		return rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.issuer was %q, and the gateway cannot change it; restore the value, or %s", was, remedy.Recreate(v1alpha1.ApiKeyKind)).Final()
-	}
-	stored := e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline]
-	if s.action == adopt {
-		e.Options.Metrics.Adopted(gateway.KindAPIKey)
-		e.Recorder.Event(e.cr, events.Adopted(noun))
-	}
-	hadName := meta.GetExternalName(e.cr) != ""
-	e.setBaseline(s.id, key.Name, issuedAt)
-	if hadName && !s.pending && stored == e.cr.GetAnnotations()[v1alpha1.AnnotationBaseline] {
-		return nil
-	}
-	return persist.RecordOwnership(ctx, e.Kube, e.cr)
-}
-
-// showNoKey tells LlmProxies that the key is gone. Status keeps the key's name, which shows who owns that name.
-func (e *external) showNoKey() {
-	e.found.lost, e.cr.Status.AtProvider.CreationStamp = e.cr.Status.AtProvider.CreationStamp != nil, nil
-	e.forgetSecondKeys(step{})
-}
-
-// storeStale stores the stale names in the baseline, because deleting a leaked key erases the evidence for them.
-func (e *external) storeStale(ctx context.Context, s step) error {
-	if e.trackStale(s); len(e.cr.Status.AtProvider.Stale) == 0 {
-		return nil
-	}
-	before, deployed := *e.cr.Status.AtProvider.DeepCopy(), e.cr.Status.Deployed
-	err := e.show(ctx, s)
-	if deployed {
-		e.cr.Status.AtProvider = before // decideLeaks recognises a restored key by its absence from status.
-	}
-	if p := (*rules.Problem)(nil); errors.As(err, &p) {
-		return nil
-	}
-	return err
-}
-
-// setBaseline records in memory that the resource owns a key.
-func (e *external) setBaseline(id gateway.APIKeyID, current string, issuedAt time.Time) {
-	record.Acknowledge(e.cr)
-	meta.SetExternalName(e.cr, id.Name)
-	fields := map[string]string{fieldCurrent: unless(current, id.Name), fieldStale: encodeStale(e.cr), fieldChecksum: e.cr.Status.AtProvider.ValueChecksum}
-	maps.DeleteFunc(fields, func(_, v string) bool { return v == "" })
-	fields[fieldParent], fields[fieldIssuer], fields[fieldIssuedAt] = id.Parent.Path(), e.cr.Spec.ForProvider.Issuer, issuedAt.UTC().Format(time.RFC3339)
-	record.WriteBaseline(e.cr, record.Baseline{ID: id.Name, Endpoint: e.Target.Endpoint, GatewayID: e.Target.GatewayID, Fields: fields})
 }
 
 // compare finds out whether the desired value has to be posted.
@@ -394,78 +331,4 @@ func (e *external) settle(ctx context.Context, s step) (step, error) {
 		e.found.applied, e.found.note, e.found.routerLacksKey = true, conditions.JoinNotes(cmp.Or(s.spec.note, note), s.value.note), e.routerLacks(*s.keys.current())
 	}
 	return s, nil
-}
-
-// prepareCreate records the create in an annotation. Crossplane stores that before it calls Create.
-func (e *external) prepareCreate(ctx context.Context, s step) error {
-	switch p := cmp.Or(s.spec.problem, s.value.problem); {
-	case p != nil:
-		return p
-	case e.cr.Spec.ForProvider.APIKeySecretRef == nil && connectionsecret.CheckName(e.cr) != nil:
-		return connectionsecret.CheckName(e.cr) // A generated value would be lost.
-	case s.parentMissing:
-		scheduling.KeepPolling(ctx)
-		return parentMissing(s.id.Parent)
-	case e.Contests.RecreationPaused(e.Now()):
-		return rules.Contested(conditions.RepeatedlyDeleted())
-	}
-	if err := e.refuseSuspendedValue(ctx); err != nil {
-		return err
-	}
-	record.WriteAttempt(e.cr, record.Attempt{RequestedID: s.id.Name, APIID: s.id.Parent.Path(), Endpoint: e.Target.Endpoint, AbsentBefore: true, Outcome: record.Pending})
-	return nil
-}
-
-// awaitCreate returns an error while a create whose response was lost may still make the key.
-func (e *external) awaitCreate(l location) error {
-	if !l.pending || len(l.keys) > 0 || named(l.family, l.id.Name) != nil {
-		return nil
-	}
-	return rules.WaitFor(e.Target.CreateDeadline(e.cr, nil, e.Now()).Sub(e.Now()), "waiting for an earlier create: its response was lost, and it may still take effect")
-}
-
-func parentMissing(p gateway.APIKeyParent) *rules.Problem {
-	return rules.Problemf(v1alpha1.ReasonParentMissing, "the gateway has no %s; deploy it, or correct spec.forProvider.parent", p)
-}
-
-func (e *external) keyMissing(id gateway.APIKeyID) *rules.Problem {
-	advice := "check the spec and the annotation crossplane.io/external-name, or add Create to spec.managementPolicies"
-	if e.withdraws() || len(e.cr.Status.Leaks) > 0 {
-		advice = "if the key was deleted to end access for good, remove this ApiKey, and otherwise " + advice
-	} else if e.ObserveOnly() {
-		advice += remedy.IfObservedIsOwned(v1alpha1.ApiKeyKind)
-	}
-	return rules.Problemf(v1alpha1.ReasonKeyMissing, "the gateway has no %s, or another resource owns it; %s", id, advice)
-}
-
-func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {
-	e.clearStatus()
-	return rules.Problemf(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; if you have renamed an ApiKey, delete the old one, which hands the key over. "+
-		"Otherwise choose another name with the annotation crossplane.io/external-name, or delete that key. "+
-		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id, e.nameHolder(id, keys))
-}
-
-func (e *external) clearStatus() {
-	e.cr.Status.Deployed, e.cr.Status.AtProvider = false, v1alpha1.ApiKeyObservation{}
-	e.found.disowned, e.found.stale = true, &staleNames{}
-}
-
-func statusTime(t *time.Time) *metav1.Time { return conditions.Seconds(ptr.Deref(t, time.Time{})) }
-
-// parseTime returns zero for a text that is no time.
-func parseTime(text string) time.Time {
-	t, _ := time.Parse(time.RFC3339, text)
-	return t.UTC()
-}
-
-// unless returns name, or "" if it equals usual.
-func unless(name, usual string) string {
-	if name == usual {
-		return ""
-	}
-	return name
-}
-
-func (e *external) owner() string {
-	return translate.APIKeyOwner(e.OwnerOf(e.cr).String())
 }

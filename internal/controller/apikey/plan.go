@@ -36,12 +36,6 @@ func (e *external) Plan(_ apiKey) writeplan.Plan {
 	if key := s.keys.current(); key != nil {
 		p.ID = key.Name
 	}
-	if s.nextOwner != nil {
-		p.Key.PassesTo = s.nextOwner.Name
-	}
-	for i := range e.toSuspend {
-		p.Key.Suspends = append(p.Key.Suspends, e.toSuspend[i].Name)
-	}
 	creates := !s.exists && s.name != "" && e.Policies.ShouldCreate()
 	switch {
 	case creates:
@@ -123,7 +117,7 @@ func describe(cr apiKey, s step) writeplan.Step {
 	if s.leaving {
 		update.Notes = []string{writeplan.FollowsNote}
 	}
-	if slices.Contains(s.differences, translate.APIKeyFieldRecord) {
+	if s.rewrites != nil || slices.Contains(s.differences, translate.APIKeyFieldRecord) {
 		update.Notes = []string{writeplan.OwnerNote}
 	}
 	return update

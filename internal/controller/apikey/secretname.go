@@ -18,6 +18,7 @@ package apikey
 
 import (
 	"context"
+	"time"
 
 	corev1 "k8s.io/api/core/v1"
 
@@ -49,6 +50,11 @@ func (e *external) mover() connectionsecret.Mover {
 // moveSecret takes the values to a connection Secret with a new name.
 func (e *external) moveSecret(ctx context.Context) error {
 	if e.ObserveOnly() {
+		return nil
+	}
+	if connectionsecret.Name(e.cr) != connectionsecret.NameInSpec(e.cr) && e.awaitsSecret(ctx) {
+		// The Mover would take the Secret for another's, and have a new value generated.
+		scheduling.ReconcileAt(ctx, e.Now().Add(time.Second))
 		return nil
 	}
 	_, _, err := e.mover().Move(ctx)

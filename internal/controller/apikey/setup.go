@@ -21,8 +21,11 @@ limitations under the License.
 //	selector.go    keeps a selector from taking the key to another URL; writes apiAddress
 //	moves.go       follows the provider config to another endpoint; writes that endpoint while there is no key
 //	keys.go        says which key has which value
-//	observe.go     plans the next step; writes the fields not named below, and clears or restores all of them
-//	value.go       reads and writes the Secrets; writes valueChecksum, handledRotation and pastRotations
+//	observe.go     plans the next step
+//	status.go      writes the fields not named below, and clears or restores all of them
+//	value.go       reads the desired value from the Secrets
+//	ended.go       removes leaked and withdrawn values from the connection Secret
+//	publish.go     writes the connection Secret; writes valueChecksum, handledRotation and pastRotations
 //	secretname.go  moves the values to a renamed connection Secret
 //	rotate.go      times a rotation; writes nextRotationAt, pending and retiring
 //	expiry.go      ends access (excluded.go does so in an excluded namespace)
@@ -32,7 +35,8 @@ limitations under the License.
 //	write.go       sends a step; has persist set expiryChanging, which the next observation clears
 //	taken.go       keeps the old value if the new value is taken, unless keys swap their values
 //	delete.go      deletes keys, and ends a new key at the router with a placeholder; writes deletedEarly
-//	handover.go    passes the key to a renamed resource
+//	renamed.go     has this kind's part in a rename; writes suspendedByRename
+//	formerowners.go  recognises the keys of a former owner, and rewrites their records; writes formerOwners
 //	conditions.go  sets the conditions
 package apikey
 
@@ -62,8 +66,6 @@ const (
 	noun = "API key"
 	// indexOwns finds ApiKeys by the endpoint and key in their status.
 	indexOwns = "apikey.owns"
-	// indexNames finds ApiKeys by their namespace and the name that they give their key.
-	indexNames = "apikey.names"
 )
 
 // A controller is the state that all reconciles of ApiKeys share.
@@ -72,6 +74,7 @@ type controller struct {
 	creating sync.Map
 	waiters  waiters
 	pacer    *timing.Pacer
+	rename   rename
 }
 
 // A memory carries the state of one ApiKey from reconcile to reconcile. A restart loses it.
@@ -80,6 +83,8 @@ type memory struct {
 	lostPost time.Time
 	// tryFailed is true if the last tryValue got a 500.
 	tryFailed bool
+	// noHolder is true once the gateway had no room for a holder with a new record.
+	noHolder bool
 	// announced is the due time of the last expiry warning, so that each is sent once.
 	announced time.Time
 	turn      timing.Turn
@@ -109,8 +114,8 @@ type external struct {
 	// parentIgnoresKeys is true if the resource of the parent asks for no key.
 	parentIgnoresKeys bool
 
-	// toSuspend are the ApiKeys that a deletion would suspend. Only a preview sets it.
-	toSuspend []v1alpha1.ApiKey
+	// awaitsPredecessor is true while another ApiKey may hand over to this one.
+	awaitsPredecessor bool
 }
 
 // Setup adds a controller for ApiKeys.
@@ -136,8 +141,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		Composable: &scheduling.Composable[apiKey]{
 			SetGrant: func(cr apiKey, g *v1alpha1.ProductGrant) { cr.Status.Grant = g },
 		},
-		Close:         c.closeExcluded,
-		BeforeRemoval: prepareSuccessors,
+		Close: c.closeExcluded,
 		Secrets: func(cr apiKey) []string {
 			names := append([]string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}, cr.Status.FormerConnectionSecrets...)
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
@@ -162,8 +166,8 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 			})
 		},
 	}
-	rules.AddIndex(k, indexNames, func(cr apiKey) []string { return []string{cr.Namespace + "/" + keyNameOf(cr)} })
-	rules.AddIndex(k, indexSource, sourceKeys)
+	c.rename = newRename(k)
+	c.rename.Setup(kube)
 	for _, r := range parentReferences {
 		rules.AddReferences(k, kube, r)
 	}

@@ -72,7 +72,7 @@ func (e *external) trackStale(s step) {
 		at.Stale = slices.DeleteFunc(at.Stale, func(n v1alpha1.StaleAPIKey) bool { return !n.Since.After(restart) })
 	}
 	for _, k := range s.keys.all() {
-		if s.action == adopt || e.Policies.ShouldUpdate() && wasOverwritten(e.cr, k, s.value) {
+		if s.action == adopt && !hasRecord(k) || e.Policies.ShouldUpdate() && wasOverwritten(e.cr, k, s.value) {
 			add(k.Name, e.Now())
 		}
 		if n := staleEntry(e.cr, k.Name); n != nil {
@@ -142,7 +142,7 @@ func (e *external) planRepair(ctx context.Context, s step) (_ step, until time.T
 	}
 	for _, k := range s.family {
 		// A holder is listed only once its key is gone.
-		if recordOf(gateway.APIKey{ExternalRefID: k.Held()}).Owner == e.owner() && s.reason == "" {
+		if e.isOwner(heldOwner(k)) && s.reason == "" {
 			s.remove, s.reason = []string{k.Name}, writeplan.InProgress
 		}
 	}

@@ -87,7 +87,10 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 	if err != nil {
 		return false, e.explain(ctx, s, err)
 	}
-	if key := named(keys, s.name); key != nil && recordOf(*key).Owner != s.record.Owner {
+	if err := e.findInheritedName(ctx, s.location, keys); err != nil {
+		return false, err
+	}
+	if key := named(keys, s.name); key != nil && !e.isOwner(recordOf(*key).Owner) {
 		return false, e.nameTaken(gateway.APIKeyID{Parent: s.id.Parent, Name: s.name}, keys)
 	} else if key != nil {
 		s.remove, s.family = []string{s.name}, keys
@@ -102,6 +105,9 @@ func (e *external) create(ctx context.Context, s step) (unknown bool, err error)
 func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 	if s.repair != "" {
 		return false, e.repair(ctx, s)
+	}
+	if s.rewrites != nil {
+		return false, e.rewriteRecord(ctx, s)
 	}
 	if s.placeholders {
 		return false, e.postPlaceholders(ctx, s)
@@ -324,8 +330,8 @@ func (e *external) announce(s step) {
 
 // Delete takes the next step of a deletion.
 func (e *external) Delete(ctx context.Context, _ apiKey) (managed.ExternalDelete, error) {
-	if e.next.nextOwner != nil {
-		return managed.ExternalDelete{}, e.sendHandOver(ctx, e.next)
+	if e.next.handover != nil {
+		return managed.ExternalDelete{}, e.handOver(ctx, e.next.handover)
 	}
 	_, err := e.send(ctx, e.next)
 	return managed.ExternalDelete{}, err

@@ -32,6 +32,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/succession"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
@@ -65,8 +66,8 @@ func (e *external) findHandover(ctx context.Context, mg certificate, f facts) (h
 			now: f.now, base: cmp.Or(meta.GetExternalName(next), next.Name), owner: e.OwnerOf(next).String(),
 			usage: string(next.Spec.ForProvider.Usage.OrDefault()), listed: f.listed, published: next.Status.AtProvider,
 		}
-		acts := e.Target.CertificatesAllowed && !meta.WasDeleted(next) && !meta.IsPaused(next)
-		if !acts || !successor.IsNeighbour(next, mg) || theirs.base != f.base || theirs.usage != f.usage {
+		linked := succession.Judge(successor.Describe(mg, f.base), successor.Describe(next, theirs.base)).Link != succession.None
+		if !linked || !e.Target.CertificatesAllowed || theirs.usage != f.usage {
 			continue
 		}
 		// The successor reports its own problems. With one, it asks for no certificate here.
@@ -81,8 +82,7 @@ func (e *external) findHandover(ctx context.Context, mg certificate, f facts) (h
 
 func (f facts) decideHandover(next certificate, theirs facts) handover {
 	h, policies := handover{to: next.Name}, managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies())
-	writes := policies.ShouldCreate() || policies.ShouldUpdate() || policies.ShouldDelete()
-	if _, unsendable := theirs.unsendable(); !writes || theirs.source.certificates == nil || unsendable != nil {
+	if _, unsendable := theirs.unsendable(); theirs.source.certificates == nil || unsendable != nil {
 		return h
 	}
 	h.passed = next.Status.Deployed && slices.ContainsFunc(where(f.owned(), f.isImported), theirs.isImported)

@@ -151,10 +151,11 @@ func (c *chaos) forbids(mg restAPI, r emulator.Request) string {
 	switch {
 	case creator == mg.UID, owner == "cluster-1/"+mg.Namespace+"/"+mg.Name:
 		return ""
-	case r.Method == http.MethodPut && c.handle(mg) == r.ID && c.Succeeds(mg, creator):
-		return ""
 	case c.HasUID(creator):
 		return "it belongs to " + string(creator)
+	case owned && strings.HasPrefix(owner, "cluster-1/"+mg.Namespace+"/") && seen != nil && seen.Unix() == a.CreatedAt.Unix():
+		// A rename leaves the same annotation behind.
+		return ""
 	case r.Method == http.MethodDelete && owner == "" && owned && (seen == nil || seen.Unix() == a.CreatedAt.Unix()):
 		return ""
 	case r.Method == http.MethodPut && owner == "" && (owned || asked):
@@ -181,6 +182,13 @@ func (c *chaos) reconciled(mg restAPI, done []emulator.Record) {
 		delete(c.handmade, h)
 		if r.Method != http.MethodDelete {
 			c.creator[h], c.made[mg.UID] = mg.UID, h
+		}
+	}
+	// A deleted resource hands its API to a resource of its namespace that asks for the handle.
+	for _, next := range c.All() {
+		h := c.handle(mg)
+		if meta.WasDeleted(mg) && next.UID != mg.UID && next.Namespace == mg.Namespace && c.handle(next) == h && next.Status.Deployed {
+			c.creator[h], c.made[next.UID] = next.UID, h
 		}
 	}
 }

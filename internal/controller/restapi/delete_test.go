@@ -71,8 +71,8 @@ func TestKeptAPIPassesOn(t *testing.T) {
 		t.Fatalf("the deletion does not wait for the API's callers: %v", old)
 	}
 	s.Add(successor)
-	s.WantReady(s.Settle(successor))
 	s.ReconcileUntilGone(old)
+	s.WantReady(s.Settle(successor))
 
 	api, err := gw.GetRestAPI(t.Context(), handle)
 	framework.Must(t, err)

@@ -22,6 +22,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -120,5 +121,22 @@ func TestManagedCredentialsLeaveASoftDeletedAPI(t *testing.T) {
 			l.wantOnlyOn("library", customersToken, key)
 			l.wantApplied(imported, v1alpha1.ReasonApplied, "")
 		})
+	}
+}
+
+// contract: A14, R18
+func TestDeleteCredentialsLeavesNothingToACopy(t *testing.T) {
+	old := routed("first", "/pay", func(mg restAPI) {
+		meta.AddAnnotations(mg, map[string]string{v1alpha1.AnnotationDeleteCredentials: "true"})
+	})
+	s, m := fixture.StartScheduled(t, old)
+	m.RunOnePoll()
+	s.Gateway.AddSubscription(emulator.Subscription{APIHandle: "first", ApplicationID: "by-hand"}, "a-token")
+	s.Add(routed("copy", "/other", fixture.ExternalName("first")))
+	m.RunOnePoll()
+	s.Delete(old)
+	m.RunOnePoll()
+	if left := s.Gateway.Subscriptions(); len(left) > 0 {
+		t.Errorf("the gateway has %+v", left)
 	}
 }

@@ -38,9 +38,11 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -665,11 +667,12 @@ func (c *chaos) judge(name string, reconcile func()) {
 		p.forgetGone()
 	}
 	c.noteDisputes(before)
-	c.noteHandOver(before)
+	heirs := c.heirsOf(before)
 	reconcile()
 	after := c.stored(name)
 	for _, p := range c.places {
 		c.writes += p.attribute(before.GetUID())
+		c.noteHandOver(p, before, heirs)
 		if after == nil {
 			p.forgetMaker(before.GetUID())
 		}
@@ -681,12 +684,27 @@ func (c *chaos) judge(name string, reconcile func()) {
 	c.checkNoneDoubled(before)
 }
 
-// noteHandOver lets a Subscription have the subscription that it names, if a deleted one of its namespace made that (A14).
-func (c *chaos) noteHandOver(next *v1alpha1.Subscription) {
-	p, id := c.of(next), meta.GetExternalName(next)
+// heirsOf returns the names of the Subscriptions that a deleted one may hand its subscription to (A14).
+func (c *chaos) heirsOf(old *v1alpha1.Subscription) (names []string) {
 	for _, name := range everybody {
-		if old := c.stored(name); old != nil && meta.WasDeleted(old) && old.Namespace == next.Namespace && p.makers[id] == old.UID && old.UID != next.UID {
-			p.makers[id] = ""
+		next := c.stored(name)
+		if next == nil || !meta.WasDeleted(old) || meta.WasDeleted(next) || next.Namespace != old.Namespace {
+			continue
+		}
+		ownsNothing := !next.Status.Deployed && next.Annotations[v1alpha1.AnnotationBaseline] == ""
+		sameApplication := spec.Value(next.Spec.ForProvider.ApplicationID) == old.Status.AtProvider.ApplicationID || !old.Status.Deployed
+		if ownsNothing && sameApplication && scheduling.ConfigOf(next) == scheduling.ConfigOf(old) {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// noteHandOver gives a subscription that a deleted Subscription has made to the heir whose status has it now.
+func (c *chaos) noteHandOver(p *place, old *v1alpha1.Subscription, heirs []string) {
+	for _, name := range heirs {
+		if next := c.stored(name); next != nil && next.Status.Deployed && p.makers[next.Status.AtProvider.ID] == old.UID {
+			p.makers[next.Status.AtProvider.ID] = next.UID
 		}
 	}
 }

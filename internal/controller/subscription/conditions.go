@@ -237,7 +237,7 @@ func (e *external) setError(ctx context.Context, err error, creating bool) error
 	awaitOwners(ctx, e.CR, p)
 	reported := *p
 	reported.Creating, reported.Message = creating, e.owners.WithUnowned(p.Message)
-	if rules.IsConflict(p) {
+	if rules.IsConflict(p) && !e.awaitsPredecessor {
 		if holder := e.owners.DescribeHolder(ctx); holder != "" {
 			reported.Message += ". " + holder
 		}

@@ -44,6 +44,7 @@ type controller struct {
 	registry  owner.Registry
 	rotations *timing.Pacer
 	key       token.Key
+	rename    rename
 
 	// started is the time of the first reconcile. With several replicas, that is after the leader election.
 	started time.Time
@@ -65,6 +66,7 @@ type external struct {
 	leaks      *leakguard.Guard
 	updater    *update.Updater
 	replacer   *replacement.Replacer
+	rename     rename
 
 	memory *memory
 
@@ -72,6 +74,8 @@ type external struct {
 	observation observation
 	// softDeletedAPI is set if Observe has found the subscription on an API that serves no calls.
 	softDeletedAPI *rules.Problem
+	// awaitsPredecessor is true while another Subscription may hand over to this one.
+	awaitsPredecessor bool
 	// reportedTokenLost is true once this reconcile has removed a restored token, and said so.
 	reportedTokenLost bool
 }
@@ -84,7 +88,7 @@ func (c *controller) connect(ctx context.Context, cr *v1alpha1.Subscription, giv
 	c.start.Do(func() { c.started = base.Now() })
 	env := remote.NewEnv(base, cr, &c.gateways)
 	m := c.memoryOf(env)
-	e := &external{Env: env, memory: m}
+	e := &external{Env: env, memory: m, rename: c.rename}
 	e.references = references.Resolver{Env: env}
 	e.records = kubestore.Writer{Env: env}
 	e.tokens = secrets.NewKeeper(env, c.key, c.rotations, &m.tokens)

@@ -22,14 +22,11 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
@@ -43,24 +40,27 @@ type deletion struct {
 
 	// id names the owned subscription, a replacement's second subscription, or a pending create's result.
 	id string
-	// successor is the name of the Subscription that is about to import the subscription, which then stays.
-	successor string
 }
 
 // observeDeleted is the phase for a resource that is being deleted.
 func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observation, error) {
+	if o, err := e.observeHandover(ctx); o != nil || err != nil {
+		return o, err
+	}
 	if o := e.askAboutLostCreate(ctx, in); o != nil {
 		if _, ambiguous, _ := e.owners.FindResult(ctx, in); ambiguous != nil {
 			return o, nil //nolint:nilerr // The answer may resolve the ambiguity.
 		}
 	}
-	next, err := e.owners.Successor(ctx, in.Baseline)
-	if err != nil {
-		return nil, err
-	}
-	live, err := e.findToDelete(ctx, in, next)
-	if live != nil && next != nil && !next.Status.Deployed {
-		return &observation{exists: true, remove: &deletion{Inputs: in, id: live.ID, successor: next.GetName()}}, err
+	live, err := e.findToDelete(ctx, in)
+	if b := in.Baseline; err == nil && live != nil && b != nil && live.ID == b.ID && kubestore.MatchesBaseline(b, live) && !e.CR.Status.Deployed {
+		// A hand-over passes status, which a restore or a crash has left without the subscription.
+		was := *e.CR.Status.DeepCopy()
+		e.records.ReportOwned(ctx, in, live)
+		if o, err := e.observeHandover(ctx); o != nil || err != nil {
+			return o, err
+		}
+		e.CR.Status = was
 	}
 	if live == nil && err == nil {
 		if ids := e.tokens.FindLeftovers(ctx); len(ids) > 0 {
@@ -72,7 +72,7 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 		if e.CR.Status.TokenCheck != nil {
 			return nil, rules.WaitFor(max(e.tokens.UntilCheckExpires(), remote.ListPatience), "waiting until the gateway shows that a failed token check has left no subscription")
 		}
-		if !e.memory.deleted && next == nil {
+		if !e.memory.deleted {
 			e.owners.ReportLeftBehind()
 		}
 	}
@@ -83,39 +83,20 @@ func (e *external) observeDeleted(ctx context.Context, in spec.Inputs) (*observa
 }
 
 // findToDelete returns the next subscription to delete: a replacement's second subscription, then the owned
-// subscription. The owned subscription is deleted even if the second cannot be read. The successor may be nil.
-func (e *external) findToDelete(ctx context.Context, in spec.Inputs, successor *v1alpha1.Subscription) (*gateway.Subscription, error) {
+// subscription. The owned subscription is deleted even if the second cannot be read.
+func (e *external) findToDelete(ctx context.Context, in spec.Inputs) (*gateway.Subscription, error) {
 	if in.Baseline == nil {
 		return e.findPendingToDelete(ctx, in)
 	}
-	handedOver := func(id string) bool {
-		return successor != nil && successor.Status.Deployed && (id == successor.Status.AtProvider.ID || id == kubestore.SecondID(successor))
-	}
 	second, secondErr := e.replacer.ReadSecond(ctx, in.Baseline, true)
-	if second != nil && !handedOver(second.ID) {
+	if second != nil {
 		return second, nil
-	}
-	if handedOver(in.Baseline.ID) {
-		return nil, secondErr
 	}
 	live, err := e.findOwnedToDelete(ctx, in)
 	if live == nil && err == nil {
 		return nil, secondErr
 	}
 	return live, err
-}
-
-// awaitSuccessor takes the place of a delete while the successor has not imported the subscription.
-func (e *external) awaitSuccessor(ctx context.Context, d deletion) error {
-	// The wait can last, and must hold up no withdrawal. All other changes are the successor's to send.
-	withdraws := spec.Desired{Status: spec.Status(e.CR, e.Now(), e.Veto)}.Revokes() || len(leak.Record(e.CR.Status.Leaks).Open()) > 0
-	if withdraws {
-		if err := scheduling.Maintain(ctx); err != nil && !remote.IsProblem(err) {
-			return err
-		}
-	}
-	return e.finish(ctx, rules.Problemf(xpv2.ReasonDeleting, "subscription %q stays at the gateway, because Subscription %q names it in the annotation crossplane.io/external-name and has not imported it yet; "+
-		"correct the problem that the conditions of %[2]q show, or delete %[2]q too, which ends the token", d.Baseline.ID, d.successor), false)
 }
 
 // outlastEarlierCreate suspends a subscription, and has its delete wait, while an unanswered create may still arrive.

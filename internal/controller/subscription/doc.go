@@ -68,8 +68,8 @@ limitations under the License.
 //	reattach  a restored connection Secret names one         the Secret                       observeTakeover
 //	takeover  the provider config's ownership is Exclusive   it is the application's only one observeTakeover
 //
-// renamed.go and keptstatus.go have what a deleted Subscription passes to its successor, and owner/handover.go how the
-// subscription itself passes. former.go takes a withdrawal to a replaced subscription that a restore has brought back.
+// renamed.go has this kind's part in a rename, which package successor carries out.
+// former.go takes a withdrawal to a replaced subscription that a restore has brought back.
 //
 // Observe can run again within one reconcile, in three ways:
 //

@@ -17,14 +17,20 @@ limitations under the License.
 package subscription
 
 import (
+	"context"
+	"fmt"
 	"net/http"
 	"strconv"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
+	kerrors "k8s.io/apimachinery/pkg/api/errors"
+	"sigs.k8s.io/controller-runtime/pkg/client"
+	"sigs.k8s.io/controller-runtime/pkg/client/interceptor"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
@@ -145,7 +151,7 @@ func TestARenameOfResourceAndSecretKeepsTheToken(t *testing.T) {
 				published := w.published()
 				w.add(subscription("renamed", token, application("app"), writesTo("next"), externalName(w.only().ID)))
 				m.RunOnePoll()
-				wantMessage(t, w.stored("renamed"), "delete the old one, which hands")
+				wantMessage(t, w.stored("renamed"), `Subscription "s" has the same external name`)
 
 				w.prune(m, "s")
 				m.Run(5 * time.Second)
@@ -172,11 +178,6 @@ func TestARenameThatKeepsItsExternalNameByMistake(t *testing.T) {
 	published := w.published()
 	w.add(subscription("renamed", generated, billedTo("next"), externalName(w.only().ID)))
 	w.remove("s")
-	m.RunOnePoll()
-	w.wantCalls(true, published)
-	wantMessage(t, w.stored("renamed"), "remove the annotation crossplane.io/external-name")
-
-	w.edit("renamed", func(cr *v1alpha1.Subscription) { cr.Annotations = nil })
 	m.RunOnePoll()
 	w.wantGone("s")
 	if w.wantCalls(true, published); w.only().BillingCustomerID != "next" {
@@ -318,8 +319,10 @@ func TestASuccessorNamesAClosedPlanFirst(t *testing.T) {
 	}
 	for name, token := range map[string]change{"Generated": generated, "Own": writesTo("conn"), "OwnWithoutSecret": func(*v1alpha1.Subscription) {}} {
 		for way, follow := range map[string]func(*world){
-			"PlanOpened":   func(w *world) { setPlan(w, "ACTIVE") },
-			"ExternalName": func(w *world) { w.edit("renamed", externalName(w.only().ID)) },
+			"PlanOpened": func(w *world) { setPlan(w, "ACTIVE") },
+			"OnlyRenamed": func(w *world) {
+				w.edit("renamed", func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = nil })
+			},
 		} {
 			t.Run(name+"/"+way, func(t *testing.T) {
 				w, m := scheduledWorld(t, emulator.Legacy)
@@ -331,7 +334,7 @@ func TestASuccessorNamesAClosedPlanFirst(t *testing.T) {
 					published = w.published()
 				}
 				setPlan(w, "INACTIVE")
-				w.add(subscription("renamed", token, plan, application("app")))
+				w.add(subscription("renamed", token, plan, application("app"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.BillingCustomerID = new("next") }))
 				m.RunOnePoll()
 				if c := w.stored("renamed").GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonPlanMissing || strings.Contains(c.Message, "delete the old") {
 					t.Errorf("Applied has the reason %s: %s", c.Reason, c.Message)
@@ -339,9 +342,6 @@ func TestASuccessorNamesAClosedPlanFirst(t *testing.T) {
 
 				follow(w)
 				m.RunOnePoll()
-				if c := w.stored("renamed").GetCondition(v1alpha1.TypeApplied); c.Reason == v1alpha1.ReasonPlanMissing {
-					t.Errorf("the successor still blames the plan: %s", c.Message)
-				}
 				w.prune(m, "s")
 				m.RunOnePoll()
 				w.wantCalls(true, published)
@@ -350,10 +350,10 @@ func TestASuccessorNamesAClosedPlanFirst(t *testing.T) {
 	}
 }
 
-// The successor's reference has a typo, so it cannot import the subscription.
+// The successor's reference has a typo. It owns the subscription all the same, and sends its withdrawals.
 //
 // contract: A14
-func TestAHandOverThatWaits(t *testing.T) {
+func TestASuccessorWithAProblemOwnsTheSubscription(t *testing.T) {
 	refersTo := func(name string) change {
 		return func(cr *v1alpha1.Subscription) {
 			cr.Spec.ForProvider.APIID, cr.Spec.ForProvider.APIIDRef = nil, &v1alpha1.Reference{Name: name}
@@ -363,31 +363,161 @@ func TestAHandOverThatWaits(t *testing.T) {
 		w.edit("renamed", api("books"), func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.APIIDRef = nil })
 	}
 	for name, tc := range map[string]struct {
-		do           func(*world)
-		passes, goes bool
+		do     func(*world)
+		passes bool
 	}{
-		"Corrected":        {correct, true, true},
-		"SuccessorDeleted": {func(w *world) { w.remove("renamed") }, false, true},
-		"Revoked":          {func(w *world) { w.edit("s", status(v1alpha1.SubscriptionRevoked)) }, false, false},
-		"Leaked":           {func(w *world) { w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(otherToken))) }, false, false},
-		"RevokedAndCorrected": {func(w *world) {
-			correct(w)
-			w.edit("s", status(v1alpha1.SubscriptionRevoked))
-		}, false, true},
+		"Corrected": {correct, true},
+		"Deleted":   {func(w *world) { w.remove("renamed") }, false},
+		"Revoked":   {func(w *world) { w.edit("renamed", status(v1alpha1.SubscriptionRevoked)) }, false},
+		"Leaked":    {func(w *world) { w.edit("renamed", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(otherToken))) }, false},
+		"Reverted": {func(w *world) {
+			w.add(subscription("s", generated, application("app"), externalName(w.only().ID), func(cr *v1alpha1.Subscription) { cr.UID = "again" }))
+			w.remove("renamed")
+		}, true},
 	} {
 		t.Run(name, func(t *testing.T) {
 			w, m, manifest := importedCustomer(t, emulator.Legacy)
 			w.add(subscription("renamed", manifest, refersTo("mistyped")))
 			w.remove("s")
+			m.Run(time.Second)
+			w.wantGone("s")
 			m.Run(20 * time.Minute)
 			w.wantCalls(true, otherToken)
-			wantMessage(t, w.stored("s"), `Subscription "renamed" names it`)
-
 			tc.do(w)
 			m.Run(2 * time.Second)
-			if w.wantCalls(tc.passes, otherToken); (w.stored("s") == nil) != tc.goes {
-				t.Errorf("the deleted Subscription is gone: want %t", tc.goes)
-			}
+			w.wantCalls(tc.passes, otherToken)
 		})
+	}
+}
+
+// An admission policy refuses the write that gives the Secret to the successor.
+//
+// contract: A14
+func TestAWithdrawalDoesNotWaitForTheHandOver(t *testing.T) {
+	for name, withdraw := range map[string]func(token string) change{
+		"Revoked": func(string) change { return status(v1alpha1.SubscriptionRevoked) },
+		"Leaked":  func(token string) change { return annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(token)) },
+	} {
+		for _, of := range []string{"s", "renamed"} {
+			t.Run(name+"/"+of, func(t *testing.T) {
+				w, m := scheduledWorld(t, emulator.Legacy)
+				w.add(subscription("s", generated))
+				m.RunOnePoll()
+				token, refuses := w.published(), true
+				w.h.Intercept(interceptor.Funcs{Patch: func(ctx context.Context, c client.WithWatch, o client.Object, p client.Patch, opts ...client.PatchOption) error {
+					if _, isSecret := o.(*corev1.Secret); isSecret && refuses {
+						return kerrors.NewForbidden(corev1.Resource("secrets"), o.GetName(), errors.New("a policy denies this"))
+					}
+					return c.Patch(ctx, o, p, opts...)
+				}})
+				w.add(subscription("renamed", generated, writesTo("next"), externalName(w.only().ID)))
+				w.remove("s")
+				m.Run(20 * time.Minute)
+				w.wantCalls(true, token)
+				w.edit(of, withdraw(token))
+				m.Run(2 * time.Second)
+				w.wantCalls(false, token)
+
+				refuses = false
+				m.Settle()
+				w.wantGone("s")
+				w.wantCalls(false, token)
+			})
+		}
+	}
+}
+
+// The provider reads the successor, and then its predecessor hands over and leaves.
+//
+// contract: A14
+func TestAPruneDuringTheSuccessorsFirstReconcile(t *testing.T) {
+	for gname, g := range generations() {
+		t.Run(gname, func(t *testing.T) {
+			w, m := scheduledWorld(t, g)
+			w.add(subscription("s", generated))
+			m.RunOnePoll()
+			token, pruned, reconciling := w.published(), false, ""
+			m.Around = func(_ string, key client.ObjectKey, reconcile func()) {
+				reconciling = key.Name
+				reconcile()
+				reconciling = ""
+			}
+			w.add(subscription("renamed", generated, writesTo("next"), externalName(w.only().ID)))
+			w.h.Intercept(interceptor.Funcs{List: func(ctx context.Context, c client.WithWatch, l client.ObjectList, opts ...client.ListOption) error {
+				if _, ok := l.(*v1alpha1.SubscriptionList); ok && reconciling == "renamed" && !pruned {
+					pruned = true
+					w.remove("s")
+					w.awaitGone("s")
+				}
+				return c.List(ctx, l, opts...)
+			}})
+			m.RunOnePoll()
+			if s := w.secret("next"); !pruned || s == nil || string(s.Data[keyToken]) != token {
+				t.Error("the new Secret lacks the token")
+			}
+			w.wantCalls(true, token)
+		})
+	}
+}
+
+// contract: A14
+func TestAnotherOwnTokenIsNoRename(t *testing.T) {
+	for gname, g := range generations() {
+		t.Run(gname, func(t *testing.T) {
+			w, m := scheduledWorld(t, g)
+			id := w.byHand(byHandLike(secretToken, "app", ""))
+			w.add(subscription("s", application("app"), externalName(id)))
+			m.RunOnePoll()
+			w.h.Add(tokenSecret("another", otherToken))
+			w.add(subscription("renamed", application("app"), externalName(id), tokenIn("another")))
+			w.remove("s")
+			m.RunOnePoll()
+			w.wantCalls(false, secretToken)
+			w.wantCalls(true, otherToken)
+		})
+	}
+}
+
+// contract: A14
+func TestARevocationPassesToNoOtherAPI(t *testing.T) {
+	w, m := scheduledWorld(t, emulator.Legacy)
+	w.addAPI("films")
+	w.add(subscription("s", application("app"), status(v1alpha1.SubscriptionRevoked)))
+	m.RunOnePoll()
+	w.add(subscription("other", application("app"), api("films"), tokenIn("late")))
+	w.remove("s")
+	m.Run(5 * time.Second)
+	w.h.Add(tokenSecret("late", otherToken))
+	m.RunOnePoll()
+	if s := w.only(); s.Status != string(v1alpha1.SubscriptionActive) {
+		t.Errorf("the gateway has %+v", s)
+	}
+}
+
+// contract: A14
+func TestARenameReadsOnlyItsOwnSubscription(t *testing.T) {
+	w, m := scheduledWorld(t, emulator.Legacy)
+	const n = 10
+	manifest := func(prefix string, i int, more ...change) *v1alpha1.Subscription {
+		return subscription(fmt.Sprint(prefix, i), append(more, generated, application(fmt.Sprint("app", i)), writesTo(fmt.Sprint("conn", i)))...)
+	}
+	for i := range n {
+		w.add(manifest("old", i))
+	}
+	m.RunOnePoll()
+	w.ResetJournal()
+	for i := range n {
+		w.add(manifest("new", i, externalName(meta.GetExternalName(w.stored(fmt.Sprint("old", i))))))
+		m.Step()
+		w.remove(fmt.Sprint("old", i))
+	}
+	m.Run(time.Second)
+	for i := range n {
+		wantApplied(t, w.stored(fmt.Sprint("new", i)))
+	}
+	for _, r := range w.Requests(emulator.Match{Kind: emulator.Subscriptions}) {
+		if r.Method != http.MethodGet || r.ID == "" && r.Query.Has("apiId") {
+			t.Errorf("%s of %q with %v", r.Method, r.ID, r.Query)
+		}
 	}
 }

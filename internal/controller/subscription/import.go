@@ -17,7 +17,6 @@ limitations under the License.
 package subscription
 
 import (
-	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -68,16 +67,11 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 		return nil, e.noteObservedMissing(ctx)
 	}
 
-	handedOver, err := e.owners.HandedOver(ctx)
-	if err != nil {
-		return nil, err
-	}
-	if handedOver.ID == "" && !pending && !e.Policies.ShouldOnlyObserve() {
-		if err := e.owners.AwaitPredecessor(ctx); err != nil {
+	if !pending && !e.Policies.ShouldOnlyObserve() {
+		if err := e.refuseReplacedID(ctx); err != nil {
 			return nil, err
 		}
 	}
-	id = cmp.Or(handedOver.ID, id)
 	switch exists, err := e.mayExist(ctx, id); {
 	case err != nil:
 		return nil, err
@@ -147,23 +141,12 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	}
 	in.Baseline = e.records.WithLocation(record.Baseline{Fields: d.Fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, spec.FieldStatus)}, live)
 	if name := meta.GetExternalName(e.CR); name != "" && name != id {
-		// A takeover found the successor of the subscription that the manifest names.
+		// A takeover found the replacement of the subscription that the manifest names.
 		in.Baseline.FormerIDs = []string{name}
 	}
 
-	handedOver, err := e.owners.HandedOver(ctx)
-	if err != nil {
-		return nil, err
-	}
-	in.Baseline.CreatedByPredecessor = handedOver.Created
-	var predecessor *v1alpha1.Subscription
-	if handedOver.ID == live.ID {
-		// During an overlap, callers use the tokens of both subscriptions.
-		e.replacer.Continue(handedOver.Replacement)
-		predecessor = handedOver.From
-	}
 	if e.mayManageStatus(in.Baseline, live) {
-		in.Baseline = e.manageStatus(*in.Baseline, live, predecessor)
+		in.Baseline = e.manageStatus(*in.Baseline, live)
 	}
 
 	// The records of an earlier create say nothing about an imported subscription.
@@ -172,17 +155,11 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		return nil, err
 	}
 
-	if handedOver.Created {
-		e.tokens.Ledger.Inherited(handedOver.Token)
-	}
-
 	// Differences are written in this reconcile, so a plan's name needs a fresh read.
 	if in.Desired, err = e.resolve(ctx, in, e.Read.Fresh()); err != nil {
 		return nil, err
 	}
-	if e.leaks.Reopen(); handedOver.ID == live.ID {
-		e.leaks.KeepRemoved(handedOver.Leaks)
-	}
+	e.leaks.Reopen()
 	o, err := e.observeExisting(ctx, in, live)
 	if err != nil && late {
 		// After an error the runtime does not store the baseline, so nothing is owned yet.

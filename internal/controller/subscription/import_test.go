@@ -75,8 +75,10 @@ func TestImportCheck(t *testing.T) {
 						w.byHand(map[string]any{"apiId": tc.theirs.api, "subscriptionToken": "x", "applicationId": tc.theirs.application, "externalRefId": "theirs"})
 					}
 					if there && tc.held {
-						w.add(subscription("holder", externalName("theirs"), application("app")))
-						wantApplied(t, w.settle("holder"))
+						theirs := tokenSecret("tok", secretToken)
+						theirs.Namespace = "team-b"
+						w.add(theirs, subscription("team-b/holder", externalName("theirs"), application("app")))
+						wantApplied(t, w.settle("team-b/holder"))
 					}
 					w.add(subscription("s", append([]change{externalName("theirs"), application("app"), k}, tc.change...)...))
 					writes := w.Writes()

@@ -21,19 +21,12 @@ import (
 	"context"
 	"fmt"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
-	"sigs.k8s.io/controller-runtime/pkg/client"
-
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // Git lacks a revocation that was made with kubectl. So a Subscription without spec.forProvider.status keeps the
@@ -47,9 +40,9 @@ func (e *external) mayManageStatus(b *record.Baseline, live *gateway.Subscriptio
 }
 
 // manageStatus records in memory which status an imported subscription keeps, and returns the baseline to store with
-// that record. predecessor may be nil.
-func (e *external) manageStatus(b record.Baseline, live *gateway.Subscription, predecessor *v1alpha1.Subscription) *record.Baseline {
-	found := spec.Found{Status: live.Status, Explained: spec.Expired(e.CR, e.Now()) || e.Veto.Cause != "" || b.SuspendedForLeak, Predecessor: predecessor}
+// that record.
+func (e *external) manageStatus(b record.Baseline, live *gateway.Subscription) *record.Baseline {
+	found := spec.Found{Status: live.Status, Explained: spec.Expired(e.CR, e.Now()) || e.Veto.Cause != "" || b.SuspendedForLeak}
 	if stored := e.CR.Status.AtProvider.Status; e.CR.Status.Deployed && live.Status == gateway.SubscriptionActive && stored == spec.Withdrawn(e.CR) {
 		// The subscription had ended, and its reactivation at the gateway is about to be undone.
 		found.Status = cmp.Or(stored, live.Status)
@@ -65,7 +58,7 @@ func (e *external) manageStatusLate(ctx context.Context, in spec.Inputs, live *g
 	if !e.mayManageStatus(in.Baseline, live) {
 		return in
 	}
-	in.Baseline = e.manageStatus(*in.Baseline, live, nil)
+	in.Baseline = e.manageStatus(*in.Baseline, live)
 	in.Desired.Status = e.references.DesiredStatus(in.Baseline)
 	// Storing the baseline would overwrite an external-name that the user has edited.
 	if kubestore.CheckExternalName(in.Baseline, e.CR) == nil {
@@ -102,113 +95,32 @@ func explainKeptStatus(cr *v1alpha1.Subscription) string {
 	return fmt.Sprintf("the subscription stays %s, as the provider has found it; to let its token pass again, set spec.forProvider.status to ACTIVE", kept)
 }
 
-// indexWithoutStatus finds the Subscriptions that own nothing yet and set no status, by their namespace and by
-// whether they keep a status.
-const indexWithoutStatus = "subscription.withoutStatus"
-
-func withoutStatusKey(namespace string, keeps bool) string { return fmt.Sprint(namespace, "/", keeps) }
-
-func withoutStatusKeys(cr *v1alpha1.Subscription) []string {
-	if cr.Status.Deployed || cr.Spec.ForProvider.Status != nil {
-		return nil
-	}
-	return []string{withoutStatusKey(cr.GetNamespace(), withdrawal.KeptStatus(cr) != "")}
-}
-
-func listWithoutStatus(ctx context.Context, kube client.Reader, namespace string, keeps bool) ([]v1alpha1.Subscription, error) {
-	l := &v1alpha1.SubscriptionList{}
-	err := kube.List(ctx, l, client.MatchingFields{indexWithoutStatus: withoutStatusKey(namespace, keeps)})
-	return l.Items, errors.Wrap(err, "cannot list the Subscriptions without a status")
-}
-
-// inheritStatus takes the kept status from a Subscription that has the same token, and has created nothing because
-// of a problem. If that rename is reverted, no 409 holds the create back until that Subscription is deleted.
-func (e *external) inheritStatus(ctx context.Context) error {
-	if e.CR.Spec.ForProvider.Status != nil || withdrawal.KeptStatus(e.CR) != "" || spec.GeneratesToken(e.CR) || e.CR.Status.Deployed {
-		return nil
-	}
-	others, err := listWithoutStatus(ctx, e.Kube, e.CR.GetNamespace(), true)
-	for i := range others {
-		o := &others[i]
-		// A user's token may serve several APIs. In a rebuild, the status of one API's subscription must stay with that API.
-		ofItsOwn := e.owners.HasFound(o) && !sameAPIAndApplication(o, e.CR)
-		if o.GetUID() != e.CR.GetUID() && !ofItsOwn && wouldSendToken(ctx, e.Kube, o, e.CR) {
-			return kubestore.StoreKeptStatus(ctx, e.Kube, e.CR, withdrawal.KeptStatus(o))
-		}
-	}
-	return err
-}
-
-// statusToPassOn returns the revocation that the successors of a deleted Subscription keep, or "".
-func statusToPassOn(deleted *v1alpha1.Subscription) string {
-	// An import's spec may lack a revocation that was made at the gateway.
-	if deleted.Spec.ForProvider.Status == nil && deleted.Status.AtProvider.Status == gateway.SubscriptionRevoked {
+// statusToPassOn returns the revocation that the successor of a Subscription keeps, or "".
+func statusToPassOn(cr *v1alpha1.Subscription) string {
+	at, inSpec := cr.Status.AtProvider, spec.Value(cr.Spec.ForProvider.Status)
+	switch {
+	case inSpec != "" && inSpec == cr.Status.StatusOfRename:
+		return withdrawal.RecordedStatus(cr)
+	case inSpec == "" && at.Status == gateway.SubscriptionRevoked && at.Origin == v1alpha1.OriginImported && !cr.Status.ManagesStatus:
+		// An import's spec may lack a revocation that was made at the gateway.
 		return gateway.SubscriptionRevoked
 	}
-	return spec.Withdrawn(deleted)
+	return spec.Withdrawn(cr)
 }
 
-// passStatusOn gives the revocation of a deleted Subscription to the new Subscriptions that would send its token, or
-// import the subscription that it orphans. It tells them too if that subscription has only expired.
-func passStatusOn(ctx context.Context, kube client.Client, deleted *v1alpha1.Subscription) error {
-	status, left := statusToPassOn(deleted), orphanedEnded(deleted)
-	if status == "" && left != nil && spec.OnlyExpires(deleted) {
-		status = spec.KeptExpiry
+// passStatus gives the revocation of a deleted Subscription to its successor, in memory.
+func passStatus(old, next *v1alpha1.Subscription) {
+	was, is, kept := spec.Value(old.Spec.ForProvider.Status), spec.Value(next.Spec.ForProvider.Status), statusToPassOn(old)
+	next.Status.StatusOfRename = ""
+	if is == gateway.SubscriptionActive {
+		kubestore.SetKeptStatus(next, "")
+		return
 	}
-	if status == "" {
-		return nil
-	}
-	others, err := listWithoutStatus(ctx, kube, deleted.GetNamespace(), false)
-	if err != nil {
-		return err
-	}
-	for i := range others {
-		o := &others[i]
-		imports := left.HasID(meta.GetExternalName(o)) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
-		if meta.WasDeleted(o) || !imports && !wouldSendToken(ctx, kube, deleted, o) {
-			continue
+	if is != "" {
+		// The successor's own line ends the access, and only a status that the provider has found outlasts that line.
+		if kept = withdrawal.RecordedStatus(old); is != was || is == old.Status.StatusOfRename {
+			next.Status.StatusOfRename = is
 		}
-		if err := kubestore.StoreKeptStatus(ctx, kube, o, status); client.IgnoreNotFound(err) != nil {
-			return err
-		}
-		// A successor with a problem needs its finalizer to pass the status on, if the rename is reverted. After a
-		// conflict it is being reconciled, and the deletion must not wait for that.
-		_ = kubestore.AddFinalizer(ctx, kube, o)
 	}
-	return nil
-}
-
-// orphanedEnded returns the baseline of a deleted Subscription that leaves an ended subscription at the gateway, or nil.
-func orphanedEnded(deleted *v1alpha1.Subscription) *record.Baseline {
-	orphans := !managed.NewManagementPoliciesResolver(true, deleted.GetManagementPolicies()).ShouldDelete()
-	if !orphans || !deleted.Status.Deployed || deleted.Status.AtProvider.Status == gateway.SubscriptionActive {
-		return nil
-	}
-	b, _ := kubestore.LoadBaseline(deleted)
-	return b
-}
-
-// wouldSendToken reports whether a new Subscription would create a subscription with the token of a deleted one.
-func wouldSendToken(ctx context.Context, kube client.Reader, deleted, o *v1alpha1.Subscription) bool {
-	if spec.GeneratesToken(deleted) && spec.GeneratesToken(o) {
-		return renamedTo(deleted, o)
-	}
-	if b, _ := kubestore.LoadBaseline(o); b != nil || spec.GeneratesToken(o) || scheduling.ConfigOf(o) != scheduling.ConfigOf(deleted) {
-		return false
-	}
-	name, key := spec.TokenSource(deleted)
-	switch theirName, theirKey := spec.TokenSource(o); {
-	case name == "" || theirName == "":
-		return false
-	case theirName == name && theirKey == key:
-		return true
-	}
-	// A new prefix for all names also renames the token's Secret, and the old Secret may be pruned already.
-	old, _ := secrets.ReadAnyToken(ctx, kube, deleted)
-	next, _ := secrets.ReadAnyToken(ctx, kube, o)
-	if old.Value == "" || next.Value == "" {
-		application := spec.Value(o.Spec.ForProvider.ApplicationID)
-		return sameAPIAndApplication(deleted, o) || application != "" && application == spec.Value(deleted.Spec.ForProvider.ApplicationID)
-	}
-	return old.Value == next.Value
+	kubestore.SetKeptStatus(next, cmp.Or(kept, withdrawal.RecordedStatus(next)))
 }

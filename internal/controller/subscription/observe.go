@@ -54,9 +54,6 @@ func (e *external) loadInputs(ctx context.Context) (spec.Inputs, error) {
 
 // resolveInputs adds the resolved spec to the records.
 func (e *external) resolveInputs(ctx context.Context, in spec.Inputs) (_ spec.Inputs, err error) {
-	if err := e.inheritStatus(ctx); err != nil {
-		return in, err
-	}
 	if in.Desired, err = e.resolve(ctx, in, e.Read); err != nil {
 		return in, err
 	}
@@ -76,9 +73,6 @@ func (e *external) observeNew(ctx context.Context, in spec.Inputs) (o *observati
 	e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
 	if o = e.observeStrays(ctx); o != nil {
 		return o, nil
-	}
-	if err := e.inheritSecretName(ctx); err != nil {
-		return nil, err
 	}
 	if in, o, err = e.observeTakeover(ctx, in); o != nil || err != nil {
 		return o, err

@@ -40,11 +40,13 @@ type observation struct {
 	// the runtime call Update or Delete in place of Create: for a token check, a clean-up or a step of a replacement.
 	exists bool
 
-	// At most one of the next six fields is set, except that the check of an edited Secret can precede a change.
+	// At most one of the next seven fields is set, except that the check of an edited Secret can precede a change.
 	create  *creation
 	change  *update.Change
 	replace *replacement.Step
 	remove  *deletion
+	// handover takes the place of a deletion.
+	handover *writeplan.Handover
 	// check has Update ask the gateway about a token, and then decide.
 	check *tokenCheck
 	// strays has Update end subscriptions that the resource made and does not own.
@@ -99,7 +101,6 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 	switch {
 	case o.remove != nil:
 		p.Steps = []writeplan.Step{{Action: writeplan.Delete, Reason: writeplan.ResourceDeleted}}
-		p.Subscription.Successor = o.remove.successor
 	case o.create != nil && e.Policies.ShouldCreate():
 		a := o.create.Attempt
 		p.ID, p.Steps = a.RequestedID, []writeplan.Step{{Action: writeplan.Create, Reason: writeplan.Missing}}

@@ -41,7 +41,7 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 		if o, err := e.recoverNamed(ctx, in); o != nil || err != nil {
 			return false, o, err
 		}
-		if !e.Gateway.Exclusive() || !e.mayHaveSuccessor() {
+		if !e.Gateway.Exclusive() || !e.mayHaveReplacement() {
 			// Under Exclusive the edited name may choose a successor, so observeTakeover checks it instead.
 			return false, nil, renamed
 		}

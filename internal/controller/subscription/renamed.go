@@ -20,11 +20,11 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"strings"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
-	"k8s.io/apimachinery/pkg/api/equality"
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	corev1 "k8s.io/api/core/v1"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -33,8 +33,11 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/selection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/succession"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -54,125 +57,190 @@ func (e *external) refuseRenameOnClosedPlan(ctx context.Context, in spec.Inputs)
 		return nil
 	}
 	p := rules.Problemf(v1alpha1.ReasonPlanMissing, "%s, so this Subscription cannot get a subscription, and deleting the Subscription that has connection Secret %q would lock its callers out; "+
-		"first open the plan or choose another. If only the name has changed, set the annotation crossplane.io/external-name to that of the old Subscription instead, which keeps its subscription", why, secret)
+		"first open the plan or choose another", why, secret)
 	e.references.AwaitPlan(ctx, d, p)
 	return p
 }
 
-// inheritSecretName has a successor begin with the connection Secret of the Subscription that hands its subscription
-// over. If the Secret was renamed too, the token then moves to the new Secret as after an edit.
-func (e *external) inheritSecretName(ctx context.Context) error {
-	h, err := e.owners.HandedOver(ctx)
-	if h.Secret != "" && connectionsecret.NameInSpec(e.CR) != "" {
-		e.CR.Status.ConnectionSecretName = h.Secret
+// A rename is a Subscription's part in package successor.
+type rename = successor.Credentials[*v1alpha1.Subscription]
+
+func newRename(k *scheduling.Kind[*v1alpha1.Subscription]) rename {
+	return rename{
+		Kind: k, Noun: "subscription", ValueKey: kubestore.KeyToken,
+		Evidence: evidenceOf, ResolveAPI: resolveAPI, Fits: fits, Complete: completeHandover, LeaksFor: leaksFor,
+	}
+}
+
+func evidenceOf(cr *v1alpha1.Subscription) successor.Evidence {
+	p, kept := cr.Spec.ForProvider, statusToPassOn(cr)
+	e := successor.Evidence{
+		Application: strings.TrimSpace(spec.Value(p.ApplicationID)), APIKind: v1alpha1.RestApiKind, APIHandle: spec.Value(p.APIID), Referenced: p.APIID == nil,
+		KeepsStatus: kept != "", Revoked: kept == gateway.SubscriptionRevoked,
+	}
+	if ref := p.SubscriptionTokenSecretRef; ref != nil {
+		e.Source = &v1alpha1.SecretKeyReference{Name: ref.Name, Key: ref.Key}
+	}
+	name := cmp.Or(meta.GetExternalName(cr), spec.Value(p.ExternalRefID))
+	// Only a manifest that names the very subscription may resume a revoked token.
+	e.Revives = name == "" && p.Status != nil && *p.Status != v1alpha1.SubscriptionRevoked
+	switch b, err := kubestore.LoadBaseline(cr); {
+	case b != nil:
+		e.Owns, e.Application, e.APIHandle = true, b.Fields[spec.FieldApplicationID], b.Fields[spec.FieldAPIID]
+		e.IDs = append([]string{b.ID}, b.FormerIDs...)
+		if second := kubestore.SecondID(cr); second != "" {
+			e.IDs = append(e.IDs, second)
+		}
+	case err != nil:
+		e.Owns = true
+	default:
+		if e.Creating = kubestore.MayOwn(cr); name != "" {
+			e.IDs = []string{name}
+		}
+	}
+	return e
+}
+
+func resolveAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription, issued selection.Issued) (v1alpha1.KeyParent, error) {
+	return rules.ResolveAPI[*v1alpha1.Subscription, v1alpha1.KeyParent](ctx, kube, references.API(), cr, issued)
+}
+
+// fits is false if the successor asks for a value that a gateway cannot give an existing subscription.
+func fits(ctx context.Context, kube client.Reader, old, next *v1alpha1.Subscription, v succession.Verdict) (bool, error) {
+	b, err := kubestore.LoadBaseline(old)
+	if b == nil {
+		return false, err
+	}
+	p := next.Spec.ForProvider
+	named := v.Link == succession.ByName
+	switch {
+	case p.APIID != nil && *p.APIID != b.Fields[spec.FieldAPIID]:
+		// Only a reference follows a renamed API.
+		return false, nil
+	case named && kubestore.Imported(b):
+		// Nobody may have this customer's token, so any other difference is refused like an edit.
+		return true, nil
+	case !named && meta.GetExternalName(next) != "":
+		return false, nil
+	case named:
+		// A manifest with an external-name may leave out the fields that the gateway has.
+		b.LateInitialized = immutableFields()
+	}
+	d := spec.Desired{
+		ExternalRefID: spec.Value(p.ExternalRefID), ApplicationID: b.Fields[spec.FieldApplicationID],
+		BillingCustomerID: spec.Value(p.BillingCustomerID), BillingSubscriptionID: spec.Value(p.BillingSubscriptionID),
+	}
+	if checkImmutable(next, b, d, kubestore.InStatus(old)) != nil {
+		return false, nil //nolint:nilerr // The refusal is the answer.
+	}
+	// A new plan is no reason to delete a subscription whose token no Secret has.
+	if named || kubestore.Imported(b) && old.Status.AtProvider.Token == nil && p.SubscriptionTokenSecretRef == nil {
+		return true, nil
+	}
+	otherPlan, err := asksForOtherPlan(ctx, kube, next, old.Status.AtProvider)
+	return !otherPlan, err
+}
+
+// asksForOtherPlan is false while the plan is unknown.
+func asksForOtherPlan(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription, at v1alpha1.SubscriptionObservation) (bool, error) {
+	isOther := func(name string) bool {
+		return at.SubscriptionPlanID == "" || at.SubscriptionPlanName != "" && at.SubscriptionPlanName != name
+	}
+	switch p := cr.Spec.ForProvider; {
+	case at.ID == "":
+		return false, nil
+	case p.SubscriptionPlanID != nil:
+		return *p.SubscriptionPlanID != at.SubscriptionPlanID, nil
+	case p.SubscriptionPlanName != nil:
+		return isOther(*p.SubscriptionPlanName), nil
+	case p.SubscriptionPlanIDRef == nil && p.SubscriptionPlanIDSelector == nil:
+		// An import fills in its plan.
+		return at.SubscriptionPlanID != "" && at.Origin != v1alpha1.OriginImported, nil
+	}
+	hasIt := func(plan *v1alpha1.SubscriptionPlan) bool {
+		return at.SubscriptionPlanID != "" && cmp.Or(plan.Status.AtProvider.ID, meta.GetExternalName(plan)) == at.SubscriptionPlanID
+	}
+	plan, err := rules.Resolve(ctx, kube, references.Plan(), cr, hasIt)
+	if plan == nil || hasIt(plan) {
+		return false, err
+	}
+	return plan.Status.AtProvider.ID != "" || isOther(plan.Spec.ForProvider.PlanName), nil
+}
+
+func completeHandover(h *writeplan.Handover, old, next *v1alpha1.Subscription, inherits bool) {
+	passStatus(old, next)
+	if !h.Object {
+		// If the Secret is from a backup, the successor could not tell that a rotation has withdrawn its token.
+		h.Secrets = slices.DeleteFunc(h.Secrets, func(s *corev1.Secret) bool { return secrets.OlderThanStatus(old, kubestore.IssuedAtOf(s)) })
+	}
+	if !inherits {
+		return
+	}
+	b, _ := kubestore.LoadBaseline(old)
+	kubestore.ReportInherited(next, b)
+	update.ForgetIgnored(next)
+	imports := kubestore.Imported(b) || meta.GetExternalName(next) != ""
+	if imports && managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldLateInitialize() {
+		// A manifest that imports may leave out the plan, and the next update would remove its rate limit.
+		lateInitialize(next, &gateway.Subscription{SubscriptionPlanID: old.Status.AtProvider.SubscriptionPlanID})
+	}
+	h.Given = secrets.HandOver(old, next)
+}
+
+// observeHandover is the phase for a deleted resource whose successor gets the subscription.
+func (e *external) observeHandover(ctx context.Context) (*observation, error) {
+	h, err := e.rename.Find(ctx, e.Kube, e.CR)
+	if err != nil || h == nil || !h.Object {
+		return nil, err
+	}
+	return &observation{exists: true, handover: h}, nil
+}
+
+// handOver takes the place of a delete. While it fails, this resource sends the withdrawals of both.
+func (e *external) handOver(ctx context.Context, h *writeplan.Handover) error {
+	err := e.rename.HandOver(ctx, e.Kube, e.CR, h)
+	next, _ := h.To.(*v1alpha1.Subscription)
+	if err == nil || next.Status.Deployed {
+		return err
+	}
+	own := *e.CR.Spec.DeepCopy()
+	defer func() { e.CR.Spec = own }()
+	if status := spec.Withdrawn(next); status != "" && spec.Withdrawn(e.CR) != gateway.SubscriptionRevoked {
+		e.CR.Spec.ForProvider.Status = new(v1alpha1.SubscriptionStatusValue(status))
+	}
+	if spec.Expired(next, e.Now()) {
+		e.CR.Spec.ExpiresAt = next.Spec.ExpiresAt
+	}
+	if e.rename.ShareLeaks(e.CR, next) || (spec.Desired{Status: spec.Status(e.CR, e.Now(), e.Veto)}).Revokes() {
+		_ = scheduling.Maintain(ctx) // The next try of the hand-over repeats a failed withdrawal.
 	}
 	return err
 }
 
-// handOver prepares the successors of a deleted Subscription. They learn of its leaks and its revocation before one of
-// them gets its connection Secret, so that none can bring an ended token back.
-func handOver(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
-	choose := func(deleted, o *v1alpha1.Subscription, all leak.Record) leak.Record {
-		return leaksFor(deleted, o, all, func() leak.Record { return leaksOfSecret(ctx, kube, deleted, all) })
+// awaitPredecessor holds a new resource back while another resource may hand over to it.
+func (e *external) awaitPredecessor(ctx context.Context) error {
+	err := e.rename.AwaitPredecessor(ctx, e.Env.Env, e.CR)
+	if e.awaitsPredecessor = err != nil; err != nil {
+		// After the hand-over, this process knows as little about the subscription as after a restart.
+		*e.memory = memory{}
 	}
-	if err := successor.PassLeaks(ctx, kube, cr, cr.Status.Leaks, &v1alpha1.SubscriptionList{}, choose); err != nil {
+	return err
+}
+
+// refuseReplacedID refuses the external-name of a subscription that another Subscription has replaced. If the new
+// resource imported or created that subscription, a token that a rotation has withdrawn could work again.
+func (e *external) refuseReplacedID(ctx context.Context) error {
+	id := meta.GetExternalName(e.CR)
+	others, err := e.rename.WithID(ctx, e.Kube, e.CR, id)
+	var names []string
+	for _, o := range others {
+		if slices.Contains(o.Status.FormerIDs, id) {
+			names = append(names, o.GetName())
+		}
+	}
+	if len(names) == 0 {
 		return err
 	}
-	if err := passStatusOn(ctx, kube, cr); err != nil {
-		return err
-	}
-	return passSecretOn(ctx, kube, cr)
-}
-
-// leaksFor returns the leaks whose tokens a Subscription may get from a deleted Subscription: from the same Secret,
-// or with the subscription, if that is orphaned. It must get no other leak, because a report suspends a subscription
-// whose token is unknown.
-func leaksFor(deleted, o *v1alpha1.Subscription, all leak.Record, ofSecret func() leak.Record) leak.Record {
-	name, key := spec.TokenSource(deleted)
-	theirName, theirKey := spec.TokenSource(o)
-	isNew, named := !o.Status.Deployed, meta.GetExternalName(o)
-
-	// A user's token may serve several APIs, whose Subscriptions are no successors.
-	bySecret := name != "" && theirName == name && theirKey == key && (isNew || sameAPIAndApplication(deleted, o))
-	owned, _ := kubestore.LoadBaseline(deleted)
-	byImport := named != "" && (named == meta.GetExternalName(deleted) || owned.HasID(named)) && scheduling.ConfigOf(o) == scheduling.ConfigOf(deleted)
-	byTakeover := isNew && named == "" && o.Spec.ForProvider.ApplicationID != nil && sameAPIAndApplication(deleted, o)
-	switch {
-	case bySecret:
-		return ofSecret()
-	case byImport, byTakeover:
-		// The gateway has shown that the subscription no longer has the other tokens.
-		return all.Unconfirmed()
-	}
-	return nil
-}
-
-// leaksOfSecret returns the leaks whose tokens may still work for a successor with the same Secret: those that have
-// not ended, and that of the Secret's own token, which the successor would send again.
-func leaksOfSecret(ctx context.Context, kube client.Reader, deleted *v1alpha1.Subscription, all leak.Record) leak.Record {
-	t, err := secrets.ReadAnyToken(ctx, kube, deleted)
-	if err != nil || t.Unreadable || t.Problem != nil && !spec.GeneratesToken(deleted) {
-		// The Secret may have any token, now or once its user has mended it.
-		return all
-	}
-	return slices.DeleteFunc(slices.Clone(all), func(l v1alpha1.Leak) bool { return l.State == v1alpha1.LeakRemoved && !t.Is(l) })
-}
-
-// passSecretOn gives the connection Secret of a deleted Subscription to the Subscription that it was
-// renamed to, which then sends the same token. Otherwise the garbage collector would delete the only
-// copy of a generated token.
-func passSecretOn(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription) error {
-	if !spec.GeneratesToken(cr) {
-		return nil
-	}
-	l, name := &v1alpha1.SubscriptionList{}, connectionsecret.Name(cr)
-	if err := kube.List(ctx, l, client.MatchingFields{scheduling.IndexSecret: cr.GetNamespace() + "/" + name}); err != nil {
-		return errors.Wrapf(err, "cannot list the other Subscriptions that name connection Secret %q", name)
-	}
-	successors := slices.DeleteFunc(l.Items, func(o v1alpha1.Subscription) bool { return !renamedTo(cr, &o) })
-	if len(successors) != 1 {
-		return nil
-	}
-	s, err := connectionsecret.Read(ctx, kube, cr)
-	if s == nil {
-		return err
-	}
-	if secrets.OlderThanStatus(cr, kubestore.IssuedAtOf(s)) {
-		// The Secret is from a backup. The successor could not tell that a rotation has withdrawn its token.
-		return nil
-	}
-	// A successor with a problem needs its finalizer to pass the Secret on, if the rename is reverted.
-	next := &successors[0]
-	err = errors.Wrapf(kubestore.AddFinalizer(ctx, kube, next), "cannot hand over to Subscription %q", next.Name)
-	if !metav1.IsControlledBy(s, cr) {
-		return err
-	}
-	// Calls are refused until the successor has the Secret, so the Secret does not wait for a retry of the finalizer.
-	return cmp.Or(kubestore.PassSecret(ctx, kube, s, next), err)
-}
-
-// renamedTo reports whether a Subscription that owns nothing yet asks for the same access, in the same
-// connection Secret, as a deleted Subscription of its namespace. It is false if the deleted Subscription's token
-// has ended for good.
-func renamedTo(deleted, o *v1alpha1.Subscription) bool {
-	sameSecret := spec.GeneratesToken(o) && connectionsecret.Name(o) == connectionsecret.Name(deleted)
-	// A successor without a status keeps the revocation.
-	revives := o.Spec.ForProvider.Status != nil && spec.Revives(statusToPassOn(deleted), spec.Value(o.Spec.ForProvider.Status))
-	return !meta.WasDeleted(o) && !kubestore.MayOwn(o) && sameSecret && sameAPIAndApplication(deleted, o) && !revives && !leavesAPIAccess(deleted, o)
-}
-
-func sameAPIAndApplication(a, b *v1alpha1.Subscription) bool {
-	access := func(cr *v1alpha1.Subscription) v1alpha1.SubscriptionParameters {
-		p := cr.Spec.ForProvider
-		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}
-	}
-	return scheduling.ConfigOf(a) == scheduling.ConfigOf(b) && equality.Semantic.DeepEqual(access(a), access(b))
-}
-
-// leavesAPIAccess reports whether the token of an APIAccess or a claim would go to a Subscription that is not that
-// access's. Deleting the access is how a team ends its token, also if the team applies the same manifest again.
-func leavesAPIAccess(deleted, o *v1alpha1.Subscription) bool {
-	_, _, composed := grant.AccessOf(deleted)
-	from, to := metav1.GetControllerOf(deleted), metav1.GetControllerOf(o)
-	return composed && from != nil && (to == nil || to.UID != from.UID)
+	return rules.Problemf(v1alpha1.ReasonConflict, "the annotation crossplane.io/external-name names subscription %q, which Subscription %q has replaced; "+
+		"if you have renamed that Subscription, keep its API, application and token; otherwise remove the annotation, and delete the replaced subscription if the gateway has it", id, slices.Min(names))
 }

@@ -79,9 +79,9 @@ func TestARenamedSubscriptionKeepsItsGeneratedToken(t *testing.T) {
 // Another Secret would mean another token, so that advice must not come first.
 func TestAdviceDuringARename(t *testing.T) {
 	w, _ := settled(t, emulator.Legacy, generated)
-	w.add(subscription("renamed", generated))
+	w.add(subscription("renamed", generated, application("app")))
 	cr, _ := w.reconcile("renamed")
-	if _, advice := remedy.Split(cr.GetCondition(v1alpha1.TypeApplied).Message); !strings.HasPrefix(advice, "if you have renamed") {
+	if _, advice := remedy.Split(cr.GetCondition(v1alpha1.TypeApplied).Message); !strings.HasPrefix(advice, "delete it if you have renamed it") {
 		t.Errorf("got %q", advice)
 	}
 }
@@ -98,24 +98,15 @@ func (w *world) raceWithHandOver() {
 	}})
 }
 
-// The retry of the old Subscription can repeat its DELETE, with an ID that the successor asks for too.
-//
 // contract: A14
-func TestARetriedHandOverSparesTheSuccessor(t *testing.T) {
+func TestAHandOverOutlastsAnEditOfTheSuccessor(t *testing.T) {
 	w, token := settled(t, emulator.InPlace, generated, func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.ExternalRefID = new("fixed") })
-	old := w.stored("s")
-	w.add(subscription("renamed", func(cr *v1alpha1.Subscription) { cr.Spec = old.Spec }))
 	w.raceWithHandOver()
-	w.remove("s")
-	if cr, _ := w.reconcile("s"); cr == nil || metav1.IsControlledBy(w.secret("conn"), old) {
-		t.Fatal("want the old Subscription to stay for a retry, and its Secret to have passed already")
-	}
-	if _, err := w.reconcile("renamed"); err == nil {
-		t.Error("the successor has taken an ID that the old Subscription may still delete")
-	}
-	w.awaitGone("s")
+	w.rename()
 	wantApplied(t, w.settle("renamed"))
-	w.wantCalls(true, token)
+	if w.wantCalls(true, token); w.count(http.MethodDelete) > 0 {
+		t.Error("the subscription was deleted")
+	}
 }
 
 // The first commit renames the Subscription and mistypes its plan. The second commit reverts the first.
@@ -359,7 +350,7 @@ func TestARenameBringsBackNoReplacedToken(t *testing.T) {
 // The steps are those of retire.md for a rename that keeps the subscription.
 //
 // contract: A14
-func TestAnEndedLeakDoesNotPassOn(t *testing.T) {
+func TestAnEndedLeakStaysEnded(t *testing.T) {
 	for name, source := range sorted(map[string]change{"Generated": generated, "Own": writesTo("conn")}) {
 		t.Run(name, func(t *testing.T) {
 			w := unrecorded(t, emulator.Legacy)
@@ -378,8 +369,8 @@ func TestAnEndedLeakDoesNotPassOn(t *testing.T) {
 				_, _ = w.reconcile("renamed")
 				w.wantCalls(true, good)
 			}
-			if cr := w.settle("renamed"); len(cr.Status.Leaks) > 0 || cr.Status.AtProvider.ID != id {
-				t.Errorf("want the subscription %s and no leak, got %+v", id, cr.Status)
+			if cr := w.settle("renamed"); len(leak.Record(cr.Status.Leaks).Unconfirmed()) > 0 || cr.Status.AtProvider.ID != id {
+				t.Errorf("want the subscription %s and only ended leaks, got %+v", id, cr.Status)
 			}
 			w.wantCalls(false, leaked)
 		})

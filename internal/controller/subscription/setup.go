@@ -63,27 +63,26 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 		Client: func(ctx context.Context, cr *v1alpha1.Subscription, env scheduling.Environment) (managed.TypedExternalClient[*v1alpha1.Subscription], error) {
 			return c.connect(ctx, cr, env)
 		},
-		MayOwn:        kubestore.MayOwn,
-		Occupies:      occupies,
-		Secrets:       secretNames,
-		Due:           dueTimes,
-		Leaks:         func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
-		Composable:    composable(),
-		Close:         c.closeExcluded,
-		Shown:         shown,
-		BeforeRemoval: handOver,
+		MayOwn:     kubestore.MayOwn,
+		Occupies:   occupies,
+		Secrets:    secretNames,
+		Due:        dueTimes,
+		Leaks:      func(cr *v1alpha1.Subscription) *[]v1alpha1.Leak { return &cr.Status.Leaks },
+		Composable: composable(),
+		Close:      c.closeExcluded,
+		Shown:      shown,
 		Index: func(ctx context.Context, indexer client.FieldIndexer) error {
 			return cmp.Or(owner.AddIndexes(ctx, indexer), kubestore.AddIndex(ctx, indexer), kubestore.IndexHandles(ctx, indexer),
 				references.IndexOffers(ctx, indexer), references.IndexFormerPlans(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
 		},
 	}
 	rules.AddReferences(k, kube, references.API(), references.Plan())
-	rules.AddIndex(k, indexWithoutStatus, withoutStatusKeys)
 	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)
 	kubestore.WatchInvocations(k, kube)
-	owner.WatchHandOvers(k, kube)
+	c.rename = newRename(k)
+	c.rename.Setup(kube)
 	return k
 }
 

@@ -83,6 +83,11 @@ func (e *external) observe(ctx context.Context) (*observation, error) {
 		// A deletion needs the records, and nothing of the spec.
 		return e.observeDeleted(ctx, in)
 	}
+	if in.Baseline == nil {
+		if err := e.awaitPredecessor(ctx); err != nil {
+			return nil, err
+		}
+	}
 	if e.lateInitializeAgain(in.Baseline) {
 		// The runtime stores the spec, which triggers the next reconcile.
 		return &observation{exists: true, lateInitialized: true}, nil
@@ -191,12 +196,8 @@ func (e *external) Delete(ctx context.Context, cr *v1alpha1.Subscription) (manag
 		return managed.ExternalDelete{}, e.ask(ctx, *o.check)
 	case o.strays != nil:
 		return managed.ExternalDelete{}, e.DeleteAll(ctx, o.strays.leftovers)
-	case o.remove.successor != "":
-		return managed.ExternalDelete{}, e.awaitSuccessor(ctx, *o.remove)
-	}
-	// A successor with the same token creates its subscription as soon as this subscription is gone.
-	if err := passStatusOn(ctx, e.Kube, cr); err != nil {
-		return managed.ExternalDelete{}, err
+	case o.handover != nil:
+		return managed.ExternalDelete{}, e.handOver(ctx, o.handover)
 	}
 	d := e.observation.remove
 	if err := e.outlastEarlierCreate(ctx, *d); err != nil {

@@ -108,7 +108,7 @@ func (e *external) noteCandidates(in spec.Inputs, unowned []gateway.Subscription
 }
 
 // withoutStrangers drops the subscriptions that cannot have replaced the recorded subscription. If this process has
-// seen that subscription and has not replaced it, only a user can name a successor.
+// seen that subscription and has not replaced it, only a user can name a replacement.
 func (e *external) withoutStrangers(in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) []gateway.Subscription {
 	if in.Baseline == nil && spec.GeneratesToken(e.CR) && e.Policies.ShouldCreate() && !e.namesImport() && secret.IsOfRename(e.CR) {
 		// A renamed Subscription creates its subscription again. Taking over another would end the callers' token.
@@ -138,12 +138,12 @@ func (e *external) mayHavePredecessor(in spec.Inputs) bool {
 	case in.Desired.APIProblem != nil, e.records.PendingHere(in), e.records.PendingElsewhere():
 		return false
 	}
-	return in.Baseline == nil || e.mayHaveSuccessor()
+	return in.Baseline == nil || e.mayHaveReplacement()
 }
 
-// mayHaveSuccessor reports whether another subscription may have replaced the recorded subscription. A leak causes
+// mayHaveReplacement reports whether another subscription may have replaced the recorded subscription. A leak causes
 // a replacement under every spec.replacementPolicy, and a baseline from an older backup does not show that replacement.
-func (e *external) mayHaveSuccessor() bool {
+func (e *external) mayHaveReplacement() bool {
 	return replaceable.OnRequest(e.CR) || e.Gateway.Exclusive() && !e.memory.hadSubscription
 }
 

@@ -262,14 +262,6 @@ func (r *Reservations) Reserved(h Object, except types.UID, now time.Time) bool 
 	return slices.ContainsFunc(r.byID[h.ID], func(o reservation) bool { return o.uid != except && o.covers(h) && !o.expired(now) })
 }
 
-// HasFound reports whether a managed resource has reserved an object that it has observed, and not only an ID.
-func (r *Reservations) HasFound(uid types.UID, now time.Time) bool {
-	r.mu.Lock()
-	defer r.mu.Unlock()
-	isFound := func(o reservation) bool { return o.uid == uid && !o.CreatedAt.IsZero() && !o.expired(now) }
-	return slices.ContainsFunc(r.byUID[uid].UnsortedList(), func(id string) bool { return slices.ContainsFunc(r.byID[id], isFound) })
-}
-
 // Release ends a reservation, because the create failed or the cache shows the record.
 func (r *Reservations) Release(uid types.UID, h Object) {
 	r.mu.Lock()

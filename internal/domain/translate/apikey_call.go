@@ -91,3 +91,11 @@ func literalOnly(text string) string {
 	}
 	return text
 }
+
+// ContextInSpec returns the path at which a spec asks the gateway to serve an API, or "" if only the gateway can tell.
+func ContextInSpec(api v1alpha1.KeyParent) string {
+	var s struct{ Context, Version string }
+	spec, _ := api.KeyParentSpec()
+	_ = json.Unmarshal(spec, &s) // A field that cannot be read stays empty.
+	return literalOnly(gateway.RestAPISpec{Context: s.Context, Version: s.Version}.ResolvedContext())
+}

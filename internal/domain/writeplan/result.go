@@ -18,7 +18,9 @@ package writeplan
 
 import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	corev1 "k8s.io/api/core/v1"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -77,8 +79,17 @@ type Key struct {
 	DeletesFirst, MaySwap bool
 	// Closes is true if a leak leaves the resource without a key, and no new value follows.
 	Closes bool
-	// PassesTo is the ApiKey, of the same namespace, to which a deletion hands the key instead of ending it.
-	PassesTo string
-	// Suspends are the ApiKeys, of the same namespace, that get the suspension of a deleted resource.
-	Suspends []string
+}
+
+// A Handover is what a deleted resource passes to its successor.
+type Handover struct {
+	// To is the successor as it was read, and After the successor with all that it gets.
+	To, After v1alpha1.Managed
+	// Object is true if the successor gets the gateway's object. Otherwise the deletion goes ahead, and the successor
+	// creates the object again.
+	Object bool
+	// Secrets are the connection Secrets, as they were read.
+	Secrets []*corev1.Secret
+	// Given tells After that a Secret has got its new owner, and so a new version. Optional.
+	Given func(before, after *corev1.Secret)
 }

@@ -178,8 +178,6 @@ type Subscription struct {
 	NewPlan string
 	// ActivatesFrom is the status of a subscription that becomes ACTIVE once its leaks are settled.
 	ActivatesFrom string
-	// Successor names the Subscription that a deletion waits for, and leaves the subscription to.
-	Successor string
 
 	// The remaining fields are for a create.
 

@@ -36,7 +36,6 @@ import (
 	"k8s.io/apimachinery/pkg/types"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -61,8 +60,8 @@ type Set struct {
 	// artifact at the gateway has.
 	own      map[string]*ownSecret
 	recorded translate.Inputs
-	// formerOwner is set if another resource has soft-deleted the artifact, and left its secrets for it.
-	formerOwner string
+	// formerOwners has the resource of the same namespace that the artifact's owner annotation names, if any.
+	formerOwners []string
 	// overwrites is set if Write changes a secret that the artifact at the gateway uses.
 	overwrites *ownSecret
 }
@@ -169,8 +168,8 @@ func Attach[S gateway.ArtifactSpec[S]](ctx context.Context, s *Set, body gateway
 	var desired lifecycle.Desired[gateway.ArtifactWrite[S]]
 	if observed != nil {
 		s.recorded = translate.ReadInputs(observed.Metadata.Annotations)
-		if owner, ok := record.ParseOwner(observed.Metadata.Annotations[v1alpha1.AnnotationOwner]); ok && owner != s.env.OwnerOf(s.mg) && translate.IsSoftDeletedArtifact(observed) {
-			s.formerOwner = translate.SecretOwner(gateway.Kind(s.kind), owner)
+		if name := s.env.Neighbour(observed.Metadata.Annotations[v1alpha1.AnnotationOwner]); name != "" {
+			s.formerOwners = []string{name}
 		}
 	} else {
 		// A gateway that has lost the artifact may have lost its secrets too. With a cached secret, it

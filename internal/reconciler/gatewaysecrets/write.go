@@ -20,14 +20,18 @@ import (
 	"context"
 	"fmt"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/lifecycle"
@@ -42,7 +46,7 @@ var _ lifecycle.Companions = (*Set)(nil)
 // Write brings the resource's secrets up to date. It records their handles first, and those that
 // the artifact is about to lose, so that a crash leaves no secret behind.
 func (s *Set) Write(ctx context.Context) (context.Context, error) {
-	if err := s.record(ctx, slices.Concat(s.handles(), s.listed(), slices.Collect(maps.Keys(s.recorded.Secrets)))); err != nil {
+	if err := s.record(ctx, slices.Concat(s.handles(), s.listed(), slices.Collect(maps.Keys(s.recorded.Secrets))), s.toRemove()); err != nil {
 		return ctx, err
 	}
 	if s.overwrites != nil {
@@ -107,29 +111,51 @@ func (s *Set) Inputs() string {
 	return fmt.Sprint(versions, s.inputs.Objects)
 }
 
-// Prune removes the resource's secrets that are not in the set, and those of a soft-deleted artifact's former owner.
+// toRemove returns the other resources whose secrets the artifact uses until its next update.
+func (s *Set) toRemove() []string {
+	if len(s.recorded.Secrets) == 0 {
+		return lifecycle.FormerOwners(s.mg)
+	}
+	return append(lifecycle.FormerOwners(s.mg), s.formerOwners...)
+}
+
+// Prune removes the resource's secrets that are not in the set, and those of the artifact's former owners.
 func (s *Set) Prune(ctx context.Context) error {
-	if s.formerOwner != "" && len(s.recorded.Secrets) > 0 {
-		if err := s.remove(ctx, s.formerOwner, func(handle string) bool { return s.recorded.Secrets[handle] != "" }); err != nil {
+	if err := s.removeOfFormerOwners(ctx); err != nil {
+		return err
+	}
+	if !slices.Equal(s.listed(), s.handles()) {
+		if err := s.removeUnused(ctx); err != nil {
 			return err
 		}
 	}
-	if slices.Equal(s.listed(), s.handles()) {
-		return nil
-	}
-	if err := s.removeUnused(ctx); err != nil {
-		return err
-	}
-	return s.record(ctx, s.handles())
+	return s.record(ctx, s.handles(), nil)
 }
 
 // Remove removes all secrets of a deleted resource. It is a lifecycle.Definition's RemoveCompanions.
 func Remove(ctx context.Context, env lifecycle.Env, mg resource.Managed) error {
 	s := New(env, mg)
-	if len(s.listed()) == 0 {
-		return nil
+	if err := s.removeOfFormerOwners(ctx); err != nil || len(s.listed()) == 0 {
+		return err
 	}
 	return s.removeUnused(ctx)
+}
+
+func (s *Set) removeOfFormerOwners(ctx context.Context) error {
+	for _, name := range lifecycle.FormerOwners(s.mg) {
+		former, _ := reflect.New(reflect.TypeOf(s.mg).Elem()).Interface().(client.Object)
+		switch err := s.env.Kube.Get(ctx, client.ObjectKey{Namespace: s.mg.GetNamespace(), Name: name}, former); {
+		case client.IgnoreNotFound(err) != nil:
+			return errors.Wrapf(err, "cannot read the former owner %q", name)
+		case err == nil && !meta.WasDeleted(former):
+			continue // A revert has brought that name back, and its secrets are its own.
+		}
+		owner := record.Owner{Cluster: s.env.Options.ClusterID, Namespace: s.mg.GetNamespace(), Name: name}
+		if err := s.remove(ctx, translate.SecretOwner(gateway.Kind(s.kind), owner), func(string) bool { return true }); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 func (s *Set) removeUnused(ctx context.Context) error {
@@ -192,24 +218,22 @@ func (s *Set) onlyOwn(handles []string) []string {
 	return slices.Compact(slices.DeleteFunc(slices.Sorted(slices.Values(handles)), func(h string) bool { return !strings.HasPrefix(h, prefix) }))
 }
 
-// record stores handles in the resource's annotation.
-func (s *Set) record(ctx context.Context, handles []string) error {
+// record stores handles and former owners in the resource's annotation.
+func (s *Set) record(ctx context.Context, handles, formerOwners []string) error {
 	handles = s.onlyOwn(handles)
-	if slices.Equal(handles, s.listed()) {
+	wanted := &metav1.ObjectMeta{Name: s.mg.GetName()}
+	lifecycle.SetCompanions(wanted, handles, formerOwners)
+	if slices.Equal(handles, s.listed()) && slices.Equal(lifecycle.FormerOwners(wanted), lifecycle.FormerOwners(s.mg)) {
 		return nil
 	}
 	var value *string
-	if len(handles) > 0 {
-		value = new(strings.Join(handles, ","))
+	if text, ok := wanted.Annotations[v1alpha1.AnnotationSecrets]; ok {
+		value = &text
 	}
 	patch := map[string]any{"annotations": map[string]*string{v1alpha1.AnnotationSecrets: value}, "resourceVersion": s.mg.GetResourceVersion()}
 	if err := persist.PatchMetadata(ctx, s.env.Kube, s.mg, patch); err != nil {
 		return errors.Wrapf(err, "cannot store the annotation %s", v1alpha1.AnnotationSecrets)
 	}
-	if value == nil {
-		meta.RemoveAnnotations(s.mg, v1alpha1.AnnotationSecrets)
-	} else {
-		meta.AddAnnotations(s.mg, map[string]string{v1alpha1.AnnotationSecrets: *value})
-	}
+	lifecycle.SetCompanions(s.mg, handles, formerOwners)
 	return nil
 }

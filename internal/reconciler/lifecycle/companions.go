@@ -19,9 +19,12 @@ package lifecycle
 import (
 	"context"
 	"slices"
+	"strings"
 	"sync"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
@@ -102,4 +105,38 @@ func (e *external[M, O, D]) excludeNewUsers() (done func()) {
 	lock := dependencyLock(e.Target.Endpoint)
 	lock.Lock()
 	return lock.Unlock
+}
+
+// formerOwnerPrefix marks an entry of the annotation secrets that names a resource of the same kind and namespace.
+// That resource has handed its object over, and its secrets are yet to be removed.
+const formerOwnerPrefix = "of:"
+
+// companionsOf returns the handles in a resource's annotation secrets.
+func companionsOf(mg metav1.Object) []string {
+	return slices.DeleteFunc(strings.Split(mg.GetAnnotations()[v1alpha1.AnnotationSecrets], ","), func(entry string) bool {
+		return entry == "" || strings.HasPrefix(entry, formerOwnerPrefix)
+	})
+}
+
+// FormerOwners returns the names of the resources whose secrets a resource has to remove.
+func FormerOwners(mg metav1.Object) (names []string) {
+	for entry := range strings.SplitSeq(mg.GetAnnotations()[v1alpha1.AnnotationSecrets], ",") {
+		if name, ok := strings.CutPrefix(entry, formerOwnerPrefix); ok {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// SetCompanions sets the annotation secrets in memory.
+func SetCompanions(mg metav1.Object, handles, formerOwners []string) {
+	entries := slices.Clone(handles)
+	for _, name := range slices.Compact(slices.Sorted(slices.Values(formerOwners))) {
+		if name != mg.GetName() {
+			entries = append(entries, formerOwnerPrefix+name)
+		}
+	}
+	if meta.RemoveAnnotations(mg, v1alpha1.AnnotationSecrets); len(entries) > 0 {
+		meta.AddAnnotations(mg, map[string]string{v1alpha1.AnnotationSecrets: strings.Join(entries, ",")})
+	}
 }

@@ -133,9 +133,13 @@ func (s scope[M]) createWindow(mg M) time.Duration {
 
 // list returns the cached resources of the kind that a field index finds.
 func (s scope[M]) list(ctx context.Context, index, value string) ([]M, error) {
-	l := s.def.NewList()
-	if err := s.Kube.List(ctx, l, client.MatchingFields{index: value}); err != nil {
-		return nil, errors.Wrapf(err, "cannot list resources of kind %s", s.def.GroupVersionKind.Kind)
+	return s.def.list(ctx, s.Kube, index, value)
+}
+
+func (d *Definition[M]) list(ctx context.Context, kube client.Reader, index, value string) ([]M, error) {
+	l := d.NewList()
+	if err := kube.List(ctx, l, client.MatchingFields{index: value}); err != nil {
+		return nil, errors.Wrapf(err, "cannot list resources of kind %s", d.GroupVersionKind.Kind)
 	}
 	var found []M
 	for _, item := range l.GetItems() {

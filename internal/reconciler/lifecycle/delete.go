@@ -101,8 +101,12 @@ func (e *external[M, O, D]) delete(ctx context.Context, mg M, s step[M, O, D]) e
 	warning, err := e.checkDelete(ctx, mg, s)
 	var keep keepError
 	keeps := errors.As(err, &keep)
+	if !*e.def.Status(mg).Deployed && s.baseline != nil {
+		// A hand-over passes status, which a restore or a crash has left without the object.
+		e.showObject(mg, s.observation, e.scheme.origin(mg, s.attempt))
+	}
 	// Look for a successor last, so that it has no time to take the object over between the look and the write.
-	if err := e.awaitSuccessor(ctx, mg, s.identity.ID, keeps); err != nil {
+	if found, err := e.scheme.passOn(ctx, mg, s.identity.ID, keeps); found || err != nil {
 		return err
 	}
 	if keeps {

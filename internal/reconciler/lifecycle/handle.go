@@ -30,10 +30,12 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // ByHandle returns a kind whose objects have an ID that the client chooses, the handle, and an
@@ -54,6 +56,11 @@ func ByHandle[M resource.ModernManaged, O, D any](kube client.Client, def Defini
 		deleted := strconv.FormatBool(meta.WasDeleted(mg))
 		return scheduling.UniqueValues{"handle/" + status.ID: deleted, "name/" + status.Name: deleted}
 	}
+	k.Handover = func(ctx context.Context, kube client.Reader, mg M) (*writeplan.Handover, error) {
+		return def.findHandover(ctx, kube, mg, false)
+	}
+	k.BeforeRemoval = def.orphanTo
+	successor.WakeOnHandover(k)
 	watchSuccessors(k, kube, &def)
 	return k
 }
@@ -147,6 +154,11 @@ func (s handleScheme[M, O, D]) locate(ctx context.Context, mg M, o observation[M
 		f.otherCluster = s.OtherCluster(o.identity.Owner)
 		f.sameCreation = s.def.Status(mg).CreationStamp == nil || o.identity.CreatedAt.IsZero() || s.isOriginal(mg, o)
 		f.sameGateway = f.sameGateway || seen
+		// The annotation names the predecessor until an update has succeeded. It cannot stand for a takeover, because
+		// no resource of this cluster takes an object from its owner.
+		if f.ownedBy != self && seen && !f.unconfirmed && !f.rival && s.Neighbour(o.identity.Owner) != "" {
+			f.ownedBy = self
+		}
 	}
 	if o.baseline != nil && f.ownedBy != self && !seen {
 		// No object proves that the endpoint still leads to the gateway in the baseline, so ask the gateway

@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // hasRival reports whether another resource in this cluster owns the handle. Even adoptionPolicy: Takeover
@@ -46,6 +47,9 @@ func (s handleScheme[M, O, D]) annotationNamesRival(ctx context.Context, mg M, i
 	if err := s.Kube.Get(ctx, types.NamespacedName{Namespace: named.Namespace, Name: named.Name}, rival); err != nil {
 		return false, errors.Wrapf(client.IgnoreNotFound(err), "cannot get the owner of the %s", s.def.Noun)
 	}
+	if successor.HasTaken(mg, rival) {
+		return false, nil
+	}
 	b, err := record.ReadBaseline(rival)
 	handle, _ := handleOf(rival, nil, nil)
 	return err != nil || b != nil && b.ID == id.ID || handle == id.ID, nil //nolint:nilerr // A record from a later version of the provider counts as ownership.
@@ -64,7 +68,7 @@ func (s handleScheme[M, O, D]) baselineNamesRival(ctx context.Context, mg M, o o
 	var rivals []ownerindex.Candidate
 	for _, candidate := range candidates {
 		claimant, ok := s.claimant(candidate)
-		if !ok || claimant.UID == mg.GetUID() {
+		if !ok || claimant.UID == mg.GetUID() || successor.HasTaken(mg, candidate) {
 			continue
 		}
 		switch saw := s.hasSeen(candidate, o.identity); {

@@ -21,19 +21,17 @@ import (
 	"context"
 	"slices"
 
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
-// succeeds reports whether mg takes over an object from a deleted resource, which waits for mg (handover.go), or
-// cannot delete the object because it is in use. The second case would be a deadlock: the old resource waits for the
-// object's users to leave, the users wait for the new resource, and the new resource waits for the handle.
+// succeeds reports whether mg takes over an object that a deleted resource cannot delete, because it is in use. That
+// would be a deadlock: the old resource waits for the object's users to leave, the users wait for the new resource,
+// and the new resource waits for the handle. mg need not be a successor for that.
 func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation[M, O], object *O) (bool, error) {
 	if object == nil || meta.WasDeleted(mg) || s.DeletionWaits {
 		return false, nil
@@ -51,19 +49,12 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 		return false, err
 	}
 	predecessor := owners[i]
-	// A successor has a baseline already if a last update by its predecessor has put the former owner back.
-	if successor.Follows(mg, predecessor, id.ID) && !o.gatewayFacts().elsewhere() {
-		return true, nil
-	}
 	if !s.maySucceed(mg, o) {
 		return false, nil
 	}
-	if successor.Claim(mg) != id.ID {
-		// A resource that asks for the handle comes before one that only has the same display name and version.
-		claimants, err := s.list(ctx, indexClaims, id.ID)
-		if err != nil || slices.ContainsFunc(claimants, func(next M) bool { return successor.Follows(next, predecessor, id.ID) }) {
-			return false, err
-		}
+	// A successor gets the object from the deleted resource itself.
+	if _, found, err := s.def.findSuccessor(ctx, s.Kube, predecessor, id.ID, false); found || err != nil {
+		return false, err
 	}
 	keeper, isKeeper := s.adapter.(Keeper[M, O])
 	kept := isKeeper && keeper.KeepsWhileUsed(predecessor)
@@ -75,12 +66,7 @@ func (s handleScheme[M, O, D]) succeeds(ctx context.Context, mg M, o observation
 			return err == nil, rules.Unavailable(err)
 		}
 	}
-	if name := s.def.nameOf(mg); kept || name == "" || name != s.def.nameOf(predecessor) || !successor.IsNeighbour(mg, predecessor) {
-		return false, nil
-	}
-	// The predecessor waits for mg if it would otherwise soft-delete the artifact.
-	_, err = s.checkCredentials(ctx, predecessor, id.ID)
-	return errors.As(err, new(keepError)), nil
+	return false, nil
 }
 
 // maySucceed reports whether a resource can take over a predecessor's object: it has no object yet, is not

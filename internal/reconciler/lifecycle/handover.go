@@ -20,9 +20,9 @@ import (
 	"context"
 	"fmt"
 	"slices"
-	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	ctrlevent "sigs.k8s.io/controller-runtime/pkg/event"
@@ -31,6 +31,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -38,8 +39,7 @@ import (
 )
 
 // A resource that is renamed in Git is applied under its new name, and then pruned under its old name. If both name
-// the same object, the old resource waits in Delete until the new one has taken the object over. It then finds that
-// the object has another owner, and leaves. handle_successor.go and name_successor.go have the new resource's part.
+// the same object, the old resource hands that object over in place of deleting it: see package successor.
 
 const (
 	// indexClaims finds resources by the result of successor.Claim.
@@ -62,31 +62,95 @@ func (d *Definition[M]) nameOf(mg M) string {
 	return ""
 }
 
-// awaitSuccessor returns an error while another resource is to take over the object of a deleted resource. If the
-// object is not going to be deleted, the same display name and version make a successor too.
-func (s scope[M]) awaitSuccessor(ctx context.Context, mg M, id string, byName bool) error {
-	claimants, err := s.list(ctx, indexClaims, id)
-	claimants = slices.DeleteFunc(claimants, func(next M) bool { return !successor.Follows(next, mg, id) })
-	if err == nil && len(claimants) == 0 && byName {
-		claimants, err = s.list(ctx, indexNames, s.def.nameOf(mg))
-		claimants = slices.DeleteFunc(claimants, func(next M) bool { return meta.WasDeleted(next) || !successor.IsNeighbour(next, mg) })
+// findSuccessor returns the successor of a deleted resource, or false. If byName is true, a resource with the same
+// display name and version is linked too.
+func (d *Definition[M]) findSuccessor(ctx context.Context, kube client.Reader, mg M, id string, byName bool) (next M, found bool, _ error) {
+	owners, err := d.list(ctx, kube, indexOwns, id)
+	if i := slices.IndexFunc(owners, func(o M) bool { return successor.HasTaken(o, mg) }); i >= 0 {
+		return owners[i], true, nil
+	} else if err != nil {
+		return next, false, err
 	}
-	if err != nil || len(claimants) == 0 {
-		return err
+	candidates, err := d.list(ctx, kube, indexClaims, id)
+	if next, found = successor.Choose(mg, id, candidates, func(o M) string { return successor.Claim(o) }); found || !byName || err != nil {
+		return next, found, err
 	}
-	// The order of a list may change, and the message must not.
-	next := slices.MinFunc(claimants, func(a, b M) int { return strings.Compare(a.GetName(), b.GetName()) })
-	wait := InUse
-	if ours, ok := any(next).(v1alpha1.Managed); ok && ours.CommonStatus().UndeployPending {
-		// Both resources ask to end the calls, which must not wait for a problem in the rest of the new spec.
-		wait = Offline
+	candidates, err = d.list(ctx, kube, indexNames, d.nameOf(mg))
+	next, found = successor.Choose(mg, d.nameOf(mg), candidates, d.nameOf)
+	return next, found, err
+}
+
+// findHandover returns the hand-over of the object in a deleted resource's status, or nil.
+func (d *Definition[M]) findHandover(ctx context.Context, kube client.Reader, mg M, byName bool) (*writeplan.Handover, error) {
+	status := d.Status(mg)
+	if !*status.Deployed {
+		return nil, nil //nolint:nilnil // There is no hand-over.
 	}
-	return scheduling.RetryAfter(wait(fmt.Errorf("the %[1]s's deletion waits until %[2]s %[3]q, which names the same %[1]s, has taken it over; "+
+	found, ok, err := d.findSuccessor(ctx, kube, mg, status.ID, byName)
+	if !ok || err != nil {
+		return nil, err
+	}
+	next, _ := resource.Managed(found).(v1alpha1.Managed)
+	old, _ := resource.Managed(mg).(v1alpha1.Managed)
+	return Handover(old, next), nil
+}
+
+// Handover returns the hand-over of an object with a handle.
+func Handover(old, next v1alpha1.Managed) *writeplan.Handover {
+	h := successor.New(next)
+	successor.PassObject(h, old)
+	if mayHaveCompanions(old) {
+		// The object uses the old resource's secrets until the successor has updated it.
+		SetCompanions(h.After, companionsOf(next), slices.Concat(FormerOwners(next), FormerOwners(old), []string{old.GetName()}))
+	}
+	return h
+}
+
+// passOn hands the object to a successor. It reports false if there is none.
+func (s handleScheme[M, O, D]) passOn(ctx context.Context, mg M, _ string, byName bool) (bool, error) {
+	find := func() (*writeplan.Handover, error) { return s.def.findHandover(ctx, s.Kube, mg, byName) }
+	h, err := successor.Pass(ctx, s.Kube, nil, find)
+	switch {
+	case h == nil:
+		return false, err
+	case err == nil:
+		return true, successor.Finish(ctx, h)
+	case h.To.CommonStatus().UndeployPending:
+		// Both resources ask to end the calls, which must not wait for the hand-over.
+		return true, Offline(err)
+	}
+	return true, InUse(err)
+}
+
+// orphanTo hands over the object of a resource that lacks the management policy Delete. The owner annotation would
+// otherwise keep the successor from that object.
+func (d *Definition[M]) orphanTo(ctx context.Context, kube client.Client, mg M) error {
+	if managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies()).ShouldDelete() {
+		return nil
+	}
+	_, err := successor.Pass(ctx, kube, nil, func() (*writeplan.Handover, error) { return d.findHandover(ctx, kube, mg, false) })
+	return err
+}
+
+// passOn waits until a successor has imported the object. An import fills in the spec, which only the successor can do,
+// and the wait for it interrupts no call.
+func (s nameScheme[M, O, D]) passOn(ctx context.Context, mg M, id string, _ bool) (bool, error) {
+	next, found, err := s.def.findSuccessor(ctx, s.Kube, mg, id, false)
+	if !found {
+		return false, err
+	}
+	return true, scheduling.RetryAfter(InUse(fmt.Errorf("the %[1]s's deletion waits until %[2]s %[3]q, which names the same %[1]s, has taken it over; "+
 		"correct any problem that its conditions report, or delete it too to have the %[1]s deleted", s.def.Noun, s.def.GroupVersionKind.Kind, next.GetName())), s.Options.PollInterval)
 }
 
-// watchSuccessors enqueues a deleted resource as soon as a successor's status names its object, or a successor gives
-// up its claim, so that the deletion ends without waiting for its back-off.
+// follows reports whether a resource asks for the object of a deleted resource, and succeeds that resource.
+func follows[M resource.ModernManaged](next, deleted M, id string) bool {
+	_, found := successor.Choose(deleted, id, []M{next}, func(o M) string { return successor.Claim(o) })
+	return found
+}
+
+// watchSuccessors enqueues a deleted resource as soon as a successor appears, has the object or gives up its claim, so
+// that a deletion which waits ends before its back-off.
 func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube client.Reader, def *Definition[M]) {
 	rules.AddIndex(k, indexClaims, func(mg M) []string {
 		if id := successor.Claim(mg); id != "" {
@@ -127,7 +191,7 @@ func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube clien
 		// A deleted resource's own changes need no further reconcile.
 		return slices.DeleteFunc(requests, func(r reconcile.Request) bool { return r.NamespacedName == client.ObjectKeyFromObject(o) })
 	}, predicate.Funcs{
-		CreateFunc: func(ctrlevent.CreateEvent) bool { return false },
+		CreateFunc: func(e ctrlevent.CreateEvent) bool { return !e.IsInInitialList },
 		UpdateFunc: func(e ctrlevent.UpdateEvent) bool { return claimOf(e.ObjectOld) != claimOf(e.ObjectNew) },
 	})
 }

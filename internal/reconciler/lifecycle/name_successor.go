@@ -24,7 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // predecessor returns the deleted resource whose object mg takes over. This ends a deadlock when a resource
@@ -38,7 +37,7 @@ func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observatio
 		if !s.isDeleting(owner, mg, o.identity.ID, o.gateway.Endpoint) {
 			continue
 		}
-		if successor.Follows(mg, owner, o.identity.ID) {
+		if follows(mg, owner, o.identity.ID) {
 			return owner, true, nil
 		}
 		if o.identity.Name != o.key {
@@ -58,7 +57,7 @@ func (s nameScheme[M, O, D]) predecessor(ctx context.Context, mg M, o observatio
 func (s nameScheme[M, O, D]) hasPassedOn(mg M, o observation[M, O], owners []M) bool {
 	return (meta.WasDeleted(mg) || s.DeletionWaits) && slices.ContainsFunc(owners, func(next M) bool {
 		status := s.def.Status(next)
-		return successor.Follows(next, mg, o.identity.ID) && *status.Deployed && status.confirms(&record.Baseline{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
+		return follows(next, mg, o.identity.ID) && *status.Deployed && status.confirms(&record.Baseline{ID: o.identity.ID, Endpoint: o.gateway.Endpoint})
 	})
 }
 

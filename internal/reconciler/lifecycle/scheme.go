@@ -55,6 +55,10 @@ type scheme[M resource.ModernManaged, O any] interface {
 	// cleared. It saves whatever the scheme still needs from status.
 	loseToOwner(ctx context.Context, mg M, o observation[M, O]) error
 
+	// passOn leaves the object of a deleted resource to its successor, and reports false if there is none. If byName is
+	// true, the same display name and version link a successor too.
+	passOn(ctx context.Context, mg M, id string, byName bool) (bool, error)
+
 	createRules[M, O]
 }
 

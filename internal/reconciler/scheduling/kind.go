@@ -37,6 +37,7 @@ import (
 	gatewayv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/metrics"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/selfservice"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/shims"
@@ -228,8 +229,12 @@ type Kind[T resource.ModernManaged] struct {
 	// update has changed, in place of the fields that Observe has planned to change. Optional.
 	Shown func(mg T) map[string]string
 
+	// Handover returns what a deleted managed resource would pass to its successor, or nil. It reads only the
+	// cluster. Optional.
+	Handover func(ctx context.Context, kube client.Reader, mg T) (*writeplan.Handover, error)
+
 	// BeforeRemoval is called before a deleted managed resource loses its finalizer, also if its
-	// management policies keep the gateway's object. An error postpones the removal. Optional.
+	// management policies keep the gateway's object, but not after HandedOver. An error postpones the removal. Optional.
 	BeforeRemoval func(ctx context.Context, kube client.Client, mg T) error
 
 	// Export is called once, on the leader, for metrics that are computed at scrape time. The

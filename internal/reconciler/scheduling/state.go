@@ -96,6 +96,12 @@ func (s *reconcileState) createUndone() bool { return s.Creating && !s.Created }
 // then goes at once, without a status update and without another read.
 func Deleted(ctx context.Context) { stateFrom(ctx).Deleted = true }
 
+// HandedOver is Deleted for a Delete that has passed everything to a successor.
+func HandedOver(ctx context.Context) {
+	state := stateFrom(ctx)
+	state.Deleted, state.HandedOver = true, true
+}
+
 func recordError(ctx context.Context, err error) {
 	if err != nil {
 		stateFrom(ctx).err = err

@@ -51,7 +51,7 @@ func (f *finalizer[T]) AddFinalizer(ctx context.Context, o resource.Object) erro
 // RemoveFinalizer calls beforeRemoval, and removes the finalizer if it is present.
 func (f *finalizer[T]) RemoveFinalizer(ctx context.Context, o resource.Object) error {
 	stateFrom(ctx).Finalizing = true
-	if mg, ok := o.(T); ok && f.beforeRemoval != nil {
+	if mg, ok := o.(T); ok && f.beforeRemoval != nil && !stateFrom(ctx).HandedOver {
 		if err := f.beforeRemoval(ctx, f.client, mg); err != nil {
 			return err
 		}

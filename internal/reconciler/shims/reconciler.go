@@ -35,6 +35,8 @@ type State struct {
 	Created bool
 	// Deleted is true if Delete left nothing at the gateway, for certain.
 	Deleted bool
+	// HandedOver is true if Delete has left nothing for Hooks.BeforeRemoval to do.
+	HandedOver bool
 	// Finalizing is true if the runtime is done with the gateway, and has begun to remove its finalizer.
 	Finalizing bool
 

@@ -18,6 +18,7 @@ package successor
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
@@ -25,6 +26,8 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/succession"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -64,10 +67,60 @@ func ownsOther(mg v1alpha1.Managed, id string) bool {
 	return err != nil || b != nil && b.ID != id
 }
 
-// Follows reports whether a resource is what a deleted resource of its kind was renamed to, and so gets the object
-// with the ID.
-func Follows(next, deleted resource.ModernManaged, id string) bool {
-	return IsNeighbour(next, deleted) && id != "" && Claim(next) == id
+// Describe returns what the rule of succession needs to know of any kind. ids are those of succession.Resource.
+func Describe(mg resource.ModernManaged, ids ...string) succession.Resource {
+	policies, config := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies()), scheduling.ConfigOf(mg)
+	writes := policies.ShouldCreate() || policies.ShouldUpdate() || policies.ShouldDelete()
+	return succession.Resource{
+		Namespace: mg.GetNamespace(), Name: mg.GetName(), Config: config.Kind + "/" + config.Name, IDs: ids,
+		Acts: writes && !meta.WasDeleted(mg) && !meta.IsPaused(mg), DeletesCredentials: withdrawal.DeletesCredentials(mg),
+	}
+}
+
+// Choose returns the successor of a deleted resource that has no token or key, or false. id is the deleted resource's
+// ID or name at the gateway, and asks returns the one that a candidate asks for.
+func Choose[M resource.ModernManaged](deleted M, id string, candidates []M, asks func(M) string) (next M, found bool) {
+	described := make([]succession.Resource, len(candidates))
+	for i, o := range candidates {
+		described[i] = Describe(o, asks(o))
+	}
+	if i, _ := succession.Choose(Describe(deleted, id), described); i >= 0 {
+		return candidates[i], true
+	}
+	return next, false
+}
+
+// HasTaken reports whether a resource has got the object of a deleted resource, which then has no say in it any more.
+func HasTaken(next, deleted resource.ModernManaged) bool {
+	heir, isOurs := next.(v1alpha1.Managed)
+	old, _ := deleted.(v1alpha1.Managed)
+	if !isOurs || !meta.WasDeleted(deleted) || !IsNeighbour(next, deleted) {
+		return false
+	}
+	is, was := heir.CommonStatus(), old.CommonStatus()
+	isShared := func(id string) bool { return slices.Contains(objectsOf(heir), id) }
+	if !*is.Deployed || is.Endpoint != was.Endpoint || !slices.ContainsFunc(objectsOf(old), isShared) {
+		return false
+	}
+	// If both are deleted, exactly one of them must go on with the deletion.
+	return !meta.WasDeleted(next) || cmp.Or(next.GetCreationTimestamp().Compare(deleted.GetCreationTimestamp().Time), cmp.Compare(next.GetName(), deleted.GetName())) > 0
+}
+
+// objectsOf identifies the gateway's objects in a resource's status.
+func objectsOf(mg v1alpha1.Managed) []string {
+	id := mg.CommonStatus().ID
+	if id == "" {
+		return nil
+	}
+	switch cr := mg.(type) {
+	case *v1alpha1.ApiKey:
+		return []string{cr.Status.AtProvider.ParentKind + "/" + cr.Status.AtProvider.ParentID + "/" + id}
+	case *v1alpha1.Subscription:
+		if r := cr.Status.Replacement; r != nil && r.SecondID != "" {
+			return []string{id, r.SecondID}
+		}
+	}
+	return []string{id}
 }
 
 // IsNeighbour reports whether two different resources have the same namespace and provider config.

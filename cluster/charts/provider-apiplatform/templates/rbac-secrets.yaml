@@ -19,10 +19,11 @@ rules:
   resources: [secrets, configmaps]
   verbs: [get, list, watch]
 {{- if or (not $watched) (has $namespace $watched) }}
-# Connection Secrets.
+# Connection Secrets. The provider deletes none, but OwnerReferencesPermissionEnforcement
+# demands that verb to change a Secret's owner, as in a rename or a restore.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [create, patch]
+  verbs: [create, patch, delete]
 {{- end }}
 ---
 apiVersion: rbac.authorization.k8s.io/v1

@@ -94,10 +94,11 @@ rules:
   resources: {{ include "provider-apiplatform.managedResources" (dict "root" $ "subresource" "finalizers") }}
   verbs: [update]
 {{- if not .Values.provider.secretNamespaces }}
-# Connection Secrets.
+# Connection Secrets. The provider deletes none, but OwnerReferencesPermissionEnforcement
+# demands that verb to change a Secret's owner, as in a rename or a restore.
 - apiGroups: [""]
   resources: [secrets]
-  verbs: [create, patch]
+  verbs: [create, patch, delete]
 {{- end }}
 - apiGroups: [""]
   resources: [events]

@@ -138,7 +138,7 @@ func NeedsStoring(cr *v1alpha1.Subscription, b *record.Baseline) bool {
 		!equality.Semantic.DeepEqual(stored.Replacement, replacementForBaseline(cr))
 }
 
-// originOf returns Imported for the successor of an imported subscription, as its baseline does.
+// originOf returns Imported for the replacement of an imported subscription, as its baseline does.
 func originOf(b *record.Baseline, otherwise v1alpha1.Origin) v1alpha1.Origin {
 	if Imported(b) {
 		return v1alpha1.OriginImported

@@ -31,7 +31,7 @@ import (
 )
 
 // StoreKeptStatus sets the annotation kept-status, or removes it for an empty status. It also succeeds if the resource
-// is out of date. Unlike a write of status, it wakes a successor, and the successor's own writes cannot undo it.
+// is out of date.
 func StoreKeptStatus(ctx context.Context, kube client.Client, cr *v1alpha1.Subscription, status string) error {
 	value := &status
 	if status == "" {
@@ -60,8 +60,10 @@ func (w Writer) SyncKeptStatus(ctx context.Context) {
 		kept = ""
 	}
 	w.CR.Status.KeptStatus = kept
-	awaitsSubscription := kept == "" && spec.SucceedsExpired(w.CR)
-	if w.CR.GetAnnotations()[v1alpha1.AnnotationKeptStatus] != kept && !awaitsSubscription {
+	if w.CR.Status.StatusOfRename != spec.Value(w.CR.Spec.ForProvider.Status) {
+		w.CR.Status.StatusOfRename = ""
+	}
+	if w.CR.GetAnnotations()[v1alpha1.AnnotationKeptStatus] != kept {
 		// A failure must hold up no revocation, and the next reconcile repeats the write.
 		_ = StoreKeptStatus(ctx, w.Kube, w.CR, kept)
 	}

@@ -23,13 +23,12 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // A RestoredSecret is the connection Secret that this Subscription had before its cluster was rebuilt. It is
@@ -65,7 +64,7 @@ func (r RestoredSecret) IsOfRename(cr *v1alpha1.Subscription) bool {
 		return false
 	}
 	// The resource also controls a restored Secret, if a crash has followed its claim.
-	return !metav1.IsControlledBy(r.secret, cr) || r.secret.Annotations[annotationPassedTo] == string(cr.UID)
+	return !metav1.IsControlledBy(r.secret, cr) || r.secret.Annotations[successor.AnnotationPassedTo] == string(cr.UID)
 }
 
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
@@ -116,18 +115,4 @@ func (w Writer) ClaimSecretWithoutToken(ctx context.Context, r RestoredSecret) e
 	change := connectionsecret.Change{Data: map[string][]byte{KeyToken: nil, KeyPreviousToken: nil}}
 	_, err := connectionsecret.Write(ctx, w.Kube, w.CR, v1alpha1.SubscriptionGroupVersionKind, r.secret, change)
 	return err
-}
-
-// annotationPassedTo, on a connection Secret, is the UID of the Subscription that got the Secret in a rename.
-const annotationPassedTo = v1alpha1.Group + "/passed-to"
-
-// PassSecret gives the connection Secret of a deleted Subscription to its successor.
-func PassSecret(ctx context.Context, kube client.Client, secret *corev1.Secret, to *v1alpha1.Subscription) error {
-	change := connectionsecret.Change{Annotations: map[string]string{annotationPassedTo: string(to.UID)}}
-	return connectionsecret.Give(ctx, kube, secret, to, v1alpha1.SubscriptionGroupVersionKind, change)
-}
-
-// AddFinalizer gives the successor of a deleted Subscription its finalizer, before the runtime would.
-func AddFinalizer(ctx context.Context, kube client.Client, successor *v1alpha1.Subscription) error {
-	return persist.AddFinalizer(ctx, kube, successor)
 }

@@ -21,15 +21,15 @@ import (
 	"context"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
-
-	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -54,6 +54,17 @@ func (w Writer) ReportReplacing(ctx context.Context, in spec.Inputs, s *gateway.
 func (w Writer) ReportObserved(ctx context.Context, in spec.Inputs, s *gateway.Subscription) {
 	w.reportLive(ctx, in, s)
 	w.CR.Status.AtProvider.Origin = v1alpha1.OriginImported
+}
+
+// ReportInherited completes the status that a successor has got, from the old resource's baseline. The successor
+// rebuilds its own baseline from status.
+func ReportInherited(cr *v1alpha1.Subscription, was *record.Baseline) {
+	switch at := &cr.Status.AtProvider; {
+	case at.Origin == "" && !Imported(was):
+		at.Origin = v1alpha1.OriginAdopted
+	case was.CreatedByPredecessor && cr.Status.ManagesStatus:
+		at.Origin = v1alpha1.OriginCreated
+	}
 }
 
 // ClearOwned removes the subscription from the status of a resource that owns none.

@@ -121,18 +121,6 @@ func (g *Guard) Reopen() {
 	leak.Record(g.CR.Status.Leaks).Reopen()
 }
 
-// KeepRemoved takes over the leaks that a predecessor has ended for the same subscription. A legacy gateway could show
-// that again only by a replacement, in which calls fail.
-func (g *Guard) KeepRemoved(ofPredecessor []v1alpha1.Leak) {
-	for i, l := range g.CR.Status.Leaks {
-		for _, ended := range ofPredecessor {
-			if ended.SHA256 == l.SHA256 && ended.State == v1alpha1.LeakRemoved {
-				g.CR.Status.Leaks[i] = *ended.DeepCopy()
-			}
-		}
-	}
-}
-
 // Observe is the phase that ends leaked tokens. It suspends each subscription that has such a token, and has
 // the later phases replace the token without the usual waits. secrets.ReadToken keeps a leaked token from ever
 // being applied again.

@@ -51,7 +51,6 @@ func AddIndexes(ctx context.Context, indexer client.FieldIndexer) error {
 			id := cmp.Or(identifyOwned(cr).ID, string(cr.GetUID()))
 			return slices.Compact([]string{string(cr.GetUID()), id, cmp.Or(kubestore.SecondID(cr), id)})
 		}),
-		addIndex(ctx, indexer, indexHandOver, handOverKeys),
 		addIndex(ctx, indexer, IndexPending, func(cr *v1alpha1.Subscription) []string {
 			if a := kubestore.ConfirmedCreate(cr); a != nil {
 				return []string{lockOf(a).key()}

@@ -91,12 +91,6 @@ func (j *Judge) reservedByOther(s *gateway.Subscription) bool {
 	return j.registry.reservations.Reserved(j.identify(s), j.CR.GetUID(), j.Now())
 }
 
-// HasFound reports whether another resource has recorded a subscription, or is about to record one that exists.
-func (j *Judge) HasFound(o *v1alpha1.Subscription) bool {
-	b, _ := kubestore.LoadBaseline(o)
-	return b != nil || j.registry.reservations.HasFound(o.GetUID(), j.Now())
-}
-
 // Release frees a subscription that turned out not to be this resource's.
 func (j *Judge) Release(s *gateway.Subscription) {
 	j.registry.reservations.Release(j.CR.GetUID(), j.identify(s))

@@ -75,7 +75,6 @@ func Unproven() *rules.Problem {
 func ImportRefused(api, id string) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonImmutableField,
 		"subscription %[2]q is missing: API %[1]q has no unowned subscription with that ID that matches spec.forProvider; if it was deleted at the gateway, delete this Subscription; "+
-			"if you have renamed a Subscription and kept its API, application and IDs, delete the old one, which hands the subscription over; "+
 			"otherwise correct the annotation crossplane.io/external-name, or set apiId and applicationId to the subscription's values; externalRefId, billingCustomerId and billingSubscriptionId must match too, if set. "+
 			"To get a new subscription with other values, remove the annotation crossplane.io/external-name", api, id)
 }

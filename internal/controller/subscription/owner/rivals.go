@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/successor"
 )
 
 // rivals returns the other resources whose records name a subscription. A gateway at another endpoint can report any
@@ -42,7 +43,7 @@ func (j *Judge) rivals(ctx context.Context, h ownerindex.Object) ([]ownerindex.C
 	proven := self.ConfirmedByStatus() || mayBeResult || self.HasObserved(h.CreatedAt)
 	var rivals []ownerindex.Candidate
 	for i := range others {
-		if yieldsTo(&others[i], j.CR) {
+		if successor.HasTaken(j.CR, &others[i]) {
 			continue
 		}
 		theirs := identifyOwned(&others[i])
@@ -65,7 +66,7 @@ func (j *Judge) rivals(ctx context.Context, h ownerindex.Object) ([]ownerindex.C
 // isOthersUID reports whether an ID is another resource's UID, and so that resource's default ID.
 func (j *Judge) isOthersUID(ctx context.Context, id string) (bool, error) {
 	others, err := j.others(ctx, IndexID, id)
-	return slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool { return string(o.GetUID()) == id && !yieldsTo(&o, j.CR) }), err
+	return slices.ContainsFunc(others, func(o v1alpha1.Subscription) bool { return string(o.GetUID()) == id && !successor.HasTaken(j.CR, &o) }), err
 }
 
 // asOwner returns a resource as a candidate owner of a subscription, with the evidence in its status.

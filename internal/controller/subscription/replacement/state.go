@@ -102,13 +102,6 @@ func (r *Replacer) Inherit(v owner.Verdict, secret kubestore.RestoredSecret) {
 	r.CR.Status.Replacement = state
 }
 
-// Continue takes over the replacement of a deleted Subscription, which may be nil.
-func (r *Replacer) Continue(state *v1alpha1.Replacement) {
-	if state != nil {
-		r.CR.Status.Replacement = state
-	}
-}
-
 // Drop removes the state of a replacement whose subscriptions the resource does not own after all.
 func Drop(cr *v1alpha1.Subscription) { cr.Status.Replacement = nil }
 

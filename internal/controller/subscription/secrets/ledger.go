@@ -22,8 +22,10 @@ import (
 	"slices"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -66,7 +68,7 @@ import (
 // A takeover starts with four empty stores, after NotSent and OtherSubscription. If a restored connection Secret names
 // the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. A generated
 // token on a legacy gateway is Inherited without a resource version, so that it gets a token check. An import
-// inherits only from a deleted Subscription that has created the subscription, and hands it over. Nothing is
+// inherits nothing, and a successor gets the annotation and status with the subscription. Nothing is
 // inherited if the token is younger than an in-place subscription's last update. If nothing is
 // inherited, SentByProvider stays false, and only a token check or an update leads to Accepted.
 type Ledger struct {
@@ -143,6 +145,21 @@ func (l Ledger) Republished(version *v1alpha1.TokenVersion) { l.setStatus(versio
 
 // Inherited is for the spec's token, if a restored connection Secret shows that a predecessor has sent it.
 func (l Ledger) Inherited(version *v1alpha1.TokenVersion) { l.Sending(version) }
+
+// HandOver gives the annotation to a successor that has got the old resource's status. It returns the function to call
+// when a connection Secret has got its new owner, and so a new version with the same token.
+func HandOver(old, next *v1alpha1.Subscription) func(before, after *corev1.Secret) {
+	l := Ledger{cr: next, memory: &ledgerMemory{}}
+	l.NotSent()
+	l.Inherited(Ledger{cr: old}.SentVersion())
+	return func(before, after *corev1.Secret) {
+		was, is := kubestore.VersionOf(before, kubestore.KeyToken), kubestore.VersionOf(after, kubestore.KeyToken)
+		if token.SameVersion(next.Status.AtProvider.Token, was) {
+			l.Republished(is)
+		}
+		noteNewVersion(next, was, is)
+	}
+}
 
 // Learnt is for the value of the gateway's token, if this process has only read it, or could not publish it.
 func (l Ledger) Learnt(value gateway.Secret) {

@@ -70,13 +70,19 @@ func (k *Keeper) noteCopy(from, to *corev1.Secret) {
 			k.Ledger.Learnt(gateway.Secret(strings.TrimSpace(string(to.Data[kubestore.KeyToken]))))
 		}
 	}
+	noteNewVersion(k.CR, was, is)
+}
+
+// noteNewVersion updates the versions in status that are not the ledger's.
+func noteNewVersion(cr *v1alpha1.Subscription, was, is *v1alpha1.TokenVersion) {
+	at := &cr.Status.AtProvider
 	if seen := at.SeenToken; seen != nil && seen.TokenVersion == *was {
 		seen.TokenVersion = *is
 	}
 	if ignored := at.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, was) {
 		ignored.Token = is
 	}
-	if state := k.CR.Status.Replacement; state != nil && token.SameVersion(state.Token, was) {
+	if state := cr.Status.Replacement; state != nil && token.SameVersion(state.Token, was) {
 		state.Token = is
 	}
 }

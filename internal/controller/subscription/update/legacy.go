@@ -81,3 +81,6 @@ func requestedChange(cr *v1alpha1.Subscription, d spec.Desired, t token.Token) *
 	}
 	return c
 }
+
+// ForgetIgnored is for a successor. The update that a gateway has ignored was of a generation of the old resource.
+func ForgetIgnored(cr *v1alpha1.Subscription) { cr.Status.AtProvider.IgnoredUpdate = nil }

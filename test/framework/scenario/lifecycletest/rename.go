@@ -99,6 +99,10 @@ func (f *Fixture[T]) runRename(t *testing.T) {
 			r.wantDeleted()
 		})
 	}
+	if f.byHandle() {
+		f.runHandOver(t)
+		return
+	}
 	for name, leave := range map[string]func(rename[T]){
 		"SuccessorIsDeleted": func(r rename[T]) { r.Delete(r.next) },
 		"SuccessorObserves":  func(r rename[T]) { r.Edit(r.next, f.Policies(observe)) },
@@ -118,6 +122,32 @@ func (f *Fixture[T]) runRename(t *testing.T) {
 			r.wantDeleted()
 		})
 	}
+}
+
+// runHandOver runs the scenarios of the kinds whose deleted resource does the whole hand-over.
+func (f *Fixture[T]) runHandOver(t *testing.T) {
+	t.Run("SuccessorIsNeverReconciled", func(t *testing.T) {
+		r := f.startRename(t)
+		r.provider.Around = func(_ string, key client.ObjectKey, reconcile func()) {
+			if key.Name != r.next.GetName() || r.old.GetName() == key.Name {
+				reconcile()
+			}
+		}
+		r.Delete(r.old)
+		if r.provider.Run(atOnce); r.Exists(r.old) || r.deletes() > 0 {
+			t.Fatalf("the old resource stays: %t, after %d deletes", r.Exists(r.old), r.deletes())
+		}
+		r.Delete(r.next)
+		r.old = r.next
+		r.wantDeleted()
+	})
+	t.Run("Orphaned", func(t *testing.T) {
+		r := f.startRename(t)
+		r.Edit(r.old, f.Policies(observe, xpv2.ManagementActionCreate, xpv2.ManagementActionUpdate))
+		r.provider.RunOnePoll()
+		r.Delete(r.old)
+		r.wantPassedOn()
+	})
 }
 
 func (r rename[T]) deletes() int {

@@ -1012,6 +1012,11 @@ spec:
                 - secondId
                 - since
                 type: object
+              statusOfRename:
+                description: The value of spec.forProvider.status, if it came with
+                  a rename. The next rename does not keep that status, so a revert
+                  undoes both.
+                type: string
               tokenCheck:
                 description: Record of a token check whose subscription may still
                   be at the gateway, for the provider's own use.

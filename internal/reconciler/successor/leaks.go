@@ -14,9 +14,6 @@ See the License for the specific language governing permissions and
 limitations under the License.
 */
 
-// Package successor is about a resource that is deleted while another one takes its place. It says which resource
-// gets the gateway's object (claim.go). It also keeps a leaked token or key from coming back: the record of a leak is
-// in status, and would otherwise be deleted with the resource.
 package successor
 
 import (
@@ -33,30 +30,34 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/secretaccess"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
 
-// PassLeaks reports the leaks of a deleted resource to its successors, and removes the leaked values from its
-// connection Secret. recorded is the resource's status.leaks, and others an empty list of its kind. leaksFor selects
-// the leaks that concern another resource, and none if that is no successor.
-func PassLeaks[T resource.ModernManaged](
-	ctx context.Context, kube client.Client, deleted T, recorded leak.Record, others resource.ManagedList, leaksFor func(deleted, o T, all leak.Record) leak.Record,
-) error {
-	// An orphaning deletion does not connect, so status may lack the latest report.
-	leaks, _ := recorded.With(deleted.GetAnnotations()[v1alpha1.AnnotationLeaked])
+// reportLeaks keeps a leaked token or key from coming back: the record of a leak is in status, and would otherwise
+// be deleted with the resource. h may be nil.
+func (c Credentials[T]) reportLeaks(ctx context.Context, kube client.Client, deleted T, h *writeplan.Handover) error {
+	leaks := c.leaksOf(deleted)
 	if len(leaks) == 0 {
 		return nil
 	}
+	others := c.Kind.NewList()
 	if err := kube.List(ctx, others, client.InNamespace(deleted.GetNamespace())); err != nil {
 		return errors.Wrap(err, "cannot list the successors to report the leaks to")
 	}
 	for _, item := range others.GetItems() {
-		if o, ok := item.(T); ok && !meta.WasDeleted(o) {
-			if err := report(ctx, kube, o, leaksFor(deleted, o, leaks)); err != nil {
-				return err
-			}
+		o, ok := item.(T)
+		if !ok || meta.WasDeleted(o) || h != nil && h.To.GetUID() == o.GetUID() {
+			continue
 		}
+		if err := report(ctx, kube, o, c.LeaksFor(ctx, kube, deleted, o, leaks, false)); err != nil {
+			return err
+		}
+	}
+	if h != nil && h.Object {
+		// The successor ends the leaks, and needs the values to tell which subscription or key has them.
+		return nil
 	}
 	err := unpublish(ctx, kube, deleted, leaks)
 	if secretaccess.IsDenied(err) || kerrors.IsForbidden(err) || kerrors.IsInvalid(err) {
@@ -64,6 +65,12 @@ func PassLeaks[T resource.ModernManaged](
 		return nil
 	}
 	return err
+}
+
+func (c Credentials[T]) leaksOf(cr T) leak.Record {
+	// An orphaning deletion does not connect, so status may lack the latest report.
+	leaks, _ := leak.Record(*c.Kind.Leaks(cr)).With(cr.GetAnnotations()[v1alpha1.AnnotationLeaked])
+	return leaks
 }
 
 // report sets the annotation, as a user does. Unlike a write of status, that wakes the successor.
