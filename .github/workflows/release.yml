@@ -29,7 +29,7 @@ jobs:
     - uses: actions/setup-go@v7
       with:
         # The newest patch; go.mod names the oldest.
-        go-version: "1.26"
+        go-version: "1.27"
         check-latest: true
         # Nothing that another run has cached goes into a release.
         cache: false

@@ -51,10 +51,6 @@ export GOWORK=off CGO_ENABLED=0
 [[ -n $module ]] || exec "$here/fetch.sh" "$name" "$cache"
 cd "$here/$module"
 
-# A tool that needs a newer Go than the provider pins that Go, and the go command fetches it.
-toolchain=$(awk '$1 == "toolchain" {print $2}' go.mod)
-[[ -z $toolchain ]] || export GOTOOLCHAIN=$toolchain
-
 if [[ $name == crossplane-core ]]; then
   # The RBAC manager has no flag for where it serves metrics; on one machine the usual
   # port is soon taken. This is where it serves them unless told otherwise.

@@ -146,7 +146,7 @@ func writeStubs(dir string) error {
 	if err := copyFiles(dir, "LICENSE", "Makefile", "cluster", "examples", "hack", "package"); err != nil {
 		return err
 	}
-	errs := []error{writeFile(filepath.Join(dir, "go.mod"), []byte("module example.org/stubs\n\ngo 1.26.0\n"), 0o600)}
+	errs := []error{writeFile(filepath.Join(dir, "go.mod"), []byte("module example.org/stubs\n\ngo 1.27.0\n"), 0o600)}
 	for _, name := range []string{"provider", "function-apiplatform", "sandbox", "kubectl-apiplatform"} {
 		source := fmt.Appendf(nil, "package main\n\nvar version string\n\nfunc main() { println(%q, version) }\n", name)
 		errs = append(errs, writeFile(filepath.Join(dir, "cmd", name, "main.go"), source, 0o600))

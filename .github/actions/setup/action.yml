@@ -19,7 +19,7 @@ runs:
     uses: actions/setup-go@v7
     with:
       # The newest patch; go.mod names the oldest.
-      go-version: "1.26"
+      go-version: "1.27"
       check-latest: true
       # Its cache has one key for all jobs.
       cache: false

@@ -1,8 +1,6 @@
 module github.com/crossplane-contrib/provider-apiplatform/hack/tools/function-patch-and-transform
 
-go 1.26.11
-
-toolchain go1.27.3
+go 1.27.0
 
 tool github.com/crossplane-contrib/function-patch-and-transform
 

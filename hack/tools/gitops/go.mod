@@ -1,6 +1,6 @@
 module github.com/crossplane-contrib/provider-apiplatform/hack/tools/gitops
 
-go 1.26.0
+go 1.27.0
 
 require (
 	github.com/fluxcd/cli-utils v1.3.0

@@ -37,7 +37,7 @@ func FinalizerWait(mg metav1.Object) string {
 		return ""
 	}
 	var others []string
-	for _, f := range slices.Sorted(slices.Values(mg.GetFinalizers())) {
+	for _, f := range slices.Sorted(slices.Values(meta.NonGCFinalizers(mg))) {
 		if f != ownFinalizer {
 			others = append(others, strconv.Quote(f))
 		}

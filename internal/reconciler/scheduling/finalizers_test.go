@@ -77,7 +77,7 @@ func TestForegroundDeletion(t *testing.T) {
 				w.change(`{metadata: {annotations: {crossplane.io/paused: "true"}}}`)
 			}
 			w.deleteWith(metav1.FinalizerDeleteDependents)
-			w.wantPasses(tc.waits)
+			w.wantPasses(tc.paused)
 			if mg := w.resource(); (mg != nil) != tc.waits || tc.waits && !meta.FinalizerExists(mg, metav1.FinalizerDeleteDependents) {
 				t.Errorf("want a wait for the garbage collector: %t, got %s", tc.waits, w.conditions())
 			}

@@ -52,9 +52,9 @@ type deletionState struct {
 
 // isDeletionPostponed reports whether the runtime waits for another controller's finalizer before it calls
 // Delete. See "Delay external deletion" in
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go.
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go.
 func isDeletionPostponed(mg metav1.Object) bool {
-	return meta.WasDeleted(mg) && len(mg.GetFinalizers()) > 1
+	return meta.WasDeleted(mg) && len(meta.NonGCFinalizers(mg)) > 1
 }
 
 // isMaintained reports whether a resource follows its spec and its veto before the runtime calls Delete.

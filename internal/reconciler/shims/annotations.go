@@ -29,7 +29,7 @@ import (
 // reads through the cache and gives up after a few conflicts, so a lagging cache loses the external
 // name. A merge patch of just these annotations needs no read and cannot conflict.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/api.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/api.go
 type annotationUpdater struct {
 	client client.Client
 }

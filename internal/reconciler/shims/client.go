@@ -49,7 +49,7 @@ type Hooks[T resource.ModernManaged] struct {
 // A RuntimeClient is the only client that the runtime's reconciler gets. The runtime has no hooks, so its three
 // calls stand in for them: Get begins a reconcile, Update stores its records, and Status().Update ends it.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 type RuntimeClient[T resource.ModernManaged] struct {
 	client.Client
 	Hooks[T]
@@ -61,7 +61,7 @@ func (c RuntimeClient[T]) Get(ctx context.Context, key client.ObjectKey, o clien
 		// No option replaces the runtime's publisher of connection details. It would read the Secret in every reconcile,
 		// drop the keys that Observe did not return, and create an empty Secret. It skips the write if Get leaves the
 		// desired Secret untouched. The kinds publish their details themselves, at the moment they must be stored.
-		// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/api.go
+		// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/api.go
 		return nil
 	}
 	if err := c.Client.Get(ctx, key, o, opts...); err != nil {
@@ -80,9 +80,8 @@ func (c RuntimeClient[T]) Get(ctx context.Context, key client.ObjectKey, o clien
 	return nil
 }
 
-// deleteInBackground ends the foreground deletion of a resource with a connection Secret. The runtime deletes nothing
-// at the gateway while a resource has a second finalizer, and the garbage collector keeps its own until the Secret is
-// gone. So a consumer's finalizer on the Secret would keep the token valid.
+// deleteInBackground ends the foreground deletion of a resource with a connection Secret. The garbage collector would
+// keep the resource until the Secret is gone, so a consumer's finalizer on the Secret would leave it Terminating.
 func (c RuntimeClient[T]) deleteInBackground(ctx context.Context, mg T) error {
 	if !meta.WasDeleted(mg) || meta.IsPaused(mg) || mg.GetWriteConnectionSecretToReference() == nil || !meta.FinalizerExists(mg, metav1.FinalizerDeleteDependents) {
 		return nil

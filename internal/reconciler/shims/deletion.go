@@ -26,7 +26,7 @@ import (
 // finalizer, and records the deletion in its metrics, only in a reconcile that observes no external
 // resource, which would cost each deletion a status write and a read of the gateway.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func finishDeletions(runtime reconcile.Reconciler) reconcile.Reconciler {
 	return reconcile.Func(func(ctx context.Context, req reconcile.Request) (reconcile.Result, error) {
 		res, err := runtime.Reconcile(ctx, req)

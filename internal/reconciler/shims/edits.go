@@ -40,7 +40,7 @@ const maxRetries = 5
 //   - An update of status conflicts only with another writer of status, such as a second replica.
 //   - A patch with a resource version does not conflict with labels, or with other tools' annotations.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func OutlastEdits(c client.Client) client.Client { return outlastingClient{c} }
 
 type outlastingClient struct{ client.Client }

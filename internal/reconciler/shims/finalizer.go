@@ -32,7 +32,7 @@ import (
 // implementation updates the whole object and decodes the response into it, which would discard
 // the status that Observe set.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/resource/api.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/resource/api.go
 type finalizer[T resource.Object] struct {
 	client        client.Client
 	beforeRemoval func(context.Context, client.Client, T) error

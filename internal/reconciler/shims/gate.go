@@ -32,7 +32,7 @@ import (
 // treats a CRD that is being deleted as missing. A provider that started then would never
 // finalize the objects that keep that CRD, and resources that refer to them would wait for ever.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/customresourcesgate/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/customresourcesgate/reconciler.go
 func OpenGate(mgr ctrl.Manager, gate controller.Gate) error {
 	return ctrl.NewControllerManagedBy(mgr).
 		For(&apiextensionsv1.CustomResourceDefinition{}).

@@ -26,7 +26,7 @@ import (
 // those would keep its last Ready condition and never lose its finalizer. Every set but the
 // empty one, which pauses, observes.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/policies.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/policies.go
 func supportedPolicies() []sets.Set[xpv2.ManagementAction] {
 	all := []sets.Set[xpv2.ManagementAction]{{}}
 	for _, action := range []xpv2.ManagementAction{

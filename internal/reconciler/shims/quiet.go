@@ -24,7 +24,7 @@ import (
 // EndQuietly returns the error with which Connect or Observe ends a reconcile without a write, an event or a new status.
 // The runtime does that only for a conflict.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func EndQuietly() error {
 	return &kerrors.StatusError{ErrStatus: metav1.Status{Reason: metav1.StatusReasonConflict, Message: "nothing has changed since the last error, so the retry waits"}}
 }

@@ -66,8 +66,8 @@ func stateFrom(ctx context.Context) *State {
 // NewReconciler returns the runtime's managed reconciler with its shims. Call it with a context
 // from WithState. It uses only the manager's client and scheme.
 //
-// The first three options turn off defaults of the runtime:
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// The first four options turn off defaults of the runtime:
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.GroupVersionKind, hooks Hooks[T], options ...managed.ReconcilerOption) reconcile.Reconciler {
 	kube := mgr.GetClient()
 	options = append([]managed.ReconcilerOption{
@@ -77,6 +77,8 @@ func NewReconciler[T resource.ModernManaged](mgr manager.Manager, kind schema.Gr
 		managed.WithCreationGracePeriod(0),
 		// It copies metadata.name into the external name, which here asks for an import.
 		managed.WithInitializers(),
+		// It puts a finalizer on each ProviderConfigUsage. That costs writes, and a failed one would hold up a revocation.
+		managed.WithProviderConfigUsageCleaner(resource.NewNopProviderConfigUsageCleaner()),
 		managed.WithCriticalAnnotationUpdater(&annotationUpdater{client: kube}),
 		managed.WithFinalizer(&finalizer[T]{client: kube, beforeRemoval: hooks.BeforeRemoval}),
 		managed.WithReconcilerSupportedManagementPolicies(supportedPolicies()),

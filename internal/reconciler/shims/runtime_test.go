@@ -188,7 +188,7 @@ func TestRuntimeReconciler(t *testing.T) {
 			shows:     func(o outcome) bool { return o.stored.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionTrue },
 		},
 		"deleteInBackground": {
-			behaviour: "keeps the external resource during a foreground deletion",
+			behaviour: "leaves the finalizer of a foreground deletion",
 			exists:    true,
 			change: func(mg subscription) {
 				known(mg)
@@ -196,7 +196,9 @@ func TestRuntimeReconciler(t *testing.T) {
 				mg.DeletionTimestamp = new(metav1.Now())
 				mg.Spec.WriteConnectionSecretToReference = &xpv2.LocalSecretReference{Name: "token"}
 			},
-			shows: func(o outcome) bool { return o.deletes == 0 },
+			shows: func(o outcome) bool {
+				return o.stored != nil && meta.FinalizerExists(o.stored, metav1.FinalizerDeleteDependents)
+			},
 		},
 		"finishDeletions": {
 			behaviour: "keeps the finalizer after Delete",

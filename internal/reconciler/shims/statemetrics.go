@@ -36,7 +36,7 @@ import (
 // runtime's recorder keeps a copy of all resources between counts, which takes as much memory as
 // the cache, and it ends the process if one list fails.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/statemetrics/mr_state_metrics.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/statemetrics/mr_state_metrics.go
 type StateRecorder struct {
 	// Store returns the informer's store of the kind, once it has synced.
 	Store    func(ctx context.Context) (toolscache.Indexer, error)

@@ -31,7 +31,7 @@ import (
 // change nothing. The runtime updates status in every reconcile, so an idle provider would keep
 // writing to the API server.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func SkipUnchangedStatus(c client.Client, selects func(client.Object) bool) client.Client {
 	return skippingClient{Client: c, selects: selects}
 }

@@ -32,7 +32,7 @@ import (
 // name. The runtime copies the provider config's name into a label, which allows only 63
 // characters.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/resource/providerconfig.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/resource/providerconfig.go
 func NewUsageTracker(c client.Client) resource.ModernTracker {
 	return resource.NewProviderConfigUsageTracker(labelHasher{c}, &v1alpha1.ProviderConfigUsage{})
 }

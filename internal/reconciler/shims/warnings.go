@@ -28,7 +28,7 @@ import (
 // that a finalizer's name has no path. Every created resource would cause that warning. The name is
 // the runtime's, and stored objects have it.
 //
-// https://github.com/crossplane/crossplane-runtime/blob/v2.4.0/pkg/reconciler/managed/reconciler.go
+// https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func WithoutFinalizerWarning() rest.WarningHandlerWithContext {
 	return warningFilter{log.NewKubeAPIWarningLogger(log.KubeAPIWarningLoggerOptions{})}
 }
