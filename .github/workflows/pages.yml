@@ -21,6 +21,9 @@ jobs:
     - uses: actions/checkout@v7
       with:
         persist-credentials: false
+    - uses: actions/setup-node@v6
+      with:
+        node-version: 26
     - name: Look up the site's URL
       run: |
         url=$(gh api "repos/$GITHUB_REPOSITORY/pages" --jq .html_url)

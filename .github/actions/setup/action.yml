@@ -24,6 +24,12 @@ runs:
       # Its cache has one key for all jobs.
       cache: false
 
+  # For Mermaid, which make docs installs.
+  - if: inputs.tools == 'lint'
+    uses: actions/setup-node@v6
+    with:
+      node-version: 26
+
   # With micromamba, Kubernetes is the version that the tests have run on, and neither
   # kube-controller-manager nor cosign is built from source.
   - if: inputs.tools != ''
