@@ -96,7 +96,7 @@ func (c *config) shrink() {
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, problems and creates (both need -baseline); * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, rename, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, problems and creates (both need -baseline); * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")

@@ -46,6 +46,8 @@ limitations under the License.
 //   - stream: 16 users create N subscriptions at a legacy gateway, and each waits for Ready before
 //     the next create. With N=10000, the first tenth is the time for 1,000.
 //   - rebuild: N Subscriptions are lost with their cluster, and take their subscriptions over.
+//   - rename: one commit renames N Subscriptions of one API, with generated tokens and external
+//     names. A tenth of them is measured too.
 //   - lone: single revocations with bcrypt, from sending the edit until the PUT is answered.
 //   - busy: 5% of N subscriptions are edited during their creation. Once all are applied, five
 //     older subscriptions are suspended.

@@ -64,6 +64,7 @@ func allScenarios(c config) []scenario {
 		{"burst/in-place/bcrypt", c.nBcrypt, gatewayOptions{generation: emulator.InPlace, bcrypt: true}, runBurst},
 		{"stream", c.n, gatewayOptions{generation: emulator.Legacy}, runStream},
 		{"rebuild", c.n, gatewayOptions{generation: emulator.Legacy}, runRebuild},
+		{"rename", c.n, gatewayOptions{generation: emulator.Legacy}, runRename},
 		{"lone", c.nLone, legacyBcrypt, runLone},
 		{"busy", c.n, inPlace, runBusy},
 		{"backlog/keys", c.n, inPlace, runBacklog((*environment).keyBacklog)},

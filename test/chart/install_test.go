@@ -346,6 +346,22 @@ func TestInstall(t *testing.T) {
 		return nil
 	})
 	ready(t, "default", 5)
+
+	// A rename and its revert change the owner of the connection Secret, for which this API server wants the verb delete.
+	rotated := string(secret(t, "default", "reports-connection").Data["token"])
+	for _, name := range []string{"statistics", "reports"} {
+		old := reports
+		reports = &gatewayv1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "default", Name: name}, Spec: old.Spec}
+		framework.Create(t, shared.kube, reports)
+		framework.Delete(t, shared.kube, old)
+		framework.Gone(t, shared.kube, patience, old)
+		ready(t, "default", 5)
+		if string(secret(t, "default", "reports-connection").Data["token"]) != rotated {
+			t.Errorf("the rename to %s has lost the token", name)
+		}
+		letThrough(t, gw, rotated, true)
+	}
+
 	// It names another configuration, and is looked at through the same gateway.
 	other := &v1alpha1.ClusterProviderConfig{}
 	if err := shared.kube.Get(t.Context(), client.ObjectKey{Name: "default"}, other); err != nil {

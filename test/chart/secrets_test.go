@@ -56,7 +56,7 @@ func isSecretOrConfigMap(resource string) bool {
 // With provider.secretNamespaces, only Roles grant Secrets and ConfigMaps, and only watched namespaces get writes.
 func TestSecretRoles(t *testing.T) {
 	read := []string{"get configmaps", "get secrets", "list configmaps", "list secrets", "watch configmaps", "watch secrets"}
-	write := append([]string{"create secrets", "patch secrets"}, read...)
+	write := append([]string{"create secrets", "delete secrets", "patch secrets"}, read...)
 	slices.Sort(write)
 	for values, want := range map[string]map[string][]string{
 		"provider: {secretNamespaces: [a, b]}":                          {"Role " + secretsRole + " a": write, "Role " + secretsRole + " b": write},

@@ -17,6 +17,7 @@ limitations under the License.
 package gateway
 
 import (
+	"cmp"
 	"crypto/rand"
 	"fmt"
 	"net/http"
@@ -28,6 +29,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -53,6 +55,8 @@ func TestDefaults(t *testing.T) {
 				"DeletedLlmProviderIsKept": func(w *world) { w.keepDeletedAPI(gateway.KindLLMProvider, life.Keys) },
 				"DeletedAPIKeepsImport":    (*world).deleteAPIOfImport,
 				"RenamedExportedPlan":      (*world).renameExportedPlans,
+				"ImportWithOtherToken":     (*world).replaceImportWithOtherToken,
+				"RevokedBesideOtherAPI":    (*world).replaceRevokedByOtherAPI,
 				"RevokedAndRenamed":        (*world).renameRevoked,
 				"RotatedOnRequest":         (*world).rotateOnRequest,
 				"RotatedOwnToken":          (*world).rotateOwnToken,
@@ -73,6 +77,15 @@ func TestDefaults(t *testing.T) {
 				"RenamedImport":               (*world).renameImport,
 				"RenamedGenerated":            (*world).renameGenerated,
 				"RenamedSecret":               (*world).renameSecret,
+				"RenamedAtOnce":               (*world).pruneAtOnce,
+				"RenamedAndBroken":            (*world).revertBrokenRename,
+				"RenamedWithAPI":              (*world).renameWithAPI,
+				"RenamedWithTypo":             (*world).correctMistypedAPI,
+				"RenamedSuspended":            (*world).renameSuspended,
+				"RenamedWithoutDelete":        (*world).renameWithoutDelete,
+				"RenamedBesideRefusedSecret":  (*world).withdrawBesideRefusedSecret,
+				"DeletedBesideCopy":           (*world).deleteCredentialsBesideCopy,
+				"MovedToOtherNamespace":       (*world).moveToOtherNamespace,
 				"RevertedInOverlap":           (*world).revertInOverlap,
 				"RotatedTwice":                (*world).requestTwice,
 				"EditedSecretKeepsTheOverlap": (*world).editConnectionSecret,
@@ -228,11 +241,13 @@ func (w *world) awaitGone(o resource.ModernManaged) {
 
 // reread empties o first, because decoding keeps the fields that the stored resource has lost.
 func (w *world) reread(o resource.ModernManaged) (found bool) {
-	name := o.GetName()
+	key := client.ObjectKey{Namespace: cmp.Or(o.GetNamespace(), namespace), Name: o.GetName()}
 	reflect.ValueOf(o).Elem().SetZero()
-	o.SetNamespace(namespace)
-	o.SetName(name)
-	return w.read(name, o)
+	o.SetNamespace(key.Namespace)
+	o.SetName(key.Name)
+	err := w.kube.Get(w.ctx, key, o)
+	framework.Must(w.t, client.IgnoreNotFound(err))
+	return err == nil
 }
 
 func conditionsOf(o resource.ModernManaged) string {

@@ -145,7 +145,7 @@ func (w *world) renameByFormerID() {
 	next.adjust = func(o resource.ModernManaged) { meta.SetExternalName(o, formerID) }
 	next.secret = next.name + "-connection"
 	framework.Create(w.t, w.kube, next.manifest())
-	w.awaitAdvice(next, "delete the old one")
+	w.awaitAdvice(next, "delete it if you have renamed it")
 	w.delete(c)
 	w.awaitGone(c.manifest())
 	w.await(func() error {

@@ -34,6 +34,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/runtime"
+	clientgoscheme "k8s.io/client-go/kubernetes/scheme"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/log"
 
@@ -141,7 +142,7 @@ func (w *world) start(o sandbox.Options) {
 	w.client, w.poll = connect(w.t, w.Gateway), o.RouterPoll
 
 	scheme := runtime.NewScheme()
-	framework.Must(w.t, corev1.AddToScheme(scheme))
+	framework.Must(w.t, clientgoscheme.AddToScheme(scheme))
 	framework.Must(w.t, apis.AddToScheme(scheme))
 	w.kube, err = client.New(w.ControlPlane.RESTConfig(), client.Options{Scheme: scheme})
 	framework.Must(w.t, err)

@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // judge lets the provider catch up, and checks the invariants by calls to the router.
@@ -49,7 +50,7 @@ func (w *world) judge() {
 	w.checkExpected()
 	for _, c := range w.consumers {
 		w.wantTrueStates(c)
-		if w.deleteUnowned(c) {
+		if shown := w.showLostTokens(c); w.deleteUnowned(c) || shown {
 			w.dropLostCustomers()
 			w.catchUp()
 			w.countUnowned()
@@ -106,6 +107,33 @@ func (w *world) wantTrueStates(c *consumer) {
 	}
 }
 
+// showLostTokens does what a Subscription asks of its user after a restart: a Secret has each leaked token for a while,
+// so that the provider can ask the gateway about it. It reports whether the Subscription has asked.
+func (w *world) showLostTokens(c *consumer) (shown bool) {
+	for _, value := range w.values {
+		o := w.get(c)
+		isOpen := slices.ContainsFunc(leak.Record(w.kind.view(o).leaks).Open(), func(l v1alpha1.Leak) bool { return leak.Matches(l, value) })
+		if !isOpen || !strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "the provider has lost the token in a restart") {
+			continue
+		}
+		s, was := w.newOwnSecret(value), asSubscription(o).Spec.ForProvider.SubscriptionTokenSecretRef
+		s.Name = w.newName("leaked")
+		w.Add(s)
+		name := func(ref *v1alpha1.TokenSecretReference) {
+			w.patch(c, func(o object) { asSubscription(o).Spec.ForProvider.SubscriptionTokenSecretRef = ref })
+			w.catchUp()
+		}
+		name(&v1alpha1.TokenSecretReference{Name: s.Name})
+		if w.deleteUnowned(c) {
+			w.catchUp()
+		}
+		name(was)
+		framework.Must(w.t, w.Kube.Delete(w.t.Context(), s))
+		shown = true
+	}
+	return shown
+}
+
 // deleteUnowned does what a resource with an open leak asks of its user: it deletes the subscriptions or keys
 // that no resource owns, which the provider never does. It reports whether there were any.
 func (w *world) deleteUnowned(c *consumer) (deleted bool) {
@@ -113,7 +141,6 @@ func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 	v, message := w.kind.view(o), o.GetCondition(v1alpha1.TypeApplied).Message
 	advices := []string{
 		"no resource owns", "delete that subscription", "delete the unused subscriptions", "delete that key at the gateway", "to end access, delete the key at the gateway",
-		"the provider has lost the token in a restart", // The leak also ends once the API has no other subscription (S50).
 	}
 	asks := slices.ContainsFunc(advices, func(advice string) bool { return strings.Contains(message, advice) })
 	if len(leak.Record(v.leaks).Open()) == 0 || !asks {

@@ -71,8 +71,8 @@ var mutants = []mutant{
 	},
 	{
 		name: "rename-keeps-an-expiry", promise: "S30",
-		pkg: subscription + "/spec", fn: "OnlyExpires", edit: returns("false"),
-		test: "TestARenameRenewsOnlyAnExpiry", testPkg: subscription,
+		pkg: subscription, fn: "statusToPassOn", edit: returns("cr.Status.AtProvider.Status"),
+		test: "TestARenameRenewsOnlyAnExpiry",
 	},
 	{
 		name: "revert-of-a-prune-is-silent", promise: "S27",
@@ -703,13 +703,13 @@ var mutants = []mutant{
 	},
 	{
 		name: "leak-is-deleted-with-its-resource", promise: "A14",
-		pkg: "internal/reconciler/successor", fn: "PassLeaks", edit: returns("nil"),
+		pkg: "internal/reconciler/successor", fn: "Credentials.leaksOf", edit: returns("nil"),
 		test: "TestALeakedTokenNeverPassesToASuccessor", testPkg: subscription,
 	},
 	{
 		name: "deleted-access-passes-its-token-on", promise: "A14",
-		pkg: subscription, fn: "leavesAPIAccess", edit: returns("false"),
-		test: "TestAnAccessHasNoSuccessor",
+		pkg: "internal/domain/succession", fn: "Judge", edit: forces("OfAccess", false),
+		test: "TestAnAccessHasNoSuccessor", testPkg: subscription,
 	},
 	{
 		name: "leak-is-removed-without-proof", promise: "S50",
@@ -758,7 +758,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "rename-imports-a-former-id", promise: "A14",
-		pkg: subscription + "/owner", fn: "Judge.AwaitPredecessor", edit: returns("nil"),
+		pkg: subscription, fn: "external.awaitPredecessor", edit: returns("nil"),
 		test: "TestRenameByAFormerID", testPkg: life,
 	},
 	{
@@ -852,7 +852,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "prune-deletes-renamed-object", promise: "A14",
-		pkg: lifecycle, fn: "scope.awaitSuccessor", edit: returns("nil"),
+		pkg: lifecycle, fn: "handleScheme.passOn", edit: returns("false", "nil"),
 		test: "TestLifecycle", testPkg: restAPI,
 	},
 

@@ -146,8 +146,12 @@ func TestDiffPredictsASoftDelete(t *testing.T) {
 			want:  want{"RestApi/books": soft, "RestApi/novels": "conflict Conflict", "Subscription/shop": "delete", "ApiKey/partner": "delete"},
 		}}},
 		"NewCredentialByHandle": {books, []gatedCommit{{
-			files: edited(without("books", "partner"), "name: shop", "name: store", "apiIdRef: {name: books}", "apiId: books"),
+			files: edited(without("books", "partner"), "name: shop", "name: store", "apiIdRef: {name: books}, applicationId: shop", "apiId: books, applicationId: store"),
 			want:  want{"RestApi/books": soft, "Subscription/shop": "delete", "Subscription/store": "create ApiMissing", "ApiKey/partner": "delete"},
+		}}},
+		"RenamedCredentialByHandle": {books, []gatedCommit{{
+			files: edited(without("books", "partner"), "name: shop", "name: store", "apiIdRef: {name: books}", "apiId: books"),
+			want:  want{"RestApi/books": soft, "Subscription/store": "refused ApiMissing", "ApiKey/partner": "delete"},
 		}}},
 		"SecretOfAToken": {"", []gatedCommit{{
 			files: without("books", "partner", "values", "shared", "tools"), says: want{"RestApi/books": "Subscription default/shop"},

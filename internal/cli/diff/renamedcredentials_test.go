@@ -58,7 +58,7 @@ func TestDiffPredictsTheHandOverOfAKey(t *testing.T) {
 	w.settle()
 	before, _ := w.Gateway.APIKeyWithValue(value)
 
-	w.wantPrediction(base+key("old"), base+key("next"), map[string]Action{"ApiKey/old": Unchanged})
+	w.wantPrediction(base+key("old"), base+key("next"), map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged})
 	w.sync(base+key("old"), base+key("next"))
 	if after, ok := w.Gateway.APIKeyWithValue(value); !ok || !after.CreatedAt.Equal(before.CreatedAt) || !*w.get("ApiKey", "next").CommonStatus().Deployed {
 		t.Errorf("the key was %+v, and is %+v", before, after)
@@ -79,9 +79,9 @@ func TestDiffPredictsARenameThatKeepsAGeneratedCredential(t *testing.T) {
 		"Token":                    {"Subscription", token, "conn", false, map[string]Action{"Subscription/old": Unchanged}},
 		"Token/ExternalName":       {"Subscription", token, "conn", true, map[string]Action{"Subscription/old": Unchanged}},
 		"Token/ExternalNameSecret": {"Subscription", token, "conn-2", true, map[string]Action{"Subscription/old": Unchanged}},
-		"Key":                      {"ApiKey", key, "conn", false, map[string]Action{"ApiKey/old": Unchanged}},
-		"Key/ExternalName":         {"ApiKey", key, "conn", true, map[string]Action{"ApiKey/old": Unchanged}},
-		"Key/ExternalNameSecret":   {"ApiKey", key, "conn-2", true, map[string]Action{"ApiKey/old": Unchanged}},
+		"Key":                      {"ApiKey", key, "conn", false, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged}},
+		"Key/ExternalName":         {"ApiKey", key, "conn", true, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged}},
+		"Key/ExternalNameSecret":   {"ApiKey", key, "conn-2", true, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged}},
 	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()

@@ -157,6 +157,10 @@ func TestAKeyEndsWithItsSuccessor(t *testing.T) {
 		w.ReconcileTimes(reconciles/2, renamed)
 		w.Delete(renamed)
 		for _, k := range []key{old, renamed} {
+			// The placeholder of a deleted key takes some reconciles too.
+			for i := 0; i < 3 && w.Exists(k); i++ {
+				w.ReconcileTimes(1, k)
+			}
 			if w.Exists(k) {
 				w.ReconcileUntilGone(k)
 			}

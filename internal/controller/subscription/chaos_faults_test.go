@@ -28,6 +28,7 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
@@ -200,8 +201,8 @@ func (c *chaos) addStranger(t *rapid.T) {
 	p.strangers, p.makers[s.ID] = append(p.strangers, s), "a stranger"
 }
 
-// checkNoneDoubled checks that a resource has never made two subscriptions that both exist. The subscription
-// of a token check has an application of its own.
+// checkNoneDoubled checks that a resource has a second subscription only during a replacement that it has recorded.
+// The subscription of a token check has an application of its own.
 func (c *chaos) checkNoneDoubled(cr *v1alpha1.Subscription) {
 	var made []string
 	for _, p := range c.places {
@@ -211,7 +212,14 @@ func (c *chaos) checkNoneDoubled(cr *v1alpha1.Subscription) {
 			}
 		}
 	}
-	if len(made) > 1 {
+	most := 1
+	if now := c.stored(cr.Namespace + "/" + cr.Name); now != nil && now.Spec.ReplacementPolicy != v1alpha1.ReplaceNever {
+		// Until the second subscription's create is answered, only the attempt records it.
+		if kubestore.ReplacementOf(now) != nil || baselineOf(c.t, now) != nil && attemptOf(c.t, now) != nil {
+			most = 2
+		}
+	}
+	if len(made) > most {
 		c.t.Errorf("%s has the subscriptions %v", cr.GetUID(), made)
 	}
 }

@@ -360,7 +360,7 @@ func (c *chaos) declare(t *rapid.T) {
 		}
 	}
 	policy := spectest.OneOf(t, "adoption", v1alpha1.SubscriptionAdoptIfProven, v1alpha1.SubscriptionAdoptIfUnique, v1alpha1.SubscriptionAdoptNever)
-	c.add(subscription(name, d.spec(), c.newUID, never, tokenSource, named, adopt(policy)))
+	c.add(subscription(name, d.spec(), c.newUID, drawReplacement(t), tokenSource, named, adopt(policy)))
 	c.wanted[name] = d
 }
 
@@ -518,7 +518,7 @@ func (c *chaos) forge(t *rapid.T) {
 	}
 	d.at, d.status = c.reachable(t), rapid.SampledFrom(chaosStatus).Draw(t, "status")
 	c.ofThieves = append(c.ofThieves, c.giveToken(name, d.at))
-	c.add(subscription(name, d.spec(), c.newUID, never, tokenIn(clientKey(tokenSecretOf(name)).Name), func(cr *v1alpha1.Subscription) {
+	c.add(subscription(name, d.spec(), c.newUID, drawReplacement(t), tokenIn(clientKey(tokenSecretOf(name)).Name), func(cr *v1alpha1.Subscription) {
 		cr.Annotations = told
 	}))
 }
@@ -962,4 +962,9 @@ func (c *chaos) checkTokens() {
 
 func namesPlan(p v1alpha1.SubscriptionParameters) bool {
 	return p.SubscriptionPlanID != nil || p.SubscriptionPlanIDRef != nil || p.SubscriptionPlanIDSelector != nil || p.SubscriptionPlanName != nil
+}
+
+// drawReplacement chooses between Never and the default.
+func drawReplacement(t *rapid.T) change {
+	return replacing(spectest.OneOf(t, "replacement", v1alpha1.ReplaceNever, ""))
 }
