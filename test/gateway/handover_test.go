@@ -99,7 +99,7 @@ func (w *world) pruneAtOnce(k life.Kind) {
 func (w *world) revertBrokenRename(k life.Kind) {
 	p := w.addAPI(gateway.KindRestAPI, k)
 	old := w.newPlain(p)
-	old.spec.ByReference = true
+	old.adjust = byReference
 	value := w.admit(old)
 	stop := w.keepStatus("the customer", p, value, http.StatusOK)
 
@@ -108,7 +108,8 @@ func (w *world) revertBrokenRename(k life.Kind) {
 	meta.SetExternalName(broken, p.Handle)
 	broken.Spec.ForProvider.Policies = append(broken.Spec.ForProvider.Policies, v1alpha1.Policy{Name: "unknown", Version: new("v1")})
 	next := w.withExternalName(old)
-	next.secret, next.spec.Parent = old.secretName(), broken.Name
+	named := next.adjust
+	next.secret, next.spec.Parent, next.adjust = old.secretName(), broken.Name, func(o resource.ModernManaged) { named(o); byReference(o) }
 	w.sync(all(broken, next.manifest()), all(p.manifest(), old.manifest()))
 	w.awaitResource(broken, "refused", func() bool { return strings.Contains(conditionsOf(broken), "unknown") })
 
@@ -122,7 +123,7 @@ func (w *world) revertBrokenRename(k life.Kind) {
 func (w *world) renameWithAPI(k life.Kind) {
 	p := w.addAPI(gateway.KindRestAPI, k)
 	old := w.newPlain(p)
-	old.spec.ByReference = true
+	old.adjust = byReference
 	value := w.admit(old)
 
 	next := w.renamed(old)
@@ -140,7 +141,7 @@ func (w *world) correctMistypedAPI(k life.Kind) {
 		w.addByHand(p, fmt.Sprint("by-hand-", i), "")
 	}
 	old := w.newPlain(p)
-	old.spec.ByReference = true
+	old.adjust = byReference
 	value := w.admit(old)
 	stop := w.keepStatus("the customer", p, value, http.StatusOK)
 
@@ -154,6 +155,13 @@ func (w *world) correctMistypedAPI(k life.Kind) {
 	stop()
 }
 
+// awaitWithdrawn waits until a successor has its object, which lets no call pass. Such an ApiKey is not Applied.
+func (w *world) awaitWithdrawn(c *consumer) {
+	w.t.Helper()
+	o := c.manifest()
+	w.awaitResource(o, "Ready", func() bool { return o.GetCondition(xpv2.TypeReady).Status == corev1.ConditionTrue })
+}
+
 // renameSuspended renames a consumer whose suspension is not in Git.
 func (w *world) renameSuspended(k life.Kind) {
 	old := w.newPlain(w.addAPIByHand(k))
@@ -162,7 +170,7 @@ func (w *world) renameSuspended(k life.Kind) {
 	stop := w.keepStatus("the suspended credential", old.parent, value, old.parent.refusal())
 	next := w.renamed(old)
 	w.replace(old, next)
-	w.awaitDone(next.manifest())
+	w.awaitWithdrawn(next)
 	stop()
 	w.wantStatus("the published credential", next.parent, w.published(next), next.parent.refusal())
 }
@@ -179,7 +187,7 @@ func (w *world) withdrawBesideRefusedSecret(k life.Kind) {
 	stop := w.keepStatus("the withdrawn credential", old.parent, value, old.parent.refusal())
 	allow()
 	w.awaitGone(old.manifest())
-	w.awaitDone(next.manifest())
+	w.awaitWithdrawn(next)
 	stop()
 }
 
