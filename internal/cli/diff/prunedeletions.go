@@ -60,8 +60,8 @@ type deletions struct {
 	successors        map[*item]managedResource
 	claims, namesakes map[string]map[string][]managedResource
 	// byName has all items, and heirs those that a pruned resource hands over to.
-	byName map[fullName]*item
-	heirs  map[*item]handedOver
+	byName    map[fullName]*item
+	handovers map[*item]handedOver
 	// documents and subscriptions are read once for each gateway.
 	documents     map[string][]gateway.Document
 	subscriptions map[string]map[string][]string
@@ -81,7 +81,7 @@ func (p *preview) startDeletions(ctx context.Context) *deletions {
 	d := &deletions{preview: p, gone: hidden{}, users: map[*item][]gatewayObject{}, documents: map[string][]gateway.Document{}, subscriptions: map[string]map[string][]string{}}
 	d.successors, d.claims = map[*item]managedResource{}, map[string]map[string][]managedResource{}
 	d.stays, d.namesakes = map[*item]string{}, map[string]map[string][]managedResource{}
-	d.byName, d.heirs = map[fullName]*item{}, map[*item]handedOver{}
+	d.byName, d.handovers = map[fullName]*item{}, map[*item]handedOver{}
 	p.items = slices.DeleteFunc(p.items, func(it *item) bool {
 		if !it.Pruned || d.byName[it.name()] == nil {
 			d.byName[it.name()] = it
@@ -393,7 +393,7 @@ func (d *deletions) finish(ctx context.Context) {
 			creators[it.object(it.Kind, it.plan.ID)] = it
 		}
 	}
-	d.noteHeirs()
+	d.noteKeptSuspensions()
 	for _, it := range d.pruned {
 		switch {
 		case d.successors[it] != nil:

@@ -86,7 +86,7 @@ func (d *deletions) apply(it *item, h *writeplan.Handover) {
 	for _, s := range h.Secrets {
 		d.overlay.put(successor.Given(h, s))
 	}
-	next.mg, d.heirs[next] = h.After, handedOver{h, it}
+	next.mg, d.handovers[next] = h.After, handedOver{h, it}
 	d.overlay.put(h.After)
 	if !h.Object {
 		return
@@ -111,9 +111,9 @@ func (d *deletions) freeConnectionSecret(ctx context.Context, it *item) {
 	}
 }
 
-// noteHeirs says which withdrawals outlast a rename.
-func (d *deletions) noteHeirs() {
-	for next, h := range d.heirs {
+// noteKeptSuspensions says which withdrawals outlast a rename.
+func (d *deletions) noteKeptSuspensions() {
+	for next, h := range d.handovers {
 		asked, isKey := h.To.(*v1alpha1.ApiKey)
 		if after, _ := h.After.(*v1alpha1.ApiKey); isKey && after.Spec.Suspended && !asked.Spec.Suspended {
 			next.note("it stays suspended like " + h.from.String() + ", which is pruned; to let the key pass again, set spec.suspended to false afterwards")

@@ -36,8 +36,8 @@ func (d *deletions) isPruned(name fullName) bool {
 	return d.byName[name] != nil && d.byName[name].Pruned
 }
 
-// successorOf returns the resource that waits for no hand-over: the successor of a plan, which imports it, or of any
-// resource whose records no cluster has. It returns nil if there is none.
+// successorOf returns the successor of a plan, which imports that plan itself, or nil. Without a cluster, it also
+// returns the successor of any other kind but ApiKey and Certificate.
 func (d *deletions) successorOf(it *item) managedResource {
 	if it.Kind != v1alpha1.SubscriptionPlanKind && (d.stored != nil || it.Kind == v1alpha1.ApiKeyKind || it.Kind == v1alpha1.CertificateKind) {
 		return nil

@@ -95,11 +95,12 @@ func reportSoftDeleted(out findings, objects []Object) {
 		return
 	}
 	api := gateway.APIKeyParent{Kind: objects[0].Kind, Handle: objects[0].Name}
+	each := ""
 	if len(objects) > 1 {
-		api.Handle = "HANDLE"
+		api.Handle, each = "HANDLE", "HANDLE stands for an API's handle. "
 	}
 	out.group(Warning, "soft-deleted APIs, whose resources were deleted; calls get 404, and the gateway keeps their tokens and keys",
-		sentence(remedy.RestoreSoftDeleted(api))+" "+sentence(remedy.DeleteSoftDeleted(api)), objects)
+		each+sentence(remedy.RestoreSoftDeleted(api))+" "+sentence(remedy.DeleteSoftDeleted(api)), objects)
 }
 
 // clusterIDs returns the IDs under which the cluster's resources own objects. Only the provider's flags have its ID.

@@ -82,7 +82,8 @@ func reportUnownedKeys(out findings, f *facts, softDeleted map[gateway.APIKeyPar
 			o.Detail = observedBy(observers)
 		case writer != "":
 			o.Detail = "written by " + writer
-			forWritten = " A key written by a former owner needs an ApiKey with that owner's --cluster-id, namespace and name; kubectl apiplatform export --take-over prints its manifest."
+			forWritten = " A key of a former owner in this cluster can be imported by its name and value. Another cluster's key needs an ApiKey with that owner's --cluster-id, namespace and name; " +
+				"kubectl apiplatform export --take-over prints its manifest."
 		default:
 			forUnknown = " For a key that never had an ApiKey, kubectl apiplatform export prints a manifest."
 		}

@@ -39,8 +39,8 @@ func (e *exporter) takeOver(d *draft) {
 		asOwner = fmt.Sprintf("the resource is %s/%s and the provider has %s", o.Namespace, o.Name, shell.Command("--cluster-id=%s", o.Cluster))
 	}
 	if d.kind == gateway.KindAPIKey {
-		d.notes = append(d.notes, "an ApiKey takes no key from another owner, so it finds this key only if "+asOwner+
-			"; otherwise give the callers a new ApiKey, and delete this key at the gateway")
+		d.notes = append(d.notes, "an ApiKey with the key's value in spec.forProvider.apiKeySecretRef imports it if the former owner was in this cluster. "+
+			"Otherwise it finds this key only if "+asOwner+"; or give the callers a new ApiKey, and delete this key at the gateway")
 		return
 	}
 	if !e.manages(d) {

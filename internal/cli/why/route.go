@@ -137,7 +137,7 @@ func (r route) misses(c call, vhost string) (all []miss, related bool) {
 	return all, true
 }
 
-// missOfSoftDeleted is farther than the miss of an undeployed route, which may be that of the API's successor.
+// missOfSoftDeleted ranks behind the miss of an undeployed route, because that route may belong to the renamed API.
 func (a *artifact) missOfSoftDeleted() miss {
 	resource := string(a.Kind)
 	if owner, ok := record.ParseOwner(a.Metadata.Annotations[v1alpha1.AnnotationOwner]); ok {

@@ -118,7 +118,7 @@ func (e *external) findInheritedName(ctx context.Context, l location, keys []gat
 	if err := persist.RecordOwnership(ctx, e.Kube, e.cr); err != nil {
 		return err
 	}
-	return scheduling.RetryAfter(errors.Errorf("found the key %q, which this ApiKey has got in a rename; reading it", key.Name), 0)
+	return scheduling.RetryAfter(errors.Errorf("found the key %q, which this ApiKey has received in a rename; reading it", key.Name), 0)
 }
 
 // planRecord adds the rewrite of a record to a step that has no other write. If the parent's quota has no room for a

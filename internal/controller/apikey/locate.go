@@ -121,7 +121,7 @@ func (e *external) locate(ctx context.Context) (location, error) {
 				return l, err
 			}
 			return l, rules.Problemf(v1alpha1.ReasonImmutableField, "this object owns the %s, so spec.forProvider.parent and the annotation crossplane.io/external-name cannot change; "+
-				"restore them, or apply the change as a new ApiKey, and then delete this one. A generated key is replaced", l.id)
+				"restore them, or apply the change as a new ApiKey, and then delete this one. A generated key stays only with the same connection Secret and URL", l.id)
 		}
 		if err := e.awaitCreate(l); err != nil {
 			return l, err

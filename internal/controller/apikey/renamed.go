@@ -122,8 +122,8 @@ func sameSource(a, b apiKey) bool {
 
 // planHandover returns the step of a deleted resource whose successor gets the key, or false.
 func (e *external) planHandover(ctx context.Context) (_ step, found bool, _ error) {
-	h, err := e.rename.Find(ctx, e.Kube, e.cr)
-	if err != nil || h == nil || !h.Object {
+	h, err := e.rename.FindObject(ctx, e.Kube, e.cr)
+	if h == nil {
 		return step{}, false, err
 	}
 	e.found.deleting = true

@@ -22,6 +22,8 @@ limitations under the License.
 //	moves.go       follows the provider config to another endpoint; writes that endpoint while there is no key
 //	keys.go        says which key has which value
 //	observe.go     plans the next step
+//	create.go      plans the create or import of a key
+//	follow.go      moves a key from a soft-deleted API to the renamed API
 //	status.go      writes the fields not named below, and clears or restores all of them
 //	value.go       reads the desired value from the Secrets
 //	ended.go       removes leaked and withdrawn values from the connection Secret

@@ -296,6 +296,19 @@ func TestAPlanNamesTheSoftDeletedAPIThatUsesIt(t *testing.T) {
 	}
 }
 
+// contract: R5, R18
+func TestATakenDisplayNameNamesTheSoftDeletedAPI(t *testing.T) {
+	l := startLibrary(t, emulator.Legacy)
+	l.Gateway.AddSubscription(emulator.Subscription{APIHandle: "library"}, customersToken)
+	l.delete(l.api)
+	l.wantSoftDeleted("1 subscription")
+	next := renamedLibrary(libraryManifest().Spec.ForProvider.DisplayName)
+	next.Annotations = map[string]string{"crossplane.io/external-name": "books"}
+	l.Add(next)
+	l.Run(10 * time.Second)
+	l.wantApplied(next, v1alpha1.ReasonConflict, `"library", which is soft-deleted`)
+}
+
 // A namespace or a composite resource deletes its resources and their Secrets in any order.
 //
 // contract: R18

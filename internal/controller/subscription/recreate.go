@@ -42,7 +42,7 @@ func (e *external) checkRecreate(ctx context.Context, in spec.Inputs) (keepToken
 			return false, o, err
 		}
 		if !e.Gateway.Exclusive() || !e.mayHaveReplacement() {
-			// Under Exclusive the edited name may choose a successor, so observeTakeover checks it instead.
+			// Under Exclusive the edited name may choose a replacement, so observeTakeover checks it instead.
 			return false, nil, renamed
 		}
 	}

@@ -189,8 +189,8 @@ func completeHandover(h *writeplan.Handover, old, next *v1alpha1.Subscription, i
 
 // observeHandover is the phase for a deleted resource whose successor gets the subscription.
 func (e *external) observeHandover(ctx context.Context) (*observation, error) {
-	h, err := e.rename.Find(ctx, e.Kube, e.CR)
-	if err != nil || h == nil || !h.Object {
+	h, err := e.rename.FindObject(ctx, e.Kube, e.CR)
+	if h == nil {
 		return nil, err
 	}
 	return &observation{exists: true, handover: h}, nil

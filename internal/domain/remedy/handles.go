@@ -135,7 +135,7 @@ func Recreate(kind string) string {
 	switch k := gateway.Kind(kind); {
 	case k == gateway.KindAPIKey:
 		// An orphaned key would go on working, out of reach of a suspension.
-		return rename(kind) + "A generated key is replaced"
+		return rename(kind) + "That keeps the key"
 	case k.HasKeys():
 		return another + observe
 	}

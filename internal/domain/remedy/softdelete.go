@@ -34,8 +34,8 @@ func RestoreSoftDeleted(api gateway.APIKeyParent) string {
 
 // DeleteSoftDeleted says how to delete a soft-deleted API. The request also works while the API's namespace is Terminating.
 func DeleteSoftDeleted(api gateway.APIKeyParent) string {
-	return fmt.Sprintf(`to delete it with its tokens and keys, apply its manifest with deploymentState: undeployed and the annotation %s: "true", and delete that resource; `+
-		"or send DELETE /%s/%s to the gateway's management API", v1alpha1.AnnotationDeleteCredentials, api.Kind.Path(), url.PathEscape(api.Handle))
+	return fmt.Sprintf(`to delete the %s with its tokens and keys, apply its manifest with deploymentState: undeployed and the annotation %s: "true", and delete that resource; `+
+		"or send DELETE /%s/%s to the gateway's management API", api.Kind, v1alpha1.AnnotationDeleteCredentials, api.Kind.Path(), url.PathEscape(api.Handle))
 }
 
 // SoftDeletedUsers ends the message of a deletion that waits for the users of a plan, template or secret. It is

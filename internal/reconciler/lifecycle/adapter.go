@@ -227,8 +227,8 @@ type LateInitializer[M resource.ModernManaged, O any] interface {
 	LateInitialize(mg M, observed *O) []string
 }
 
-// A UseChecker lets an object that is in use pass from a deleted resource to a successor that successor.Follows does not
-// accept, because it finds the object by its unique name, or through another provider config.
+// A UseChecker lets an object that is in use pass from a deleted resource to a resource that is no successor,
+// because it finds the object by its unique name, or through another provider config.
 type UseChecker[O any] interface {
 	// InUse reports whether other objects at the gateway keep an object from being deleted.
 	InUse(ctx context.Context, observed *O) (bool, error)

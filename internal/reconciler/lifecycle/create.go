@@ -175,7 +175,7 @@ func (e *external[M, O, D]) resolveConflict(ctx context.Context, mg M, s step[M,
 	if e.def.NameField == "" && o.key != s.key && o.action != refuse {
 		// The resource inherits another handle than the one that its desired state was built for.
 		e.closeUnlessKept(mg, s)
-		return scheduling.RetryAfter(errors.Errorf("the %s %q has the same displayName and version, and is taken over next", e.def.Noun, o.key), 0)
+		return scheduling.RetryAfter(errors.Errorf("the %s %q has the same displayName and version, so this resource takes it over; retrying", e.def.Noun, o.key), 0)
 	}
 
 	switch o.action {

@@ -38,6 +38,7 @@ limitations under the License.
 //     creation time identify the result of a create whose response was lost.
 //
 // An object may need secrets at the gateway, which are written before it and removed after it
-// (companions.go). A deletion waits for a successor (handover.go). It leaves an artifact at the gateway, undeployed,
-// if it would destroy credentials that nobody can create again (softdelete.go).
+// (companions.go). A deleted resource hands its object to a successor (handover.go). Without one, it leaves an
+// artifact at the gateway, undeployed, if a deletion would destroy credentials that nobody can create again
+// (softdelete.go).
 package lifecycle

@@ -39,8 +39,8 @@ import (
 // A later resource of the same namespace finds the mark, and takes the artifact back (handle_decide.go).
 
 const (
-	// commitTime lets the other deletions of a commit arrive, which may end the credentials that keep an artifact.
-	commitTime = time.Second
+	// otherDeletionsWait lets the other deletions of a commit arrive, which may end the credentials that keep an artifact.
+	otherDeletionsWait = time.Second
 	// maxUndecided limits the wait for those deletions, and for a failed list to succeed.
 	maxUndecided = 30 * time.Second
 )
@@ -93,7 +93,7 @@ func (s scope[M]) checkCredentials(ctx context.Context, mg M, handle string) (*e
 	case found.Managed && found.Ending:
 		keep.patience = maxUndecided
 	case found.Managed:
-		keep.patience = commitTime
+		keep.patience = otherDeletionsWait
 	}
 	return nil, keep
 }
@@ -110,8 +110,8 @@ func warnOfSubscriptions(listed []gateway.Subscription) *event.Event {
 func (e *external[M, O, D]) softDelete(ctx context.Context, mg M, keep keepError) error {
 	undecided := scheduling.Recall[undecidedDeletion](e.Memory)
 	if undecided.since = cmp.Or(undecided.since, e.Now()); e.Now().Sub(undecided.since) < keep.patience {
-		return scheduling.RetryAfter(Offline(fmt.Errorf("the %s is undeployed, and is soft-deleted within %s unless this ends: %w; %s",
-			e.def.Noun, maxUndecided, keep.error, remedy.Retried)), commitTime)
+		return scheduling.RetryAfter(Offline(fmt.Errorf("the %s is undeployed, and is soft-deleted within %s if this still holds: %w; %s",
+			e.def.Noun, maxUndecided, keep.error, remedy.Retried)), otherDeletionsWait)
 	}
 
 	// The update is sent even if a read shows its result, because only its response proves the undeploy: see

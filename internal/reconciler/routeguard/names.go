@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -56,19 +57,23 @@ func (g Guard[S]) NameTaken(ctx context.Context, displayName, version string) *r
 
 func (g Guard[S]) nameTakenBy(ctx context.Context, other gateway.Metadata) *rules.Problem {
 	kind, owner := gateway.ArtifactsOf[S](g.Gateway.Client).Kind(), other.Annotations[v1alpha1.AnnotationOwner]
-	holder, remedy := "", g.Reader.DisplayNameTaken(string(kind))
+	holder, advice := "", g.Reader.DisplayNameTaken(string(kind))
 	switch neighbour := g.Neighbour(owner); {
+	case neighbour != "" && other.Annotations[v1alpha1.AnnotationSoftDeleted] == "true":
+		api := gateway.APIKeyParent{Kind: kind, Handle: other.Name}
+		holder = fmt.Sprintf(" (the handle %q, which is soft-deleted)", other.Name)
+		advice = "change the displayName or the version; " + remedy.RestoreSoftDeleted(api) + "; " + remedy.DeleteSoftDeleted(api)
 	case neighbour != "" && neighbour == g.Read.Subscriber.Name:
 		// A rebuild from Git has lost the annotation crossplane.io/external-name.
 		holder = fmt.Sprintf(" (the handle %q, from an earlier %s of this name)", other.Name, kind)
-		remedy = g.Reader.LostHandle()
+		advice = g.Reader.LostHandle()
 	case neighbour != "":
 		holder = fmt.Sprintf(" (the handle %q, from %s %q in the same namespace)", other.Name, kind, neighbour)
-		remedy = cmp.Or(g.ProductRemedy(ctx, string(kind), neighbour), remedy)
+		advice = cmp.Or(g.ProductRemedy(ctx, string(kind), neighbour), advice)
 	case owner != "":
 		holder = " (from another namespace or cluster)"
 	case other.Name != "":
 		holder = fmt.Sprintf(" (the handle %q, which no resource owns)", other.Name)
 	}
-	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version%s; %s", g.Noun, holder, remedy)
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway has another %s with this displayName and version%s; %s", g.Noun, holder, advice)
 }

@@ -32,8 +32,8 @@ import (
 )
 
 // Claim returns the ID of the object that a resource would take over from a deleted resource, or "". It is for the
-// kinds of package lifecycle. A resource that cannot take the object over has no claim, because the deleted resource
-// would wait for it while calls still pass.
+// kinds of package lifecycle. A resource that may not update the object has no claim, because it could not write the
+// owner annotation or send a withdrawal. For a plan, any write is enough.
 func Claim(mg resource.ModernManaged) string {
 	ours, ok := mg.(v1alpha1.Managed)
 	policies := managed.NewManagementPoliciesResolver(true, mg.GetManagementPolicies())
@@ -73,7 +73,7 @@ func Describe(mg resource.ModernManaged, ids ...string) succession.Resource {
 	writes := policies.ShouldCreate() || policies.ShouldUpdate() || policies.ShouldDelete()
 	return succession.Resource{
 		Namespace: mg.GetNamespace(), Name: mg.GetName(), Config: config.Kind + "/" + config.Name, IDs: ids,
-		Acts: writes && !meta.WasDeleted(mg) && !meta.IsPaused(mg), DeletesCredentials: withdrawal.DeletesCredentials(mg),
+		Acts: writes && !meta.WasDeleted(mg) && !meta.IsPaused(mg),
 	}
 }
 
@@ -84,7 +84,9 @@ func Choose[M resource.ModernManaged](deleted M, id string, candidates []M, asks
 	for i, o := range candidates {
 		described[i] = Describe(o, asks(o))
 	}
-	if i, _ := succession.Choose(Describe(deleted, id), described); i >= 0 {
+	old := Describe(deleted, id)
+	old.DeletesCredentials = withdrawal.DeletesCredentials(deleted)
+	if i, _ := succession.Choose(old, described); i >= 0 {
 		return candidates[i], true
 	}
 	return next, false
@@ -92,13 +94,13 @@ func Choose[M resource.ModernManaged](deleted M, id string, candidates []M, asks
 
 // HasTaken reports whether a resource has got the object of a deleted resource, which then has no say in it any more.
 func HasTaken(next, deleted resource.ModernManaged) bool {
-	heir, isOurs := next.(v1alpha1.Managed)
+	taker, isOurs := next.(v1alpha1.Managed)
 	old, _ := deleted.(v1alpha1.Managed)
 	if !isOurs || !meta.WasDeleted(deleted) || !IsNeighbour(next, deleted) {
 		return false
 	}
-	is, was := heir.CommonStatus(), old.CommonStatus()
-	isShared := func(id string) bool { return slices.Contains(objectsOf(heir), id) }
+	is, was := taker.CommonStatus(), old.CommonStatus()
+	isShared := func(id string) bool { return slices.Contains(objectsOf(taker), id) }
 	if !*is.Deployed || is.Endpoint != was.Endpoint || !slices.ContainsFunc(objectsOf(old), isShared) {
 		return false
 	}

@@ -42,7 +42,7 @@ import (
 type Evidence struct {
 	// Owns is true if the resource has recorded an object, and Creating while the result of its create is unknown.
 	Owns, Creating bool
-	// IDs, Application and the last three fields are those of succession.Resource.
+	// IDs, Application, KeepsStatus, Revoked and Revives are those of succession.Resource.
 	IDs         []string
 	Application string
 	// Source has the user's own value, or is nil.
@@ -115,6 +115,15 @@ func (c Credentials[T]) Find(ctx context.Context, kube client.Reader, old T) (*w
 	return h, err
 }
 
+// FindObject is Find for a successor that gets the gateway's object.
+func (c Credentials[T]) FindObject(ctx context.Context, kube client.Reader, old T) (*writeplan.Handover, error) {
+	h, err := c.Find(ctx, kube, old)
+	if err != nil || h == nil || !h.Object {
+		return nil, err
+	}
+	return h, nil
+}
+
 func (c Credentials[T]) passesObject(ctx context.Context, kube client.Reader, old, next T, v succession.Verdict) (bool, error) {
 	// Without the policy Update, the successor could send no withdrawal.
 	if v.Link == succession.ByApplication || !c.Evidence(old).Owns || !managed.NewManagementPoliciesResolver(true, next.GetManagementPolicies()).ShouldUpdate() {
@@ -175,18 +184,12 @@ func copyAnnotations(to, from metav1.Object, keys ...string) {
 	}
 }
 
-// HandOver is the Delete of a resource whose successor gets its object. h is the result of Find.
+// HandOver is the Delete of a resource whose successor gets its object. h is the result of FindObject.
 func (c Credentials[T]) HandOver(ctx context.Context, kube client.Client, old T, h *writeplan.Handover) error {
 	if err := c.reportLeaks(ctx, kube, old, h); err != nil {
 		return err
 	}
-	h, err := Pass(ctx, kube, h, func() (*writeplan.Handover, error) {
-		h, err := c.Find(ctx, kube, old)
-		if h == nil || !h.Object {
-			return nil, err
-		}
-		return h, err
-	})
+	h, err := Pass(ctx, kube, h, func() (*writeplan.Handover, error) { return c.FindObject(ctx, kube, old) })
 	if err != nil {
 		return err
 	}
@@ -216,63 +219,6 @@ func (c Credentials[T]) beforeRemoval(ctx context.Context, kube client.Client, o
 		_, err = Pass(ctx, kube, h, find)
 	}
 	return err
-}
-
-// AwaitPredecessor returns a problem while a resource that owns nothing would succeed another resource. A create or an
-// import would then race with the hand-over. It sends no request to the gateway.
-func (c Credentials[T]) AwaitPredecessor(ctx context.Context, env rules.Env, cr T) error {
-	if e := c.Evidence(cr); e.Owns || e.Creating || meta.WasDeleted(cr) {
-		return nil
-	}
-	related, err := c.related(ctx, env.Kube, cr)
-	if err != nil {
-		return err
-	}
-	slices.SortFunc(related, func(a, b T) int { return cmp.Compare(a.GetName(), b.GetName()) })
-	for _, old := range related {
-		if p, err := c.awaits(ctx, env.Kube, old, cr); p != nil || err != nil {
-			return cmp.Or[error](err, p)
-		}
-	}
-	// The predecessor may have handed over and left since this reconcile read its resource.
-	latest := c.Kind.New()
-	if !env.Preview && env.Kube.Get(ctx, client.ObjectKeyFromObject(cr), latest) == nil && latest.GetUID() == cr.GetUID() && *latest.CommonStatus().Deployed && !*cr.CommonStatus().Deployed {
-		return scheduling.RetryAfter(errors.Errorf("a deleted resource has just handed its %s over; retrying", c.Noun), 0)
-	}
-	return nil
-}
-
-func (c Credentials[T]) awaits(ctx context.Context, kube client.Reader, old, next T) (*rules.Problem, error) {
-	was, kind := c.Evidence(old), c.Kind.GroupVersionKind.Kind
-	// A resource with a problem can have a withdrawal and no object, and passes that back if its rename is reverted.
-	hasOnlyStatus := !was.Owns && was.KeepsStatus && !c.Evidence(next).KeepsStatus && meta.FinalizerExists(old, managed.FinalizerName)
-	if meta.WasDeleted(old) && !isLeaving(old) || !isLeaving(old) && !*old.CommonStatus().Deployed && !hasOnlyStatus {
-		return nil, nil
-	}
-	_, v, err := (&reader[T]{Credentials: c, kube: kube, old: old}).choose(ctx, []T{next})
-	switch {
-	case err != nil || v.Link == succession.None:
-		return nil, err
-	case isLeaving(old):
-		return rules.Problemf(v1alpha1.ReasonConflict, "waiting for the deleted %s %q to hand over; if this lasts, see its conditions", kind, old.GetName()), nil
-	}
-	var shared string
-	switch {
-	case v.Link == succession.ByName && meta.GetExternalName(next) != "":
-		shared = "external name"
-	case slices.Contains(secretsOf(old), connectionsecret.NameInSpec(next)):
-		shared = "connection Secret"
-	case hasOnlyStatus && v.SameAPI:
-		shared = c.ValueKey
-	default:
-		// The gateway itself refuses an ID or a value that is taken.
-		return nil, nil
-	}
-	if object, err := c.passesObject(ctx, kube, old, next, v); err != nil || !object && !hasOnlyStatus {
-		return nil, err
-	}
-	return rules.Problemf(v1alpha1.ReasonConflict, "%s %q has the same %s; delete it if you have renamed it, which hands its %s over, or else give this %[1]s another %[3]s",
-		kind, old.GetName(), shared, c.Noun), nil
 }
 
 // isLeaving reports whether a deleted resource is yet to hand over.

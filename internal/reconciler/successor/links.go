@@ -17,6 +17,7 @@ limitations under the License.
 package successor
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"slices"
@@ -24,6 +25,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
 	"k8s.io/apimachinery/pkg/util/sets"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/controller-runtime/pkg/event"
@@ -63,7 +65,8 @@ func (c Credentials[T]) WithID(ctx context.Context, kube client.Reader, cr T, id
 	return c.list(ctx, kube, cr, client.MatchingFields{indexLinks: idKey(cr.GetNamespace(), id)})
 }
 
-// related returns the resources that a resource may be linked to. Callers must not change them.
+// related returns the resources that a resource may be linked to. Those that only a value could link come last,
+// because it takes requests to compare values. Callers must not change them.
 func (c Credentials[T]) related(ctx context.Context, kube client.Reader, cr T) ([]T, error) {
 	e, namespace := c.Evidence(cr), cr.GetNamespace()
 	var searches []client.MatchingFields
@@ -84,9 +87,11 @@ func (c Credentials[T]) list(ctx context.Context, kube client.Reader, cr T, sear
 	for _, search := range searches {
 		l := c.Kind.NewList()
 		if err := kube.List(ctx, l, search, client.UnsafeDisableDeepCopy); err != nil {
-			return nil, errors.Wrap(err, "cannot list the resources that may be of the same rename")
+			return nil, errors.Wrap(err, "cannot list the resources that may succeed or precede this one")
 		}
-		for _, item := range l.GetItems() {
+		items := l.GetItems()
+		slices.SortFunc(items, func(a, b resource.Managed) int { return cmp.Compare(a.GetName(), b.GetName()) })
+		for _, item := range items {
 			if o, ok := item.(T); ok && !seen.Has(o.GetName()) && IsNeighbour(o, cr) {
 				seen.Insert(o.GetName())
 				found = append(found, o)

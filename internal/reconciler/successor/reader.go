@@ -118,7 +118,6 @@ func (r *reader[T]) issued() selection.Issued {
 func (r *reader[T]) describe(ctx context.Context, cr T, secrets []string) (_ succession.Resource, err error) {
 	e := r.Evidence(cr)
 	d := Describe(cr, e.IDs...)
-	d.DeletesCredentials = false // The annotation is an API's.
 	d.Secrets, d.Application, d.KeepsStatus, d.Revoked, d.Revives = secrets, e.Application, e.KeepsStatus, e.Revoked, e.Revives
 	if e.Source != nil {
 		d.Source = e.Source.Name + "/" + cmp.Or(e.Source.Key, r.ValueKey)
