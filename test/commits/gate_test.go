@@ -87,9 +87,11 @@ func gateCommits(t *testing.T) map[string]commit {
 		"Revert-prune-of-api-with-a-customer": {
 			history: after(books), atGateway: addCustomer, lastCommits: []commit{withoutAPI},
 			content: books, passesGate: true, gate: "resume", diffSays: "it was soft-deleted", keepsCredentials: true,
+			finding: unowned, notes: []string{"policies"},
 		},
 		"Rename-api-with-a-customer": {
 			history: after(books), atGateway: addCustomer, content: books.replace(t, "name: the-api\n", "name: the-api-2\n"), keepsCredentials: true,
+			finding: unowned, notes: []string{"policies"},
 		},
 		"Prune-namespace-of-protected-product": {
 			history: after(defaultConfig(t).with(parse(t, protectedProduct))), content: defaultConfig(t), prunesNamespace: true,

@@ -170,6 +170,7 @@ func (p *pipeline) play(c commit) outcome {
 	maps.Copy(got, secrets)
 	maps.Copy(got, p.callArtifacts(c))
 	maps.Copy(got, p.otherCommands())
+	p.awaitReplacements()
 	got["doctor"] = strconv.Itoa(p.doctor(c))
 	return got
 }
@@ -233,6 +234,18 @@ func (p *pipeline) awaitReconciled(m manifests) {
 		p.expect(p.await(p.t.Context(), func() error {
 			if now := p.seen(o); conditionOf(now, xpv2.TypeSynced).ObservedGeneration != now.GetGeneration() {
 				return fmt.Errorf("%s is not reconciled", idOf(o))
+			}
+			return nil
+		}))
+	}
+}
+
+// awaitReplacements keeps the end of a replacement from falling between doctor's reads of the gateway and the cluster.
+func (p *pipeline) awaitReplacements() {
+	for _, o := range p.applied.only(isManaged) {
+		p.expect(p.await(p.t.Context(), func() error {
+			if _, found, _ := unstructured.NestedMap(p.seen(o).Object, "status", "replacement"); found {
+				return fmt.Errorf("%s is replacing its subscription", idOf(o))
 			}
 			return nil
 		}))

@@ -440,8 +440,15 @@ func (w *world) replaceResumesNothing(stored []unstructured.Unstructured) {
 		ended[manifest] = before
 	}
 	for s, before := range ended {
-		w.ready(s)
+		// The replace has left status as it was, so Ready does not show that the provider has seen it.
+		framework.Eventually(w.t, patience, s.Name+" has its baseline again", func() error {
+			if err := w.get(s); err != nil || s.Annotations[gatewayv1alpha1.AnnotationBaseline] != "" {
+				return err
+			}
+			return errNotYet
+		})
 		w.polled(before.ID, 2)
+		w.ready(s)
 		if now, _ := w.gw.Subscription(before.ID); now.Status == string(gatewayv1alpha1.SubscriptionActive) || externalName(s) != before.ID {
 			w.t.Errorf("Subscription %s after kubectl replace: subscription %q is %s; want %q to stay %s", s.Name, externalName(s), now.Status, before.ID, before.Status)
 		}

@@ -106,12 +106,12 @@ func (w *world) revertBrokenRename(k life.Kind) {
 	broken, _ := p.manifest().(*v1alpha1.RestApi)
 	broken.Name = w.newName(w.prefix)
 	meta.SetExternalName(broken, p.Handle)
-	broken.Spec.ForProvider.Policies = append(broken.Spec.ForProvider.Policies, v1alpha1.Policy{Name: "unknown", Version: new("v1")})
+	broken.Spec.ForProvider.Policies[1].Version = new("v9")
 	next := w.withExternalName(old)
 	named := next.adjust
 	next.secret, next.spec.Parent, next.adjust = old.secretName(), broken.Name, func(o resource.ModernManaged) { named(o); byReference(o) }
 	w.sync(all(broken, next.manifest()), all(p.manifest(), old.manifest()))
-	w.awaitResource(broken, "refused", func() bool { return strings.Contains(conditionsOf(broken), "unknown") })
+	w.awaitResource(broken, "refused", func() bool { return strings.Contains(conditionsOf(broken), "not found in loaded policy definitions") })
 
 	w.sync(all(p.manifest(), old.manifest()), all(broken, next.manifest()))
 	w.awaitDone(p.manifest())
