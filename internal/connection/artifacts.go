@@ -43,7 +43,8 @@ func (g *Gateway) knownArtifacts(ctx context.Context, kind gateway.Kind) (*routi
 	if !due(kind) {
 		return r.table, nil
 	}
-	defer beginWait(ctx)()
+	endWait := beginWait(ctx)
+	defer endWait()
 	return r.table, r.list(ctx, due)
 }
 

@@ -71,7 +71,7 @@ const (
 // resource as cluster/namespace/name.
 const AnnotationOwner = "apiplatform.crossplane.io/owner"
 
-// AnnotationSoftDeleted, with the value "true", is an annotation on an undeployed API at the gateway. The
+// AnnotationSoftDeleted has the value "true" on an undeployed API at the gateway. The
 // provider has left that API there for its subscriptions and keys, after the deletion of its managed resource.
 const AnnotationSoftDeleted = "apiplatform.crossplane.io/soft-deleted"
 

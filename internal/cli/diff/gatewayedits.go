@@ -105,6 +105,7 @@ func setMember(object, value json.RawMessage, names ...string) json.RawMessage {
 	if json.Unmarshal(object, &members) != nil || members == nil {
 		members = map[string]json.RawMessage{}
 	}
-	members[names[0]] = setMember(members[names[0]], value, names[1:]...)
+	name := names[0] //nolint:gosec // names is not empty.
+	members[name] = setMember(members[name], value, names[1:]...)
 	return []byte(compact(members))
 }

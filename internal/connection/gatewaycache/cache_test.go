@@ -1003,7 +1003,7 @@ func TestSharedErrorIsFollowedByNotification(t *testing.T) {
 
 // Only such an error is known to be followed by that.
 func TestIsShared(t *testing.T) {
-	if err := (&sharedError{errDown}); !IsShared(fmt.Errorf("cannot look: %w", err)) || !errors.Is(err, errDown) {
+	if err := error(&sharedError{errDown}); !IsShared(fmt.Errorf("cannot look: %w", err)) || !errors.Is(err, errDown) {
 		t.Error("it is shared, and what it is")
 	}
 	if IsShared(errDown) || IsShared(nil) {

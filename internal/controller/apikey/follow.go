@@ -37,7 +37,7 @@ import (
 // parent of its spec. It returns a problem if that parent is soft-deleted, and the keys have to stay.
 func (e *external) leavesParent(ctx context.Context, l location, desired gateway.APIKeyID) (bool, error) {
 	if desired.Parent == l.id.Parent || l.spec.problem != nil || l.spec.refusal != nil {
-		return false, nil
+		return false, nil //nolint:nilerr // The caller reports the spec.
 	}
 	if softDeleted, err := e.Gateway.ConfirmSoftDeleted(ctx, l.id.Parent); !softDeleted {
 		return false, rules.Unavailable(err)

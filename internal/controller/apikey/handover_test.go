@@ -423,3 +423,37 @@ func TestASuspensionDoesNotWaitForTheHandOver(t *testing.T) {
 		t.Error("the old ApiKey has left, and the garbage collector takes its Secret")
 	}
 }
+
+// A restart of v0.14.0 could leave a successor with its baseline, and without its status.
+//
+// contract: A14
+func TestASuccessorWithOnlyABaselineGetsTheKey(t *testing.T) {
+	for _, secret := range []string{"shop", "store"} {
+		old, renamed := newKey(), newKey(renamedToStore)
+		w, value := startSlow(t, old)
+		renamed.Spec.WriteConnectionSecretToReference.Name = secret
+		renamed.Annotations[v1alpha1.AnnotationBaseline] = w.Get(old).Annotations[v1alpha1.AnnotationBaseline]
+		w.Add(renamed)
+		w.Delete(old)
+		w.ReconcileTimes(1, renamed)
+		w.finishPrune(old, renamed)
+		w.collectSecret(renamed)
+		w.Settle(renamed)
+		if w.wantCalls(true, value); string(w.secret(secret).Data["apiKey"]) != value {
+			t.Errorf("Secret %s has another value", secret)
+		}
+	}
+}
+
+// contract: A14
+func TestAKeyWithAnotherExternalNameGetsNoValue(t *testing.T) {
+	old, other := newKey(), newKey(renamedToStore, externalName("newcomer"))
+	w, value := startSlow(t, old)
+	w.Add(other)
+	w.prune(old, other)
+	w.collectSecret(other)
+	w.Settle(other)
+	w.Advance(routerWait)
+	w.wantCalls(false, value)
+	w.wantCalls(true, w.published())
+}

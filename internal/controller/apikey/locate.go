@@ -91,7 +91,7 @@ func loadRecords(cr apiKey) (location, error) {
 // does not own the recorded key, and no pending create can still make that key.
 func (e *external) locate(ctx context.Context) (location, error) {
 	l, err := loadRecords(e.cr)
-	if err == nil && l.id.Name == "" {
+	if err == nil {
 		err = e.rename.AwaitPredecessor(ctx, e.Env, e.cr)
 		if e.awaitsPredecessor = err != nil; errors.As(err, new(*rules.Problem)) && meta.GetExternalName(e.cr) != "" {
 			withdrawal.SetCheck(e.cr, true) // The key that it names is the other resource's, so a suspended copy raises no alarm.
@@ -162,7 +162,8 @@ func (e *external) recheckWatched(ctx context.Context) {
 // read adds the key, and the action that follows, to a location.
 func (e *external) read(ctx context.Context, l location) (location, error) {
 	read, lagging := e.Read, e.Lag.Pending(e.Now())
-	waits := lastReason(e.cr) == v1alpha1.ReasonConflict || lastReason(e.cr) == v1alpha1.ReasonParentMissing
+	// A key that works under its recorded parent does not wait for the parent in its spec.
+	waits := lastReason(e.cr) == v1alpha1.ReasonConflict || lastReason(e.cr) == v1alpha1.ReasonParentMissing && e.cr.Status.AtProvider.CreationStamp == nil
 	if lagging != nil || waits || len(leak.Record(e.cr.Status.Leaks).Open()) > 0 {
 		read = read.Live() // The cached list may be older than the reason for this reconcile.
 	}
@@ -170,18 +171,8 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	if l.family, l.parentMissing = family, gateway.ReasonOf(err) == gateway.ReasonMissingDependency; err != nil && !l.parentMissing {
 		return l, rules.ReadFailed(ctx, err)
 	}
-	l.keys = slices.DeleteFunc(slices.Clone(family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
-	if len(l.keys) > 0 && !e.cr.Status.Deployed {
-		// The record may name an earlier resource of this name, which has handed the key over.
-		rivals, err := e.rivals(ctx, l.id)
-		if err != nil {
-			return l, err
-		}
-		if slices.ContainsFunc(rivals, func(o v1alpha1.ApiKey) bool {
-			return slices.Contains(o.Status.AtProvider.FormerOwners, client.ObjectKeyFromObject(e.cr).String())
-		}) {
-			l.keys = nil
-		}
+	if l.keys, err = e.ownKeys(ctx, l); err != nil {
+		return l, err
 	}
 	key, own := named(family, l.id.Name), len(l.keys) > 0
 	if lagging != nil && !own && key == nil && !l.parentMissing {
@@ -194,26 +185,8 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 	if f.own && l.baseline.Endpoint == e.Target.Endpoint {
 		e.Target.GatewayID = cmp.Or(e.Target.GatewayID, l.baseline.GatewayID) // A restart must not erase the ID.
 	} else if !f.own {
-		if err := e.Target.Identify(ctx, e.Gateway, l.baseline.GatewayID); err != nil {
-			return l, rules.Unavailable(err)
-		}
-		if f.elsewhere, err = e.isElsewhere(ctx, l); err != nil {
+		if orphaned, err = e.findOwner(ctx, &l, &f); err != nil {
 			return l, err
-		}
-		rivals, err := e.rivals(ctx, l.id)
-		if err != nil {
-			return l, err
-		}
-		// Another owner's rotated key has a suffix, so its first name looks free. Creating a key there would hide
-		// the rotated key, as after a rebuild under another cluster ID. Long names are exempt: they are cut to
-		// make room for the suffix, so the rotated key may be unrelated.
-		rotated := l.baseline.ID == "" && gateway.APIKeyFamily(l.id.Name) == l.id.Name && key == nil && slices.ContainsFunc(family, hasRecord)
-		l.rival = len(rivals) > 0
-		if f.foreign = f.foreign || rotated || l.rival; f.foreign && !l.rival && !f.observeOnly && !f.deleting {
-			if orphaned, err = e.orphanedKeys(ctx, l); err != nil {
-				return l, err
-			}
-			f.present, f.foreign = f.present || len(orphaned) > 0, len(orphaned) == 0
 		}
 	}
 	switch l.action = decide(f); {
@@ -223,6 +196,46 @@ func (e *external) read(ctx context.Context, l location) (location, error) {
 		l.keys, l.watchedBefore = []gateway.APIKey{*key}, hasShown(e.cr, *key)
 	}
 	return l, e.noteMove(ctx, l, own)
+}
+
+// ownKeys returns the keys of a location's family that the resource owns.
+func (e *external) ownKeys(ctx context.Context, l location) ([]gateway.APIKey, error) {
+	keys := slices.DeleteFunc(slices.Clone(l.family), func(k gateway.APIKey) bool { return !l.id.Covers(k.Name) || !e.owns(k) })
+	if len(keys) == 0 || e.cr.Status.Deployed {
+		return keys, nil
+	}
+	// The record may name an earlier resource of this name, which has handed the key over.
+	rivals, err := e.rivals(ctx, l.id)
+	if slices.ContainsFunc(rivals, func(o v1alpha1.ApiKey) bool {
+		return slices.Contains(o.Status.AtProvider.FormerOwners, client.ObjectKeyFromObject(e.cr).String())
+	}) {
+		return nil, err
+	}
+	return keys, err
+}
+
+// findOwner completes the facts of a name under which the resource owns no key. It returns the keys whose owner is gone.
+func (e *external) findOwner(ctx context.Context, l *location, f *facts) (orphaned []gateway.APIKey, err error) {
+	if err := e.Target.Identify(ctx, e.Gateway, l.baseline.GatewayID); err != nil {
+		return nil, rules.Unavailable(err)
+	}
+	if f.elsewhere, err = e.isElsewhere(ctx, *l); err != nil {
+		return nil, err
+	}
+	rivals, err := e.rivals(ctx, l.id)
+	if err != nil {
+		return nil, err
+	}
+	// Another owner's rotated key has a suffix, so its first name looks free. Creating a key there would hide
+	// the rotated key, as after a rebuild under another cluster ID. Long names are exempt: they are cut to
+	// make room for the suffix, so the rotated key may be unrelated.
+	rotated := l.baseline.ID == "" && gateway.APIKeyFamily(l.id.Name) == l.id.Name && !f.present && slices.ContainsFunc(l.family, hasRecord)
+	l.rival = len(rivals) > 0
+	if f.foreign = f.foreign || rotated || l.rival; f.foreign && !l.rival && !f.observeOnly && !f.deleting {
+		orphaned, err = e.orphanedKeys(ctx, *l)
+		f.present, f.foreign = f.present || len(orphaned) > 0, len(orphaned) == 0
+	}
+	return orphaned, err
 }
 
 // rivals returns the other ApiKeys whose status has a key.

@@ -101,8 +101,11 @@ func completeHandover(h *writeplan.Handover, old, next apiKey, inherits bool) {
 			return owner == client.ObjectKeyFromObject(next).String()
 		})
 	} else if !h.Object {
+		// An ApiKey has no application, so only its external name can say that a reused Secret is for another caller.
+		name := meta.GetExternalName(asked)
+		isOtherKey := name != "" && !slices.Contains(evidenceOf(old).IDs, name)
 		// If the Secret is from a backup, the successor could not tell that a rotation has replaced its value.
-		h.Secrets = slices.DeleteFunc(h.Secrets, func(s *corev1.Secret) bool { return value{connection: s}.isWithdrawn(old, nil) })
+		h.Secrets = slices.DeleteFunc(h.Secrets, func(s *corev1.Secret) bool { return isOtherKey || value{connection: s}.isWithdrawn(old, nil) })
 	}
 }
 

@@ -521,3 +521,24 @@ func TestARenameReadsOnlyItsOwnSubscription(t *testing.T) {
 		}
 	}
 }
+
+// A restart of v0.14.0 could leave a successor with its baseline, and without its status.
+//
+// contract: A14
+func TestASuccessorWithOnlyABaselineGetsTheToken(t *testing.T) {
+	for name, g := range generations() {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, g)
+			w.add(subscription("s", generated, application("app")))
+			m.RunOnePoll()
+			published, baseline := w.published(), w.stored("s").Annotations[v1alpha1.AnnotationBaseline]
+			w.add(subscription("renamed", generated, application("app"), externalName(w.only().ID), annotated(v1alpha1.AnnotationBaseline, baseline)))
+			w.prune(m, "s")
+			m.RunOnePoll()
+			wantApplied(t, w.stored("renamed"))
+			if w.wantCalls(true, published); w.published() != published {
+				t.Error("the Secret has another token")
+			}
+		})
+	}
+}

@@ -83,10 +83,8 @@ func (e *external) observe(ctx context.Context) (*observation, error) {
 		// A deletion needs the records, and nothing of the spec.
 		return e.observeDeleted(ctx, in)
 	}
-	if in.Baseline == nil {
-		if err := e.awaitPredecessor(ctx); err != nil {
-			return nil, err
-		}
+	if err := e.awaitPredecessor(ctx); err != nil {
+		return nil, err
 	}
 	if e.lateInitializeAgain(in.Baseline) {
 		// The runtime stores the spec, which triggers the next reconcile.

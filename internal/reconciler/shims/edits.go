@@ -17,7 +17,9 @@ limitations under the License.
 package shims
 
 import (
+	"bytes"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
@@ -26,8 +28,11 @@ import (
 	jsonpatch "github.com/evanphx/json-patch/v5"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
+	"k8s.io/apimachinery/pkg/runtime/schema"
 	"k8s.io/apimachinery/pkg/types"
 	"sigs.k8s.io/controller-runtime/pkg/client"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 )
 
 // maxRetries is how many edits in a row one write outlasts.
@@ -39,6 +44,9 @@ const maxRetries = 5
 //
 //   - An update of status conflicts only with another writer of status, such as a second replica.
 //   - A patch with a resource version does not conflict with labels, or with other tools' annotations.
+//
+// A patch without a resource version returns the latest one, which hides a write of status that came before it. So
+// after a deleted resource has handed over to the reconciled resource, that reconcile's writes of status conflict.
 //
 // https://github.com/crossplane/crossplane-runtime/blob/v2.5.0/pkg/reconciler/managed/reconciler.go
 func OutlastEdits(c client.Client) client.Client { return outlastingClient{c} }
@@ -63,11 +71,17 @@ type outlastingWriter struct {
 
 // Patch patches the status.
 func (w outlastingWriter) Patch(ctx context.Context, o client.Object, p client.Patch, opts ...client.SubResourcePatchOption) error {
+	if stateFrom(ctx).missedHandOver(o) {
+		return conflictOf(o)
+	}
 	return w.client.patch(ctx, o, p, func(p client.Patch) error { return w.SubResourceWriter.Patch(ctx, o, p, opts...) })
 }
 
 // Update writes the status.
 func (w outlastingWriter) Update(ctx context.Context, o client.Object, opts ...client.SubResourceUpdateOption) error {
+	if stateFrom(ctx).missedHandOver(o) {
+		return conflictOf(o)
+	}
 	sameStatus := func(known, latest client.Object) bool { return SameStatus(known, latest) }
 	return w.client.repeat(ctx, o, w.SubResourceWriter.Update(ctx, o, opts...), sameStatus, func(version string) error {
 		o.SetResourceVersion(version)
@@ -76,19 +90,35 @@ func (w outlastingWriter) Update(ctx context.Context, o client.Object, opts ...c
 }
 
 func (c outlastingClient) patch(ctx context.Context, o client.Object, p client.Patch, send func(client.Patch) error) error {
-	return c.repeat(ctx, o, send(p), func(known, latest client.Object) bool {
+	state := stateFrom(ctx)
+	body, err := p.Data(o)
+	if err != nil {
+		return err
+	}
+	mayInherit := state.hasRead(o) && !isDeployed(state.known) && !bytes.Contains(body, []byte(`"deployed":true`))
+	err = c.repeat(ctx, o, send(p), func(known, latest client.Object) bool {
 		// The versions differ if an earlier response has shown a new spec, which the caller has not seen.
 		return p.Type() == types.MergePatchType && known.GetResourceVersion() == o.GetResourceVersion() && isOnlyRelabeled(known, latest)
 	}, func(version string) error {
-		body, err := p.Data(o)
+		again, err := jsonpatch.MergePatch(body, fmt.Appendf(nil, `{"metadata":{"resourceVersion":%q}}`, version))
 		if err != nil {
 			return err
 		}
-		if body, err = jsonpatch.MergePatch(body, fmt.Appendf(nil, `{"metadata":{"resourceVersion":%q}}`, version)); err != nil {
-			return err
-		}
-		return send(client.RawPatch(types.MergePatchType, body))
+		return send(client.RawPatch(types.MergePatchType, again))
 	})
+	state.inherited = state.inherited || err == nil && mayInherit && isDeployed(o)
+	return err
+}
+
+func isDeployed(o client.Object) bool {
+	mg, ok := o.(v1alpha1.Managed)
+	return ok && *mg.CommonStatus().Deployed
+}
+
+func (s *State) missedHandOver(o client.Object) bool { return s.inherited && s.hasRead(o) }
+
+func conflictOf(o client.Object) error {
+	return kerrors.NewConflict(schema.GroupResource{Group: v1alpha1.Group}, o.GetName(), errors.New("its status has changed during the reconcile"))
 }
 
 // repeat follows a write of o that has ended with err. It sends the write again for the latest version, while the

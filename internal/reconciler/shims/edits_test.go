@@ -17,6 +17,7 @@ limitations under the License.
 package shims
 
 import (
+	"context"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -113,6 +114,34 @@ func TestPatchOutlastsOnlyLabels(t *testing.T) {
 			err := persist.AddFinalizer(ctx, kube, o)
 			if added := meta.FinalizerExists(fakeapi.Stored(t, api), managed.FinalizerName); kerrors.IsConflict(err) != tc.conflicts || added == tc.conflicts {
 				t.Errorf("the error is %v, and the finalizer was added: %t", err, added)
+			}
+		})
+	}
+}
+
+// A patch without a resource version must not let the reconcile's stale status overwrite a hand-over.
+//
+// contract: A14, A19
+func TestStatusDoesNotOverwriteAHandOver(t *testing.T) {
+	for name, patch := range map[string]func(context.Context, client.Client, client.Object) error{
+		"Annotations": func(ctx context.Context, kube client.Client, o client.Object) error {
+			return persist.ForceAnnotations(ctx, kube, o)
+		},
+		"Status": func(ctx context.Context, kube client.Client, o client.Object) error {
+			return persist.StoreLeaks(ctx, kube, o, []gatewayv1alpha1.Leak{{SHA256: "a"}})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			api := fakeapi.New(t, fakeapi.Subscription())
+			ctx, kube, o := WithState(t.Context(), &State{}), runtimeClient(OutlastEdits(api)), fakeapi.Subscription()
+			framework.Must(t, kube.Get(ctx, client.ObjectKeyFromObject(o), o))
+			handed := fakeapi.Stored(t, api)
+			handed.Status.Deployed = true
+			framework.Must(t, api.Status().Update(t.Context(), handed))
+
+			framework.Must(t, patch(ctx, kube, o))
+			if err := kube.Status().Update(ctx, o); !kerrors.IsConflict(err) || !fakeapi.Stored(t, api).Status.Deployed {
+				t.Errorf("the error is %v, and the status %+v", err, fakeapi.Stored(t, api).Status)
 			}
 		})
 	}

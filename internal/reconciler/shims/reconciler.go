@@ -46,6 +46,8 @@ type State struct {
 	// read is the managed resource as the runtime read it, and known as the last read or write returned it.
 	read  resource.Managed
 	known client.Object
+	// inherited is true once a response has shown status.deployed, which the reconcile has neither read nor written.
+	inherited bool
 }
 
 type stateKey struct{}

@@ -36,7 +36,8 @@ import (
 // AwaitPredecessor returns a problem while a resource that owns nothing would succeed another resource. A create or an
 // import would then race with the hand-over. It sends no request to the gateway.
 func (c Credentials[T]) AwaitPredecessor(ctx context.Context, env rules.Env, cr T) error {
-	if e := c.Evidence(cr); e.Owns || e.Creating || meta.WasDeleted(cr) {
+	e := c.Evidence(cr)
+	if *cr.CommonStatus().Deployed || e.Creating || meta.WasDeleted(cr) {
 		return nil
 	}
 	related, err := c.related(ctx, env.Kube, cr)
@@ -44,13 +45,16 @@ func (c Credentials[T]) AwaitPredecessor(ctx context.Context, env rules.Env, cr 
 		return err
 	}
 	for _, old := range related {
+		if e.Owns && !c.hasOnlyBaselineOf(cr, old) {
+			continue
+		}
 		if p, err := c.awaits(ctx, env.Kube, old, cr); p != nil || err != nil {
 			return cmp.Or[error](err, p)
 		}
 	}
 	// The predecessor may have handed over and left since this reconcile read its resource.
 	latest := c.Kind.New()
-	if !env.Preview && env.Kube.Get(ctx, client.ObjectKeyFromObject(cr), latest) == nil && latest.GetUID() == cr.GetUID() && *latest.CommonStatus().Deployed && !*cr.CommonStatus().Deployed {
+	if !e.Owns && !env.Preview && env.Kube.Get(ctx, client.ObjectKeyFromObject(cr), latest) == nil && latest.GetUID() == cr.GetUID() && *latest.CommonStatus().Deployed {
 		return scheduling.RetryAfter(errors.Errorf("a deleted resource has just handed its %s over; retrying", c.Noun), 0)
 	}
 	return nil

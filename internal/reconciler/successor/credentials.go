@@ -93,7 +93,7 @@ func (c Credentials[T]) Find(ctx context.Context, kube client.Reader, old T) (*w
 		next, _ := related[i].DeepCopyObject().(T)
 		return c.handover(ctx, kube, old, next, succession.ByName, true)
 	}
-	related = slices.DeleteFunc(related, func(o T) bool { return !c.isNew(o) })
+	related = slices.DeleteFunc(related, func(o T) bool { return !c.isNew(o) && !c.hasOnlyBaselineOf(o, old) })
 	reader := &reader[T]{Credentials: c, kube: kube, old: old}
 	next, v, err := reader.choose(ctx, related)
 	if err != nil || v.Link == succession.None {
@@ -227,3 +227,11 @@ func isLeaving(o metav1.Object) bool {
 }
 
 func (c Credentials[T]) isNew(cr T) bool { return !meta.WasDeleted(cr) && !c.Evidence(cr).Owns }
+
+// hasOnlyBaselineOf reports whether a resource has recorded the object of a deleted resource, but lacks the status, as
+// after a restart of v0.14.0 in the middle of a rename.
+func (c Credentials[T]) hasOnlyBaselineOf(next, old T) bool {
+	is, was := c.Evidence(next), c.Evidence(old)
+	hasSameObject := len(is.IDs) > 0 && slices.Contains(was.IDs, is.IDs[0]) && is.APIKind == was.APIKind && is.APIHandle == was.APIHandle
+	return is.Owns && hasSameObject && !meta.WasDeleted(next) && !*next.CommonStatus().Deployed && isLeaving(old) && *old.CommonStatus().Deployed
+}

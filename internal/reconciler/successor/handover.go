@@ -129,7 +129,7 @@ func write(ctx context.Context, kube client.Client, h *writeplan.Handover) error
 	return kube.Status().Update(ctx, next)
 }
 
-// AnnotationPassedTo, on a connection Secret, is the UID of the resource that got the Secret without the gateway's object.
+// AnnotationPassedTo has the UID of the resource that got a connection Secret without the gateway's object.
 const AnnotationPassedTo = v1alpha1.Group + "/passed-to"
 
 // Given returns a connection Secret with the successor as its controller.
