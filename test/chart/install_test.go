@@ -470,7 +470,7 @@ func looked(t *testing.T, gw *emulator.Server) {
 // unasked are rights that the provider was granted and that the API server need not have
 // been asked for, and why they are granted all the same.
 func unasked() map[string]string {
-	why := map[string]string{}
+	why := map[string]string{"delete secrets": "asked about by OwnerReferencesPermissionEnforcement when a rename changes the owner of a Secret"}
 	for _, kind := range slices.Concat(kinds.Configs(), kinds.Managed()) {
 		group := gatewayv1alpha1.Group
 		if strings.HasPrefix(kind, "provider") || strings.HasPrefix(kind, "cluster") {

@@ -24,7 +24,6 @@ package main
 import (
 	"context"
 	"encoding/json"
-	"errors"
 	"log"
 	"net/http"
 	"os"
@@ -44,11 +43,13 @@ func main() {
 	if len(os.Args) < 2 || os.Getenv("OPENAI_BASE_URL") == "" {
 		log.Fatal("usage: OPENAI_BASE_URL=URL OPENAI_API_KEY=KEY openai MODEL [stream]")
 	}
-	completion, err := chat(context.Background(), os.Args[1], len(os.Args) > 2)
+	var response *http.Response
+	completion, err := chat(context.Background(), os.Args[1], len(os.Args) > 2, option.WithResponseInto(&response))
 	var o outcome
-	switch refused, ok := errors.AsType[*openai.Error](err); {
-	case ok:
-		o.Status = refused.StatusCode
+	switch {
+	case response != nil && response.StatusCode >= http.StatusBadRequest:
+		// The client's error lacks the status, because the router's body is not in OpenAI's format.
+		o.Status = response.StatusCode
 	case err != nil:
 		log.Fatal(err)
 	case len(completion.Choices) == 0:
@@ -61,9 +62,9 @@ func main() {
 	}
 }
 
-func chat(ctx context.Context, model string, stream bool) (*openai.ChatCompletion, error) {
+func chat(ctx context.Context, model string, stream bool, keepResponse option.RequestOption) (*openai.ChatCompletion, error) {
 	// The client would repeat a call that got 429, and a test counts calls.
-	client := openai.NewClient(option.WithMaxRetries(0))
+	client := openai.NewClient(option.WithMaxRetries(0), keepResponse)
 	params := openai.ChatCompletionNewParams{Model: model, Messages: []openai.ChatCompletionMessageParamUnion{openai.UserMessage("Hello")}}
 	if !stream {
 		return client.Chat.Completions.New(ctx, params)
