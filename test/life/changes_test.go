@@ -201,7 +201,8 @@ func renaming(withExternalName, withDisplayName bool) change {
 			api.Spec.ForProvider.DisplayName = api.Name
 		}
 		keepsHandle := withExternalName || !withDisplayName && d.hasIrreplaceableCaller(role) && !deletesCredentials(d.head.api(role))
-		d.disturbed[role] = d.disturbed[role] || !keepsHandle
+		// An API with delete-credentials has no successor, and is created again.
+		d.disturbed[role] = d.disturbed[role] || !keepsHandle || deletesCredentials(d.head.api(role))
 		for _, c := range d.callersOf(role) {
 			if o := d.next.resource(c); o != nil && c.API == byReference {
 				byReference.nameAPI(o, api.Name, role)

@@ -277,9 +277,15 @@ func (w *world) isTaken(c *consumer, value string) bool {
 
 // ownsKey reports whether a key's record names a consumer's resource. A PUT erases that record, which a holder then has.
 func (w *world) ownsKey(c *consumer, k emulator.APIKey) bool {
+	owners := []string{c.git.GetName()}
+	if w.Keys {
+		// A record names a former owner until the gateway has accepted its holder (A14).
+		owners = append(owners, asKey(w.get(c)).Status.AtProvider.FormerOwners...)
+	}
 	return slices.ContainsFunc(w.Gateway.APIKeys(), func(o emulator.APIKey) bool {
+		namesOwner := slices.ContainsFunc(owners, func(owner string) bool { return strings.HasSuffix(o.ExternalRefID, "/"+owner) })
 		holds := k.ExternalRefID == "" && strings.HasPrefix(o.ExternalRefID, "held:") && gateway.APIKeyFamily(o.Name) == gateway.APIKeyFamily(k.Name)
-		return o.Parent == k.Parent && (o.Name == k.Name || holds) && strings.HasSuffix(o.ExternalRefID, "/"+c.git.GetName())
+		return o.Parent == k.Parent && (o.Name == k.Name || holds) && namesOwner
 	})
 }
 

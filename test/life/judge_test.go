@@ -344,7 +344,9 @@ func (w *world) hasForeignSecret(c *consumer) bool {
 // has it. was is the resource in the backup.
 func (w *world) expectValueKept(c *consumer, was object) {
 	value := w.published(c)
-	if !isReady(was) || !mayDelete(was) || c.reported[value] || !w.gatewayHas(c, value) {
+	// A suspended or expired ApiKey is Ready without a key, so its restore ends a later key.
+	hadNoKey := w.Keys && w.kind.view(was).closed
+	if !isReady(was) || hadNoKey || !mayDelete(was) || c.reported[value] || !w.gatewayHas(c, value) {
 		return
 	}
 	w.expect = append(w.expect, func() {

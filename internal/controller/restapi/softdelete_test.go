@@ -234,6 +234,9 @@ func TestOnlyIrreplaceableCredentialsKeepAnAPI(t *testing.T) {
 				tc.prepare(l)
 				l.Gateway.ResetJournal()
 				if l.delete(l.api); tc.keptFor != "" {
+					if strings.Contains(name, "SecretIsLost") {
+						l.Run(30 * time.Second) // The resource's deletion may follow that of its Secret.
+					}
 					l.wantSoftDeleted("destroy " + tc.keptFor + " that")
 					return
 				}
@@ -307,6 +310,21 @@ func TestATakenDisplayNameNamesTheSoftDeletedAPI(t *testing.T) {
 	l.Add(next)
 	l.Run(10 * time.Second)
 	l.wantApplied(next, v1alpha1.ReasonConflict, `"library", which is soft-deleted`)
+}
+
+// A busy namespace controller deletes one kind seconds after another.
+//
+// contract: R18
+func TestAnAPIWaitsForASubscriptionWhoseSecretIsDeleted(t *testing.T) {
+	l, s := startLibrary(t, emulator.Legacy), newSubscription()
+	l.apply(s)
+	l.delete(secretOf("token", "", ""), l.api)
+	l.Run(10 * time.Second)
+	l.delete(s)
+	l.Run(10 * time.Second)
+	if apis := l.Gateway.APIs(); len(apis) > 0 {
+		t.Errorf("the gateway has %+v", apis)
+	}
 }
 
 // A namespace or a composite resource deletes its resources and their Secrets in any order.

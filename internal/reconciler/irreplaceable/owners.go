@@ -55,14 +55,18 @@ func isEnding(mg v1alpha1.Managed) bool {
 	return meta.WasDeleted(mg) && mg.CommonStatus().Origin != v1alpha1.OriginImported
 }
 
-// owners counts the lost credentials that a resource manages, and notes whether one of those resources is deleted.
+// owners counts the lost credentials that a resource manages, and notes whether the deletion of one has begun.
 type owners struct {
 	credentials int
 	deleted     bool
 }
 
-func (o *owners) add(mg metav1.Object, credentials int) {
-	o.credentials, o.deleted = o.credentials+credentials, o.deleted || meta.WasDeleted(mg)
+func (o *owners) add(mg v1alpha1.Managed, credentials int) {
+	// A value that the provider has sent first is lost only with its Secret, which a namespace may delete seconds before
+	// the resource. A key with the user's value may be an import.
+	key, isKey := mg.(*v1alpha1.ApiKey)
+	lostSecret := mg.CommonStatus().Origin == v1alpha1.OriginCreated || isKey && key.Spec.ForProvider.APIKeySecretRef == nil
+	o.credentials, o.deleted = o.credentials+credentials, o.deleted || meta.WasDeleted(mg) || lostSecret
 }
 
 func (f Finder) lostSubscriptions(ctx context.Context, listed []gateway.Subscription, resources []v1alpha1.Subscription, ofLost *owners) ([]gateway.Subscription, error) {
