@@ -33,6 +33,7 @@ const (
 	guardStream          = 11 // times the time of the first tenth, for guardStreamFrom creates or more
 	guardStreamFrom      = 1000
 	guardRebuild         = 1    // times the time of the creates
+	guardRenameTraffic   = 10   // kB to and from the gateway per rename
 	guardLone            = 1.2  // times a bare edit and PUT
 	guardSuspension      = 2500 // ms
 	guardHang            = 2.5  // times the latency while all gateways answer

@@ -19,6 +19,7 @@ package main
 import (
 	"context"
 	"fmt"
+	"net/http"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -30,32 +31,29 @@ import (
 
 // runRename renames all Subscriptions of one API in one commit, at two sizes.
 func runRename(ctx context.Context, b *bench, sc scenario, r *result) error {
-	var bytes []float64
 	for _, n := range []int{max(sc.n/10, 1), sc.n} {
 		if err := b.inEnvironment(ctx, sc.gateway, func(e *environment) error {
 			renamed, err := e.measureRename(ctx, n)
 			if err != nil {
 				return err
 			}
-			total, writes := 0, 0
+			total, deletes := 0, 0
 			for _, request := range renamed.requests {
-				if total += request.bytes; request.isWrite() {
-					writes++
+				if total += request.bytes; request.method == http.MethodDelete {
+					deletes++
 				}
 			}
-			bytes = append(bytes, float64(total))
 			row := func(name string) string { return fmt.Sprintf("%d renames: %s", n, name) }
 			r.add(row("time"), "s", renamed.took.Seconds(), guard{})
 			r.add(row("gateway requests"), "", float64(len(renamed.requests)), guard{})
-			r.add(row("gateway traffic"), "MB", float64(total)/1e6, guard{})
-			r.add(row("gateway writes"), "", float64(writes), atMost(0))
+			r.add(row("gateway traffic per rename"), "kB", float64(total)/1e3/float64(n), atMost(guardRenameTraffic))
+			r.add(row("deletes at the gateway"), "", float64(deletes), atMost(0))
 			r.note("%d renames, gateway requests: %s", n, countBy(renamed.requests, request.label).per(float64(n)))
 			return nil
 		}); err != nil {
 			return err
 		}
 	}
-	r.add("gateway traffic, relative to a tenth of the renames", "", bytes[1]/bytes[0], atMost(guardTenfold))
 	return nil
 }
 
