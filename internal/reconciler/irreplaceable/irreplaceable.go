@@ -87,7 +87,7 @@ type Finding struct {
 	// Lost are those of All that nobody can create again.
 	All, Lost Credentials
 	// Managed is true if a resource manages each lost credential, so that the same commit may be deleting them too.
-	// Ending is true if it has begun to.
+	// Ending is true if it has deleted such a resource, or its Secret.
 	Managed, Ending bool
 }
 

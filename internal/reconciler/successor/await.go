@@ -33,8 +33,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// AwaitPredecessor returns a problem while a resource that owns nothing would succeed another resource. A create or an
-// import would then race with the hand-over. It sends no request to the gateway.
+// AwaitPredecessor returns a problem while a resource that is not deployed would succeed another resource. A create
+// or an import would then race with the hand-over. It sends no request to the gateway.
 func (c Credentials[T]) AwaitPredecessor(ctx context.Context, env rules.Env, cr T) error {
 	e := c.Evidence(cr)
 	if *cr.CommonStatus().Deployed || e.Creating || meta.WasDeleted(cr) {
