@@ -88,24 +88,31 @@ func editList(list []byte, byHandle map[string]edit) []byte {
 
 // apply edits one artifact in JSON.
 func (e edit) apply(artifact []byte) []byte {
-	artifact = setMember(artifact, []byte(compact(e.annotations)), "metadata", "annotations")
+	artifact = setInnerMember(artifact, "metadata", "annotations", []byte(compact(e.annotations)))
 	if e.undeployed == nil {
 		return artifact
 	}
-	artifact = setMember(artifact, []byte(compact(e.undeployed)), "spec")
-	return setMember(artifact, []byte(compact(gateway.StateUndeployed)), "status", "state")
+	artifact = setMember(artifact, "spec", []byte(compact(e.undeployed)))
+	return setInnerMember(artifact, "status", "state", []byte(compact(gateway.StateUndeployed)))
 }
 
 // setMember replaces one value in a JSON object, and leaves the others as the gateway has spelt them.
-func setMember(object, value json.RawMessage, names ...string) json.RawMessage {
-	if len(names) == 0 {
-		return value
-	}
+func setMember(object json.RawMessage, name string, value json.RawMessage) json.RawMessage {
+	members := membersOf(object)
+	members[name] = value
+	return []byte(compact(members))
+}
+
+// setInnerMember is setMember for a value in the object's member outer.
+func setInnerMember(object json.RawMessage, outer, name string, value json.RawMessage) json.RawMessage {
+	return setMember(object, outer, setMember(membersOf(object)[outer], name, value))
+}
+
+// membersOf returns no members for what is no JSON object.
+func membersOf(object json.RawMessage) map[string]json.RawMessage {
 	var members map[string]json.RawMessage
 	if json.Unmarshal(object, &members) != nil || members == nil {
-		members = map[string]json.RawMessage{}
+		return map[string]json.RawMessage{}
 	}
-	name := names[0] //nolint:gosec // names is not empty.
-	members[name] = setMember(members[name], value, names[1:]...)
-	return []byte(compact(members))
+	return members
 }
