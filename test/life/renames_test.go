@@ -159,7 +159,9 @@ func (r *repository) wantValuesInSecrets() {
 		hasValue := func(s corev1.Secret) bool {
 			return slices.ContainsFunc(slices.Collect(maps.Values(s.Data)), func(v []byte) bool { return string(v) == c.value })
 		}
-		if c.by != nil && c.by.isGenerated() && !slices.ContainsFunc(r.secrets(), hasValue) {
+		// An API without its policy admits a value that has ended, too.
+		isChecked := r.answer(call{context: c.context}) != http.StatusOK
+		if isChecked && c.by.isGenerated() && !slices.ContainsFunc(r.secrets(), hasValue) {
 			r.fail("%s passes, and no Secret has that value", c)
 		}
 	}

@@ -158,7 +158,7 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 		if err != nil {
 			return h, err
 		}
-		if metav1.IsControlledBy(s, old) {
+		if metav1.IsControlledBy(s, old) || object && c.isStranded(ctx, kube, s, old, next) {
 			h.Secrets = append(h.Secrets, s)
 		}
 	}
@@ -205,6 +205,9 @@ func (c Credentials[T]) ShareLeaks(old, next T) bool {
 
 // beforeRemoval is the hand-over of a resource that has no object any more, or that orphans its object.
 func (c Credentials[T]) beforeRemoval(ctx context.Context, kube client.Client, old T) error {
+	if err := c.awaitStrandedSecrets(ctx, kube, old); err != nil {
+		return err
+	}
 	if managed.NewManagementPoliciesResolver(true, old.GetManagementPolicies()).ShouldDelete() {
 		old, _ = old.DeepCopyObject().(T)
 		*old.CommonStatus().Deployed = false
