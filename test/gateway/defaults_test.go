@@ -73,6 +73,7 @@ func TestDefaults(t *testing.T) {
 				"DeletedAPIGoesAtOnce":        (*world).deleteAPIWithoutLoss,
 				"RenamedWithSameDisplayName":  (*world).renameWithSameDisplayName,
 				"RenamedWithOtherDisplayName": (*world).renameWithOtherDisplayName,
+				"MergedAPIIsReverted":         (*world).revertMerge,
 				"RenamedExportedAPI":          (*world).renameExportedAPI,
 				"RenamedImport":               (*world).renameImport,
 				"RenamedGenerated":            (*world).renameGenerated,

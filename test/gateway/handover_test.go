@@ -134,6 +134,30 @@ func (w *world) renameWithAPI(k life.Kind) {
 	w.awaitStatus(next.parent, value, http.StatusOK)
 }
 
+// revertMerge prunes an API, and points its consumer to an API that outlives the revert.
+func (w *world) revertMerge(k life.Kind) {
+	p, other := w.addAPI(gateway.KindRestAPI, k), w.addAPI(gateway.KindRestAPI, k)
+	c := w.newPlain(p)
+	c.adjust = byReference
+	value := w.admit(c)
+	pointTo := func(to *parent) {
+		before := c.manifest()
+		c.parent, c.spec.Parent = to, to.Handle
+		framework.Must(w.t, w.kube.Patch(w.ctx, c.manifest(), client.MergeFrom(before)))
+	}
+	pointTo(other)
+	w.sync(nil, all(p.manifest()))
+	w.awaitPublished(c, value)
+	w.awaitStatus(other, value, http.StatusOK)
+
+	pointTo(p)
+	w.awaitStatus(other, value, other.refusal())
+	w.apply(p.manifest())
+	w.awaitPublished(c, value)
+	w.awaitStatus(p, value, http.StatusOK)
+	w.wantStatus("the credential that has gone back", other, value, other.refusal())
+}
+
 // correctMistypedAPI renames one of five consumers, so that an API's quota of keys has little room.
 func (w *world) correctMistypedAPI(k life.Kind) {
 	p := w.addAPI(gateway.KindRestAPI, k)

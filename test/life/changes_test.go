@@ -80,6 +80,7 @@ const (
 	expireCaller, extendCaller   = "let the caller expire", "give the caller another year"
 	resumeCaller                 = "resume the caller"
 	unknownPolicy                = "name an unknown policy"
+	otherAPI                     = "refer to another API"
 )
 
 var changes = map[string]change{
@@ -116,7 +117,7 @@ var changes = map[string]change{
 	"name a missing Secret": mistake(withPolicy(AwaitSecret("missing"))),
 	"forget the policies":   mistake(ofAPI(func(_ *draft, _ string, api *v1alpha1.RestApi) { api.Spec.ForProvider.Policies = nil })),
 	"misspell the API":      mistake(referring(func(*caller) string { return "misspelt" })),
-	"refer to another API":  mistake(referring(func(c *caller) string { return apiRoles[1-slices.Index(apiRoles, c.api)] })),
+	otherAPI:                mistake(referring(func(c *caller) string { return apiRoles[1-slices.Index(apiRoles, c.api)] })),
 	"misspell the plan":     mistake(ofSubscription(func(p *v1alpha1.SubscriptionParameters) { p.SubscriptionPlanIDRef.Name = "misspelt" })),
 	"misspell the config":   mistake((*draft).misspellConfig),
 	"prune the own Secret":  mistake((*draft).pruneOwnSecret),

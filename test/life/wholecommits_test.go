@@ -41,6 +41,10 @@ func TestWholeCommits(t *testing.T) {
 	created, imported, byHand := castCaller{Source: generated, API: byReference}, castCaller{Source: exported, API: byReference}, castCaller{Source: handMade}
 	withTokens := func(callers ...castCaller) []castAPI { return []castAPI{{Callers: callers}} }
 	withKeys := func(callers ...castCaller) []castAPI { return []castAPI{{Keys: true, Callers: callers}} }
+	// twice gives the callers' API a neighbour.
+	twice := func(apis []castAPI) []castAPI { return append(apis, castAPI{Keys: apis[0].Keys}) }
+	merged := []fixedCommit{commitOf(revertedSettled, pruneAlone, api, otherAPI, first)}
+	movedLater := []fixedCommit{commitOf(stays, pruneAlone, api), commitOf(revertedSettled, otherAPI, first)}
 	for name, story := range map[string]struct {
 		apis    []castAPI
 		commits []fixedCommit
@@ -62,6 +66,14 @@ func TestWholeCommits(t *testing.T) {
 		"RenameOfAKeyWithItsAPI":         {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCallerOnly, first, renameSameTitle, api)}},
 		"RenameThatSuspends":             {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, suspendCaller, first)}},
 		"RenameThatSuspendsAKey":         {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, suspendCaller, first)}},
+		"MergedAPI":                      {twice(withTokens(created)), merged},
+		"MergedAPIWithKeys":              {twice(withKeys(created)), merged},
+		"MergedSoftDeletedAPI":           {twice(withTokens(created, byHand)), merged},
+		"MergedSoftDeletedAPIWithKeys":   {twice(withKeys(created, byHand)), merged},
+		"TokenLeavesADeletedAPI":         {twice(withTokens(created)), movedLater},
+		"KeyLeavesADeletedAPI":           {twice(withKeys(created)), movedLater},
+		"TokenLeavesASoftDeletedAPI":     {twice(withTokens(created, byHand)), append([]fixedCommit{commitOf(stays, renameSameHandle, api)}, movedLater...)},
+		"KeyLeavesASoftDeletedAPI":       {twice(withKeys(created, byHand)), append([]fixedCommit{commitOf(stays, renameSameHandle, api)}, movedLater...)},
 		"PrunedImport":                   {withTokens(imported), []fixedCommit{commitOf(revertedSettled, pruneCaller, first)}},
 	} {
 		for generation, legacy := range map[string]bool{"Legacy": true, "InPlace": false} {
@@ -70,7 +82,7 @@ func TestWholeCommits(t *testing.T) {
 				rapid.Check(t, func(t *rapid.T) {
 					r := newRepository(t, cast{Legacy: legacy, APIs: story.apis})
 					for _, c := range story.commits {
-						r.playFixed(c)
+						r.playFixed(c, pace{})
 					}
 				})
 			})
@@ -78,12 +90,29 @@ func TestWholeCommits(t *testing.T) {
 	}
 }
 
-func (r *repository) playFixed(c fixedCommit) {
+// TestSecondRenameInterruptsAHandOver has the second prune arrive at each moment of the first hand-over.
+//
+// contract: A14
+func TestSecondRenameInterruptsAHandOver(t *testing.T) {
+	for _, keys := range []bool{false, true} {
+		for moment := range 8 {
+			t.Run(fmt.Sprint(either(keys, "Key", "Token"), moment), func(t *testing.T) {
+				spectest.Runs(t, 1)
+				rapid.Check(t, func(t *rapid.T) {
+					r := newRepository(t, cast{Legacy: true, APIs: []castAPI{{Keys: keys, Callers: []castCaller{{Source: generated, API: byReference}}}}})
+					r.playFixed(commitOf(revertedAtOnce, renameCallerTwice, "books1"), pace{BeforePrune: 4, PruneAt: moment + 1})
+				})
+			})
+		}
+	}
+}
+
+func (r *repository) playFixed(c fixedCommit, p pace) {
 	d := r.newDraft()
 	for i := 0; i < len(c.changes); i += 2 {
 		if name, role := c.changes[i], c.changes[i+1]; !d.apply(name, role) {
 			r.t.Fatalf("%q does not apply to %s", name, role)
 		}
 	}
-	d.play(c.fate, pace{})
+	d.play(c.fate, p)
 }

@@ -23,6 +23,11 @@ type CredentialStatus struct {
 	// +optional
 	APIAddress string `json:"apiAddress,omitempty"`
 
+	// The deleted API from which the token or key has followed its reference. If the reference
+	// names that API again, as after a revert, the token or key leaves its new API and goes back.
+	// +optional
+	FormerAPI *FormerAPI `json:"formerApi,omitempty"`
+
 	// Name of the connection Secret that this resource wrote. If spec.writeConnectionSecretToRef
 	// gets another name, the provider moves the token or key from this Secret. If a Subscription's
 	// Secret is deleted, the name stays reserved as long as the Subscription is deployed
@@ -35,6 +40,16 @@ type CredentialStatus struct {
 	// +optional
 	// +listType=atomic
 	FormerConnectionSecrets []string `json:"formerConnectionSecrets,omitempty"`
+}
+
+// FormerAPI is an API that a token or key has lost.
+type FormerAPI struct {
+	// Handle of the API.
+	ID string `json:"id"`
+
+	// Name in the reference, while that named no resource.
+	// +optional
+	Reference string `json:"reference,omitempty"`
 }
 
 // A Credential is a managed resource that gives a caller a token or key.

@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/selection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -33,14 +34,35 @@ import (
 // there. If it was soft-deleted, the resource deletes its keys there itself: the gateway takes a value only once, and
 // no suspension would reach a key that stayed behind.
 
-// leavesParent reports whether the resource gives up its keys under a soft-deleted parent, to create them under the
-// parent of its spec. It returns a problem if that parent is soft-deleted, and the keys have to stay.
-func (e *external) leavesParent(ctx context.Context, l location, desired gateway.APIKeyID) (bool, error) {
-	if desired.Parent == l.id.Parent || l.spec.problem != nil || l.spec.refusal != nil {
-		return false, nil //nolint:nilerr // The caller reports the spec.
+// lead returns where the spec leads.
+func (e *external) lead(l location) selection.Lead {
+	switch ref := e.cr.Spec.ForProvider.Parent.IDRef; {
+	case l.spec.refusal != nil:
+	case l.spec.problem == nil:
+		return selection.Lead{Handle: l.spec.Handle}
+	case ref != nil && l.spec.awaited == "":
+		return selection.Lead{Missing: ref.Name}
 	}
-	if softDeleted, err := e.Gateway.ConfirmSoftDeleted(ctx, l.id.Parent); !softDeleted {
-		return false, rules.Unavailable(err)
+	return selection.Lead{}
+}
+
+// leadsBack reports whether the spec names the parent that the key has left.
+func (e *external) leadsBack(l location) bool {
+	return e.lead(l).IsBack(e.cr.CredentialStatus(), l.id.Parent.Handle)
+}
+
+// leavesParent reports whether the resource gives up its keys, to create them under the parent of its spec. That is
+// so if their parent is soft-deleted, or the spec leads back. It returns a problem if the keys have to stay under a
+// soft-deleted parent.
+func (e *external) leavesParent(ctx context.Context, l location, desired gateway.APIKeyID) (bool, error) {
+	leadsBack := e.leadsBack(l)
+	if !leadsBack {
+		if desired.Parent == l.id.Parent || l.spec.problem != nil || l.spec.refusal != nil {
+			return false, nil //nolint:nilerr // The caller reports the spec.
+		}
+		if softDeleted, err := e.Gateway.ConfirmSoftDeleted(ctx, l.id.Parent); !softDeleted {
+			return false, rules.Unavailable(err)
+		}
 	}
 	v, err := e.readValue(ctx, l)
 	if err != nil {
@@ -59,7 +81,9 @@ func (e *external) leavesParent(ctx context.Context, l location, desired gateway
 	default:
 		return true, nil
 	}
-	scheduling.KeepPolling(ctx)
+	if scheduling.KeepPolling(ctx); leadsBack {
+		return false, nil
+	}
 	return false, rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.parent now leads to the %s, but the key stays on its former API, because %s; %s",
 		desired.Parent, obstacle, remedy.OnSoftDeleted(l.id.Parent))
 }
@@ -87,10 +111,14 @@ func (e *external) planLeaving(ctx context.Context, l location) (step, error) {
 // explainSoftDeletedParent returns the problem of a key whose calls get 404, or else the problem of its reference.
 func (e *external) explainSoftDeletedParent(ctx context.Context, l location) *rules.Problem {
 	suspected := l.spec.problem != nil || lastReason(e.cr) == v1alpha1.ReasonParentMissing
+	if l.parentMissing {
+		e.lead(l).NoteLoss(e.cr.CredentialStatus(), l.id.Parent.Handle)
+	}
 	// A suspension waits for no list.
 	if len(l.keys) == 0 || e.mustEnd(l) || !e.Gateway.IsSoftDeleted(ctx, l.id.Parent, suspected) {
 		return l.spec.problem
 	}
+	e.lead(l).NoteLoss(e.cr.CredentialStatus(), l.id.Parent.Handle)
 	scheduling.KeepPolling(ctx)
 	return rules.Problemf(v1alpha1.ReasonParentMissing, "%s", remedy.OnSoftDeleted(l.id.Parent))
 }

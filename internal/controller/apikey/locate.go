@@ -110,6 +110,11 @@ func (e *external) locate(ctx context.Context) (location, error) {
 			return l, err
 		}
 		if l.id == desired {
+			if l.action == manage && e.leadsBack(l) {
+				if l.leaving, err = e.leavesParent(ctx, l, desired); l.leaving || err != nil {
+					return l, err
+				}
+			}
 			l.spec.problem = e.explainSoftDeletedParent(ctx, l)
 			return l, nil
 		}
@@ -130,6 +135,9 @@ func (e *external) locate(ctx context.Context) (location, error) {
 			// The records stay, so that the key comes back with its parent.
 			e.showNoKey()
 			return l, l.spec.refusal
+		}
+		if e.cr.Status.Deployed {
+			e.lead(l).NoteLoss(e.cr.CredentialStatus(), l.id.Parent.Handle)
 		}
 		meta.RemoveAnnotations(e.cr, v1alpha1.AnnotationBaseline, v1alpha1.AnnotationCreateAttempt)
 		e.clearStatus()

@@ -22,7 +22,6 @@ import (
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/references"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
@@ -30,25 +29,39 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/savedtext"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/selection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
+
+// leadOf returns where the spec leads.
+func (e *external) leadOf(ctx context.Context, d spec.Desired) selection.Lead {
+	switch ref := e.CR.Spec.ForProvider.APIIDRef; {
+	case d.APIRefusal != nil:
+	case d.APIProblem == nil:
+		return selection.Lead{Handle: d.APIID}
+	case ref != nil && e.references.AwaitedAPI(ctx) == "":
+		return selection.Lead{Missing: ref.Name}
+	}
+	return selection.Lead{}
+}
 
 // followRenamedAPI returns the inputs to recreate a subscription with.
 // A renamed RestApi has another handle, and the subscription was deleted with the old API, or by leaveAPI. The
 // Subscription then follows its reference, or its consumers could never use their token again.
 func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.Inputs, error) {
 	p, was, is := e.CR.Spec.ForProvider, in.Baseline.Fields[spec.FieldAPIID], in.Desired.APIID
+	lead, status := e.leadOf(ctx, in.Desired), e.CR.CredentialStatus()
+	if lead.Missing != "" {
+		lead.NoteLoss(status, was)
+	}
 	// The result of a pending create can only be found on the recorded API.
 	if p.APIID != nil || in.Desired.APIProblem != nil || is == was || e.records.PendingHere(in) {
 		return in, nil //nolint:nilerr // The create reports an API that does not resolve.
 	}
-	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: was}); !gateway.IsAPIMissing(err) {
-		if err != nil {
-			return in, err
-		}
-		if softDeleted, err := e.Gateway.ConfirmSoftDeleted(ctx, remote.APIParent(was)); !softDeleted {
+	if !lead.IsBack(status, was) {
+		if deleted, err := e.isAPIDeleted(ctx, was); !deleted {
 			return in, err
 		}
 	}
@@ -56,6 +69,7 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.I
 		in.Desired.APIProblem = in.Desired.APIRefusal
 		return in, nil //nolint:nilerr // The create reports the refusal.
 	}
+	lead.NoteLoss(status, was)
 	moved := *in.Baseline
 	moved.Fields = map[string]string{}
 	maps.Copy(moved.Fields, in.Baseline.Fields)
@@ -64,24 +78,46 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.I
 	return in, nil
 }
 
+func (e *external) isAPIDeleted(ctx context.Context, handle string) (bool, error) {
+	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: handle}); gateway.IsAPIMissing(err) {
+		return true, nil
+	} else if err != nil {
+		return false, err
+	}
+	return e.Gateway.ConfirmSoftDeleted(ctx, remote.APIParent(handle))
+}
+
 // observeSoftDeletedAPI is the phase for a subscription whose API may be soft-deleted. If the reference now leads to a
-// renamed API, the subscription is deleted, so that followRenamedAPI creates it there. Otherwise the phase only
-// explains why calls fail.
+// renamed API, or back to a former API, the subscription is deleted, so that followRenamedAPI creates it there. Otherwise
+// the phase only explains why calls fail.
 func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *observation) {
 	d, api := in.Desired, remote.APIParent(in.Baseline.Fields[spec.FieldAPIID])
 	unresolved := d.APIProblem != nil && d.APIProblem.Reason == v1alpha1.ReasonAPIMissing
 	leadsElsewhere := d.APIProblem == nil && d.APIID != api.Handle && e.CR.Spec.ForProvider.APIID == nil
 	suspected := unresolved || leadsElsewhere || e.Previous.Reason == v1alpha1.ReasonAPIMissing
 	// A revocation waits for no read, and has to get through before the API can return.
-	if e.updater.NeedsRevoking(d, live) || !e.Gateway.IsSoftDeleted(ctx, api, suspected) {
+	if e.updater.NeedsRevoking(d, live) {
 		return in, nil
 	}
+	lead, status := e.leadOf(ctx, d), e.CR.CredentialStatus()
+	if lead.IsBack(status, api.Handle) && e.CR.Spec.ForProvider.APIID == nil {
+		if e.whyTokenStays(ctx, in) == "" {
+			return in, e.leaving(live)
+		}
+		scheduling.KeepPolling(ctx)
+	}
+	if !e.Gateway.IsSoftDeleted(ctx, api, suspected) {
+		return in, nil
+	}
+	lead.NoteLoss(status, api.Handle)
 
 	if leadsElsewhere && d.APIRefusal == nil {
-		obstacle := e.whyTokenStays(ctx, in, api)
+		obstacle := e.whyTokenStays(ctx, in)
 		if obstacle == "" {
-			ids := slices.DeleteFunc([]string{kubestore.SecondID(e.CR), live.ID}, func(id string) bool { return id == "" })
-			return in, &observation{exists: true, strays: &strays{onFormerAPI: ids}}
+			if softDeleted, _ := e.Gateway.ConfirmSoftDeleted(ctx, api); softDeleted {
+				return in, e.leaving(live)
+			}
+			obstacle = readFailed
 		}
 		scheduling.KeepPolling(ctx)
 		in.Immutable = rules.Problemf(v1alpha1.ReasonImmutableField, "%s now leads to the API %q, but the subscription stays on its former API, because %s; %s",
@@ -93,9 +129,16 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 	return in, nil
 }
 
-// whyTokenStays returns "" if the subscription can be deleted from its soft-deleted API, and then be created with
-// the same token on the API of the spec.
-func (e *external) whyTokenStays(ctx context.Context, in spec.Inputs, former connection.Parent) string {
+func (e *external) leaving(live *gateway.Subscription) *observation {
+	ids := slices.DeleteFunc([]string{kubestore.SecondID(e.CR), live.ID}, func(id string) bool { return id == "" })
+	return &observation{exists: true, strays: &strays{onFormerAPI: ids}}
+}
+
+const readFailed = "a read of the gateway has failed, which the provider repeats"
+
+// whyTokenStays returns "" if the subscription can be deleted from its API, and then be created with the same token on
+// the API of the spec.
+func (e *external) whyTokenStays(ctx context.Context, in spec.Inputs) string {
 	if !e.Policies.ShouldCreate() || !e.Policies.ShouldUpdate() || !e.Policies.ShouldDelete() {
 		return "a move needs the management policies Create, Update and Delete"
 	}
@@ -113,22 +156,17 @@ func (e *external) whyTokenStays(ctx context.Context, in spec.Inputs, former con
 	if plan.Problem != nil {
 		return plan.Problem.Message
 	}
-	const unread = "a read of the gateway has failed, which the provider repeats"
-	if plan.ID != "" {
-		if why, err := references.WhyClosedAt(ctx, e.Gateway.Client, in.Desired.APIID, plan.ID); err != nil {
-			return unread
-		} else if why != "" {
-			return why
-		}
+	if plan.ID == "" || in.Desired.APIProblem != nil {
+		return ""
 	}
-	if softDeleted, _ := e.Gateway.ConfirmSoftDeleted(ctx, former); !softDeleted {
-		return unread
+	why, err := references.WhyClosedAt(ctx, e.Gateway.Client, in.Desired.APIID, plan.ID)
+	if err != nil {
+		return readFailed
 	}
-	return ""
+	return why
 }
 
-// leaveAPI deletes the resource's subscriptions from a soft-deleted API. They would otherwise work again with that API,
-// where no revocation reaches them.
+// leaveAPI deletes the resource's subscriptions from the API that it leaves. No revocation would reach them there.
 func (e *external) leaveAPI(ctx context.Context, ids []string) error {
 	for _, id := range ids {
 		if err := e.records.DeleteSubscription(ctx, id); err != nil && !gateway.IsNotFound(err) {

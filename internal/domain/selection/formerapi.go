@@ -1,0 +1,44 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package selection
+
+import "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+
+// A token or key follows its reference from a deleted API to any other. The revert of that commit need not delete the
+// other API, so status.formerApi records the way back.
+
+// A Lead says where a reference leads: to the Handle of a deployed API, or to the name of a resource that is Missing.
+// It is zero while the resource is yet to be deployed.
+type Lead struct{ Handle, Missing string }
+
+// IsBack reports whether the reference names the API that the token or key has left for the API with the handle current.
+func (l Lead) IsBack(s *v1alpha1.CredentialStatus, current string) bool {
+	former := s.FormerAPI
+	if former == nil || former.ID == current {
+		return false
+	}
+	return l.Handle == former.ID || l.Missing != "" && (l.Missing == former.ID || l.Missing == former.Reference)
+}
+
+// NoteLoss records that the API with the handle current no longer serves the token or key.
+func (l Lead) NoteLoss(s *v1alpha1.CredentialStatus, current string) {
+	switch isRecorded := s.FormerAPI != nil && s.FormerAPI.ID == current; {
+	case l == Lead{}, l.Handle == current, l.IsBack(s, current):
+	case l.Missing != "" || !isRecorded:
+		s.FormerAPI = &v1alpha1.FormerAPI{ID: current, Reference: l.Missing}
+	}
+}
