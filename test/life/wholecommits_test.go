@@ -18,10 +18,12 @@ package life
 
 import (
 	"fmt"
+	"net/http"
 	"testing"
 
 	"pgregory.net/rapid"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 )
 
@@ -105,6 +107,21 @@ func TestSecondRenameInterruptsAHandOver(t *testing.T) {
 			})
 		}
 	}
+}
+
+// TestRevertGivesASelectorItsOwnValueBack reverts a commit that has renamed a caller, and renamed and moved its API.
+//
+// contract: A14, S25
+func TestRevertGivesASelectorItsOwnValueBack(t *testing.T) {
+	spectest.Runs(t, 1)
+	rapid.Check(t, func(t *rapid.T) {
+		order := []string{v1alpha1.SubscriptionPlanKind, v1alpha1.ApiKeyKind, v1alpha1.RestApiKind, v1alpha1.SubscriptionKind}
+		r := newRepository(t, cast{Legacy: true, Order: order, APIs: []castAPI{{Callers: []castCaller{{Source: importedWithValue, API: byLabels}}}}})
+		r.playFixed(commitOf(revertedAtOnce, renameCaller, "books1", renameSameTitle, "books", "move the API", "books"), pace{BeforePrune: 4})
+		if own := (call{by: r.callers[0], value: r.callers[0].values[0], context: "/books"}); r.answer(own) != http.StatusOK {
+			r.fail("%s gets %d after the revert", own, r.answer(own))
+		}
+	})
 }
 
 func (r *repository) playFixed(c fixedCommit, p pace) {

@@ -23,10 +23,11 @@ type CredentialStatus struct {
 	// +optional
 	APIAddress string `json:"apiAddress,omitempty"`
 
-	// The deleted API from which the token or key has followed its reference. If the reference
-	// names that API again, as after a revert, the token or key leaves its new API and goes back.
+	// The last deleted APIs of the token or key. If it has followed its reference from one of them,
+	// and the reference names that API again, as after a revert, the token or key goes back.
 	// +optional
-	FormerAPI *FormerAPI `json:"formerApi,omitempty"`
+	// +listType=atomic
+	FormerAPIs []FormerAPI `json:"formerApis,omitempty"`
 
 	// Name of the connection Secret that this resource wrote. If spec.writeConnectionSecretToRef
 	// gets another name, the provider moves the token or key from this Secret. If a Subscription's

@@ -16,29 +16,35 @@ limitations under the License.
 
 package selection
 
-import "github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+import (
+	"slices"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
 
 // A token or key follows its reference from a deleted API to any other. The revert of that commit need not delete the
-// other API, so status.formerApi records the way back.
+// other API, so status.formerApis records the way back.
+
+const maxFormerAPIs = 8
 
 // A Lead says where a reference leads: to the Handle of a deployed API, or to the name of a resource that is Missing.
 // It is zero while the resource is yet to be deployed.
 type Lead struct{ Handle, Missing string }
 
-// IsBack reports whether the reference names the API that the token or key has left for the API with the handle current.
+// IsBack reports whether the reference names an API that the token or key has left. current is the handle of its API now.
 func (l Lead) IsBack(s *v1alpha1.CredentialStatus, current string) bool {
-	former := s.FormerAPI
-	if former == nil || former.ID == current {
-		return false
-	}
-	return l.Handle == former.ID || l.Missing != "" && (l.Missing == former.ID || l.Missing == former.Reference)
+	return slices.ContainsFunc(s.FormerAPIs, func(former v1alpha1.FormerAPI) bool {
+		isNamed := l.Missing != "" && (l.Missing == former.ID || l.Missing == former.Reference)
+		return former.ID != current && (l.Handle == former.ID || isNamed)
+	})
 }
 
 // NoteLoss records that the API with the handle current no longer serves the token or key.
 func (l Lead) NoteLoss(s *v1alpha1.CredentialStatus, current string) {
-	switch isRecorded := s.FormerAPI != nil && s.FormerAPI.ID == current; {
-	case l == Lead{}, l.Handle == current, l.IsBack(s, current):
-	case l.Missing != "" || !isRecorded:
-		s.FormerAPI = &v1alpha1.FormerAPI{ID: current, Reference: l.Missing}
+	isCurrent := func(former v1alpha1.FormerAPI) bool { return former.ID == current }
+	if l == (Lead{}) || l.Handle == current || l.IsBack(s, current) || l.Missing == "" && slices.ContainsFunc(s.FormerAPIs, isCurrent) {
+		return
 	}
+	all := append(slices.DeleteFunc(slices.Clone(s.FormerAPIs), isCurrent), v1alpha1.FormerAPI{ID: current, Reference: l.Missing})
+	s.FormerAPIs = all[max(len(all)-maxFormerAPIs, 0):]
 }

@@ -110,7 +110,7 @@ func (c Credentials[T]) Find(ctx context.Context, kube client.Reader, old T) (*w
 	if after, ok := h.After.(T); ok && h.Object && after.SelectsAPI() {
 		// A selector follows a renamed API only to the recorded address.
 		status := after.CredentialStatus()
-		status.APIAddress = cmp.Or(status.APIAddress, reader.issued().Address)
+		status.APIAddress = cmp.Or(reader.addressOfSuccessor(), status.APIAddress)
 	}
 	return h, err
 }

@@ -47,8 +47,8 @@ type reader[T v1alpha1.Credential] struct {
 
 	kube client.Reader
 	old  T
-	// was describes old.
-	was succession.Resource
+	// was describes old, and is the chosen successor.
+	was, is succession.Resource
 }
 
 // choose returns a copy of the successor among the candidates. A read that fails is an error, because the deletion
@@ -82,6 +82,7 @@ func (r *reader[T]) choose(ctx context.Context, candidates []T) (next T, v succe
 		}
 		if read[i] || described[i].Source == "" || described[i].Source == r.was.Source {
 			next, _ = candidates[i].DeepCopyObject().(T)
+			r.is = described[i]
 			return next, v, nil
 		}
 		if !slices.Contains(read, true) {
@@ -113,6 +114,15 @@ func (r *reader[T]) issued() selection.Issued {
 		issued.Address = r.was.API.Hosts + r.was.API.Context
 	}
 	return issued
+}
+
+// addressOfSuccessor returns the address to which the successor's selector may take the token or key.
+func (r *reader[T]) addressOfSuccessor() string {
+	// If the successor's API turns out to be another, the user's own value belongs there, as for any new resource.
+	if was, is := r.was.API, r.is.API; r.is.Source != "" && !is.Deployed && is.Context != "" && was.Hosts != "" {
+		return was.Hosts + is.Context
+	}
+	return r.issued().Address
 }
 
 func (r *reader[T]) describe(ctx context.Context, cr T, secrets []string) (_ succession.Resource, err error) {

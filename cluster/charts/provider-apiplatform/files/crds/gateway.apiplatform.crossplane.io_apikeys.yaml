@@ -666,20 +666,24 @@ spec:
                 description: True once the key exists on the gateway and this resource
                   owns it.
                 type: boolean
-              formerApi:
-                description: The deleted API from which the token or key has followed
-                  its reference. If the reference names that API again, as after a
-                  revert, the token or key leaves its new API and goes back.
-                properties:
-                  id:
-                    description: Handle of the API.
-                    type: string
-                  reference:
-                    description: Name in the reference, while that named no resource.
-                    type: string
-                required:
-                - id
-                type: object
+              formerApis:
+                description: The last deleted APIs of the token or key. If it has
+                  followed its reference from one of them, and the reference names
+                  that API again, as after a revert, the token or key goes back.
+                items:
+                  description: FormerAPI is an API that a token or key has lost.
+                  properties:
+                    id:
+                      description: Handle of the API.
+                      type: string
+                    reference:
+                      description: Name in the reference, while that named no resource.
+                      type: string
+                  required:
+                  - id
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               formerConnectionSecrets:
                 description: Earlier connection Secrets that may still have the token
                   or key. The provider removes a value from them once it has replaced
