@@ -35,6 +35,9 @@ const (
 	AnnotationTokenMemory = Group + "/token-memory"
 	// AnnotationKeptStatus records a Subscription's status.keptStatus.
 	AnnotationKeptStatus = Group + "/kept-status"
+	// AnnotationFormerName has the display name and version of an API from before a rename with its external name. The
+	// revert of that rename is linked by them, because its manifest may have inherited the handle.
+	AnnotationFormerName = Group + "/former-name"
 	// AnnotationFormerGateways lists the gateways that a Subscription or ApiKey has left, and that
 	// may still accept its token or key. A user removes it once those gateways no longer do.
 	AnnotationFormerGateways = Group + "/former-gateways"

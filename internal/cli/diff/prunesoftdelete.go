@@ -78,9 +78,12 @@ func (d *deletions) namesakeOf(it *item) managedResource {
 			}
 		}
 	}
-	name := it.mg.CommonStatus().Name
-	next, _ := successor.Choose(it.mg, name, d.namesakes[it.Kind][name], func(managedResource) string { return name })
-	return next
+	for _, name := range successor.UniqueNames(it.mg) {
+		if next, found := successor.Choose(it.mg, name, d.namesakes[it.Kind][name], func(managedResource) string { return name }); found {
+			return next
+		}
+	}
+	return nil
 }
 
 // softDelete marks an item's artifact as soft-deleted. It keeps its name, its subscriptions and its keys.

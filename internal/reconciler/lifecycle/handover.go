@@ -75,8 +75,13 @@ func (d *Definition[M]) findSuccessor(ctx context.Context, kube client.Reader, m
 	if next, found = successor.Choose(mg, id, candidates, func(o M) string { return successor.Claim(o) }); found || !byName || err != nil {
 		return next, found, err
 	}
-	candidates, err = d.list(ctx, kube, indexNames, d.nameOf(mg))
-	next, found = successor.Choose(mg, d.nameOf(mg), candidates, d.nameOf)
+	deleted, _ := resource.Managed(mg).(v1alpha1.Managed)
+	for _, name := range successor.UniqueNames(deleted) {
+		candidates, err = d.list(ctx, kube, indexNames, name)
+		if next, found = successor.Choose(mg, name, candidates, d.nameOf); found || err != nil {
+			break
+		}
+	}
 	return next, found, err
 }
 
@@ -99,6 +104,10 @@ func (d *Definition[M]) findHandover(ctx context.Context, kube client.Reader, mg
 func Handover(old, next v1alpha1.Managed) *writeplan.Handover {
 	h := successor.New(next)
 	successor.PassObject(h, old)
+	if _, isAPI := old.(v1alpha1.KeyParent); isAPI && meta.GetExternalName(next) != "" && old.CommonStatus().ID != old.GetName() {
+		names := successor.UniqueNames(old)
+		meta.AddAnnotations(h.After, map[string]string{v1alpha1.AnnotationFormerName: names[len(names)-1]})
+	}
 	if mayHaveCompanions(old) {
 		// The object uses the old resource's secrets until the successor has updated it.
 		SetCompanions(h.After, companionsOf(next), slices.Concat(FormerOwners(next), FormerOwners(old), []string{old.GetName()}))

@@ -58,6 +58,15 @@ func MayInheritHandle(mg resource.ModernManaged) bool {
 	return ok && meta.GetExternalName(mg) == "" && !*ours.CommonStatus().Deployed && mg.GetAnnotations()[v1alpha1.AnnotationBaseline] == "" && Claim(mg) != ""
 }
 
+// UniqueNames returns the display names and versions by which a resource can inherit the handle of a deleted API.
+func UniqueNames(deleted v1alpha1.Managed) []string {
+	names := []string{deleted.CommonStatus().Name}
+	if former := deleted.GetAnnotations()[v1alpha1.AnnotationFormerName]; former != "" && former != names[0] {
+		names = append(names, former)
+	}
+	return names
+}
+
 func ownsOther(mg v1alpha1.Managed, id string) bool {
 	// The cache's index calls this at each watch event, so the usual case parses no annotation.
 	if status := mg.CommonStatus(); *status.Deployed && status.ID != "" {

@@ -148,9 +148,15 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 	if len(leaks) > 0 {
 		meta.AddAnnotations(after, map[string]string{v1alpha1.AnnotationLeaked: leak.Join(after.GetAnnotations()[v1alpha1.AnnotationLeaked], leaks.Annotation())})
 	}
+	// A resource without an object can still have its callers' value, as a suspended key has after its API was renamed.
+	onlyValue := link >= succession.BySecret && !c.Evidence(old).Owns && old.CredentialStatus().ConnectionSecretName != ""
+	if onlyValue {
+		after.CredentialStatus().FormerConnectionSecrets = slices.Clone(old.CredentialStatus().FormerConnectionSecrets)
+		inheritSecretNames(after, old)
+	}
 	for _, name := range secretsOf(old) {
-		// Without the object, only the Secret that the successor names has a use. A former Secret may have a replaced value.
-		wanted := object || link >= succession.BySecret && name == connectionsecret.Name(old) && name == connectionsecret.NameInSpec(next)
+		// If the object is created again, only the Secret that the successor names has a use. A former Secret may have a replaced value.
+		wanted := object || onlyValue || link >= succession.BySecret && name == connectionsecret.Name(old) && name == connectionsecret.NameInSpec(next)
 		if !wanted || meta.WasDeleted(next) {
 			continue
 		}
