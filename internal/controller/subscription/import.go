@@ -88,7 +88,7 @@ func (e *external) observeImport(ctx context.Context, in spec.Inputs) (*observat
 			return o, err
 		}
 	}
-	return e.importSubscription(ctx, in, id)
+	return e.importSubscription(ctx, in, id, false)
 }
 
 // noteObservedMissing keeps status true about a subscription that the resource has only observed, while its create waits.
@@ -117,7 +117,7 @@ func (e *external) mayExist(ctx context.Context, id string) (bool, error) {
 }
 
 // importSubscription records the baseline of the named subscription, and compares that subscription with the spec.
-func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id string) (*observation, error) {
+func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id string, createdByPredecessor bool) (*observation, error) {
 	live, err := e.findImport(ctx, in, id)
 	if err != nil {
 		return nil, err
@@ -140,6 +140,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 		e.Recorder.Event(e.CR, event.Normal("PlanCleared", fmt.Sprintf("The spec names no plan, so plan %q is removed from imported subscription %q", live.SubscriptionPlanID, live.ID)))
 	}
 	in.Baseline = e.records.WithLocation(record.Baseline{Fields: d.Fields(), PlanChoice: d.Plan.Choice, LateInitialized: append(filled, spec.FieldStatus)}, live)
+	in.Baseline.CreatedByPredecessor = createdByPredecessor
 	if name := meta.GetExternalName(e.CR); name != "" && name != id {
 		// A takeover found the replacement of the subscription that the manifest names.
 		in.Baseline.FormerIDs = []string{name}

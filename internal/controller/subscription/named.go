@@ -51,7 +51,7 @@ func (e *external) importToRevoke(ctx context.Context, in spec.Inputs, id string
 	if in.Desired.APIID = e.references.AwaitedAPI(ctx); in.Desired.APIID == "" {
 		return nil, unresolved
 	}
-	o, err := e.importSubscription(ctx, in, id)
+	o, err := e.importSubscription(ctx, in, id, false)
 	if err != nil {
 		// A refusal would tell a tenant that another owner's subscription is active.
 		return nil, unresolved

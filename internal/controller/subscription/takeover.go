@@ -162,7 +162,8 @@ func (e *external) takeOver(ctx context.Context, in spec.Inputs, v owner.Verdict
 	e.replacer.Inherit(v, secret)
 	if was == nil && named != "" {
 		// A manifest with an external-name is an import, and may lack the fields that were late-initialised.
-		o, err = e.importSubscription(ctx, in, v.Ours.ID)
+		// Its callers read the restored Secret if that has a generated token, so rotations go on.
+		o, err = e.importSubscription(ctx, in, v.Ours.ID, secret.ID == v.Ours.ID && spec.GeneratesToken(e.CR) && secret.Token() != "")
 		if !e.CR.Status.Deployed {
 			replacement.Drop(e.CR)
 		}

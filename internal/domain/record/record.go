@@ -135,8 +135,8 @@ type Baseline struct {
 	// a leak. That suspension ends with the leak, and so is no status to keep.
 	SuspendedForLeak bool `json:"suspendedForLeak,omitempty"`
 
-	// CreatedByPredecessor was set by v0.14.0, for the import of a subscription that the provider had created under the
-	// resource's former name.
+	// CreatedByPredecessor is true for the import of a subscription that the provider had created, before a rebuild of
+	// the cluster or under the resource's former name.
 	CreatedByPredecessor bool `json:"createdByPredecessor,omitempty"`
 
 	// TokenLostAt is when the provider generated a token in place of an imported or named subscription that was gone.

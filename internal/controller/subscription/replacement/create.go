@@ -177,7 +177,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		// If the create then gets another 409, the token is another subscription's.
 		return r.deleteAndCreate(ctx, step)
 	}
-	answer, err := r.traceConflict(ctx, step)
+	answer, err := r.traceConflict(ctx, step.Token, step.Attempt.APIID)
 	if err != nil {
 		return cmp.Or(r.forgetCreate(ctx, step), err)
 	}
@@ -189,6 +189,10 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
 	case step.Token.State == token.Applied, found == secrets.Presumed && step.recreates:
+		if err := r.tokens.RefusePasted(ctx, step.Token, conflict); err != nil {
+			step.Token.State = token.Unknown // It must not be published again.
+			return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), err))
+		}
 		return r.deleteAndCreate(ctx, step)
 	case found == secrets.Proven:
 		r.tokens.EndEditCheck()
@@ -201,13 +205,13 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 
 // traceConflict says which subscription has caused the 409 for an unknown token. A legacy gateway shows that only
 // if the API has no other subscription.
-func (r *Replacer) traceConflict(ctx context.Context, step Step) (verdict.Answer, error) {
+func (r *Replacer) traceConflict(ctx context.Context, t token.Token, api string) (verdict.Answer, error) {
 	// Outside an overlap, OwnedHas attributes every 409 for a generated token to the owned subscription. A list would
 	// not change that result, and a rebuild would send one for each Subscription.
-	if step.Token.State != token.Unknown || spec.GeneratesToken(r.CR) && r.CR.Status.Replacement == nil {
+	if t.State != token.Unknown || spec.GeneratesToken(r.CR) && r.CR.Status.Replacement == nil {
 		return verdict.Taken, nil
 	}
-	listed, err := r.ListAPI(ctx, step.Attempt.APIID)
+	listed, err := r.ListAPI(ctx, api)
 	if len(listed) > 1 {
 		return verdict.Untraceable, err
 	}

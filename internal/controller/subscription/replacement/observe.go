@@ -268,6 +268,11 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 // isTokenUnverifiable reports whether a create with this version of the token's Secret was refused, and another
 // such create would lead no further.
 func (r *Replacer) isTokenUnverifiable(ctx context.Context, step Step) bool {
+	if r.Preview && step.recreates && step.Token.State == token.Unknown && !r.leaks.State().PublishedLeaked && !r.tokens.IsEditedByCommit(step.Token) {
+		// diff sends no create. A token that the commit does not replace is the customer's, and gets a 409.
+		answer, err := r.traceConflict(ctx, step.Token, step.Baseline.Fields[spec.FieldAPIID])
+		return err == nil && r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer) == secrets.Unproven
+	}
 	a := step.Attempt
 	refused := a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == step.Baseline.ID && token.SameVersion(a.Replaces.Token, step.Token.Version)
 	if !refused || r.leaks.State().PublishedLeaked {

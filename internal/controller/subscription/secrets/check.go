@@ -49,7 +49,7 @@ func (k *Keeper) Unproven(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		return nil, nil
 	}
 	t, err := k.Observe(ctx, in, live, false)
-	if err != nil || t.Value == "" {
+	if err != nil || t.Value == "" || k.isAbsentInStatus(t) {
 		return nil, err
 	}
 	if ignored := k.CR.Status.AtProvider.IgnoredUpdate; ignored != nil && token.SameVersion(ignored.Token, t.Version) {

@@ -135,6 +135,11 @@ func (k *Keeper) needsEditCheck(ctx context.Context, t token.Token, live *gatewa
 	return false
 }
 
+// IsEditedByCommit reports whether diff compares a token that takes the place of another in the cluster's Secret.
+func (k *Keeper) IsEditedByCommit(t token.Token) bool {
+	return k.memory.recalled != nil && !k.isRecalled(t) && !k.isRecalled(token.Token{})
+}
+
 func (k *Keeper) isRecalled(t token.Token) bool {
 	return hmac.Equal(k.memory.recalled, k.key.MAC(t.Value))
 }
@@ -178,7 +183,10 @@ func (k *Keeper) NoteAbsent(t token.Token) {
 
 // isAbsent reports whether the owned subscription is known to lack a token.
 func (k *Keeper) isAbsent(t token.Token) bool {
+	return k.isAbsentInStatus(t) || k.OursHave(t.Value) == verdict.Lacks
+}
+
+func (k *Keeper) isAbsentInStatus(t token.Token) bool {
 	seen := k.CR.Status.AtProvider.SeenToken
-	inStatus := seen != nil && seen.Check == v1alpha1.SeenTokenAbsent && token.SameVersion(&seen.TokenVersion, t.Version)
-	return inStatus || k.OursHave(t.Value) == verdict.Lacks
+	return seen != nil && seen.Check == v1alpha1.SeenTokenAbsent && token.SameVersion(&seen.TokenVersion, t.Version)
 }

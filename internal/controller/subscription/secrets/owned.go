@@ -49,6 +49,8 @@ type ownedFacts struct {
 	// Published is true if the provider has given the subscription this token, as the connection Secret shows.
 	// OtherPublished is true if that Secret has another token.
 	Published, OtherPublished bool
+	// Edited is true if the Secret has changed since its token was applied, and no copy shows that the token is the same.
+	Edited bool
 	// Overlaps is true if the resource has a second subscription.
 	Exclusive, Overlaps bool
 }
@@ -63,7 +65,7 @@ func decideOwned(f ownedFacts) Finding {
 		return Absent
 	case withProof == verdict.Has:
 		return Proven
-	case withoutProof == verdict.Has && f.Exclusive && !f.OtherPublished && !f.Overlaps:
+	case withoutProof == verdict.Has && f.Exclusive && !f.OtherPublished && !f.Edited && !f.Overlaps:
 		// Another subscription to the API may have caused the 409. Exclusive accepts that risk, as after a takeover.
 		return Presumed
 	}
@@ -74,6 +76,9 @@ func decideOwned(f ownedFacts) Finding {
 // with that token. The check of an edit, a replacement and a change of plan all go by this finding.
 func (k *Keeper) OwnedHas(ctx context.Context, t token.Token, owned *gateway.Subscription, answer verdict.Answer) Finding {
 	f := ownedFacts{State: t.State, Answer: answer, Exclusive: k.Gateway.Exclusive(), Overlaps: k.CR.Status.Replacement != nil}
+	// A Secret with another UID is from a restore.
+	applied := k.CR.Status.AtProvider.Token
+	f.Edited = applied != nil && t.Version != nil && applied.UID == t.Version.UID
 	switch {
 	case t.State != token.Unknown, answer == verdict.Unasked, connectionsecret.Name(k.CR) == "":
 	case spec.GeneratesToken(k.CR) && !f.Overlaps:
@@ -87,6 +92,7 @@ func (k *Keeper) OwnedHas(ctx context.Context, t token.Token, owned *gateway.Sub
 			published := gateway.Secret(s.Data[kubestore.KeyToken])
 			f.Published = published == t.Value && k.isProof(s, owned)
 			f.OtherPublished = published != t.Value && published != ""
+			f.Edited = f.Edited && published != t.Value
 		}
 	}
 	return decideOwned(f)

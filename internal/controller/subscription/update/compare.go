@@ -126,7 +126,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		u.AcceptUpdatedAt(live)
 	}
 	if !u.Policies.ShouldUpdate() {
-		if _, err := u.tokens.PublishApplied(ctx, in.Baseline, t); err != nil {
+		if err := u.publishApplied(ctx, c); err != nil {
 			return nil, err
 		}
 		u.ReportDrift(c)
@@ -163,12 +163,8 @@ func (u *Updater) upToDate(ctx context.Context, c Change) error {
 			return err
 		}
 	}
-	version, err := u.tokens.PublishApplied(ctx, c.Baseline, c.Token)
-	if err != nil {
+	if err := u.publishApplied(ctx, c); err != nil {
 		return err
-	}
-	if c.Token.State == token.Applied {
-		u.tokens.Ledger.Republished(version)
 	}
 	if !c.decision.Contested {
 		u.Contests.Settled()
@@ -184,6 +180,15 @@ func (u *Updater) upToDate(ctx context.Context, c Change) error {
 		u.Found.Unready = "the gateway has gone back to an earlier state of the subscription, and may have an earlier token; the token is sent again within ten minutes"
 	}
 	return nil
+}
+
+// publishApplied also records the Secret's version, without which a restart would take that Secret for edited.
+func (u *Updater) publishApplied(ctx context.Context, c Change) error {
+	version, err := u.tokens.PublishApplied(ctx, c.Baseline, c.Token)
+	if err == nil && c.Token.State == token.Applied {
+		u.tokens.Ledger.Republished(version)
+	}
+	return err
 }
 
 // drifted describes the external changes that an action is about to correct. It compares with the

@@ -42,7 +42,7 @@ func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State, allowToken st
 func PlanNeedsToken() *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; "+
 		"to keep the token, name a Secret with exactly that token in spec.forProvider.subscriptionTokenSecretRef, set spec.replacementPolicy to AllowDowntime, "+
-		"and, if no other cluster uses the gateway, set the provider config's spec.ownership to Exclusive. Otherwise restore the plan in the spec, "+
+		"and, if no other cluster uses the gateway, set the provider config's spec.ownership to Exclusive; if all that is so, put the token into a new Secret. Otherwise restore the plan in the spec, "+
 		"or allow a replacement and rotate the token, which ends the callers' current token")
 }
 

@@ -1,0 +1,102 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"net/http"
+	"testing"
+
+	corev1 "k8s.io/api/core/v1"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
+)
+
+// contract: S38
+func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
+	t.Run("OfAnotherSubscription", func(t *testing.T) {
+		w, gold := exclusiveWorld(t, emulator.Legacy)
+		w.add(tokenSecret("theirs", otherToken), subscription("other", application("other"), tokenIn("theirs")))
+		w.settle("other")
+		id := w.byHand(byHandLike(secretToken, "app", ""))
+		w.setToken("tok", otherToken)
+		w.add(subscription("s", externalName(id), application("app"), allowDowntime, writesTo("conn")))
+		w.settle("s")
+		w.edit("s", planID(gold))
+		for range 2 {
+			w.reconcileThrice("s")
+			w.wantCalls(true, secretToken, otherToken)
+			if cr := w.reconcileThrice("s"); appliedReason(cr) != v1alpha1.ReasonConflict || w.count(http.MethodDelete) > 0 || w.published() != "" {
+				t.Fatalf("after %d deletes, with %q published: %+v", w.count(http.MethodDelete), w.published(), cr.Status.Conditions)
+			}
+			w.restart()
+		}
+
+		w.setToken("tok", secretToken)
+		wantApplied(t, w.finish())
+		w.wantCalls(true, secretToken, otherToken)
+	})
+	t.Run("WhileTheProviderIsDown", func(t *testing.T) {
+		w, gold := exclusiveWorld(t, emulator.Legacy)
+		w.byHand(byHandLike(otherToken, "other", ""))
+		w.add(subscription("s", application("app"), allowDowntime))
+		w.settle("s")
+		w.setToken("tok", otherToken)
+		w.edit("s", planID(gold))
+		w.restart()
+		w.reconcileThrice("s")
+		w.wantCalls(true, secretToken, otherToken)
+		if cr := w.reconcileThrice("s"); appliedReason(cr) != v1alpha1.ReasonLegacyGateway {
+			t.Errorf("the conditions are %+v", cr.Status.Conditions)
+		}
+	})
+}
+
+// contract: S28
+func TestARestartChangesNothingWithoutUpdate(t *testing.T) {
+	for name, g := range sorted(generations()) {
+		for kind, token := range sorted(map[string]change{"Generated": generated, "Own": writesTo("conn")}) {
+			t.Run(name+"/"+kind, func(t *testing.T) {
+				w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: g}, Unrecorded: true}, tokenSecret("tok", secretToken))
+				w.add(subscription("s", token, policies("Observe", "Create", "Delete")))
+				w.settle("s")
+				w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"new": "label"} })
+				for range 2 {
+					cr := w.reconcileThrice("s")
+					if seen := cr.Status.AtProvider.SeenToken; cr.GetCondition(v1alpha1.TypeDrifted).Status != corev1.ConditionFalse || seen != nil {
+						t.Fatalf("seenToken is %+v, and the conditions are %+v", seen, cr.Status.Conditions)
+					}
+					w.restart()
+				}
+			})
+		}
+	}
+}
+
+// contract: S37
+func TestARebuildWithAnExternalNameKeepsRotating(t *testing.T) {
+	w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true})
+	w.add(subscription("s", generated, application("app")))
+	id, old := w.settle("s").Status.AtProvider.ID, w.published()
+	w.rebuild(gitAndSecret, externalName(id))
+	w.settle("s")
+	w.edit("s", annotated(v1alpha1.AnnotationRotateToken, "first"))
+	wantApplied(t, w.finish())
+	w.wantCalls(false, old)
+	w.wantCalls(true, w.published())
+}
