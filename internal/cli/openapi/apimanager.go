@@ -18,6 +18,8 @@ package openapi
 
 import (
 	"cmp"
+	"maps"
+	"slices"
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -30,6 +32,7 @@ const (
 	sandboxEndpoints    = "x-wso2-sandbox-endpoints"
 	namedEndpoints      = "x-wso2-endpoints"
 	basePath            = "x-wso2-basePath"
+	authType            = "x-auth-type"
 )
 
 func (r *reader) readExtensions() {
@@ -39,7 +42,43 @@ func (r *reader) readExtensions() {
 			r.namedEndpoints["#/"+namedEndpoints+"/"+name.Value] = item.with(endpoints)
 		}
 	}
+	for key := range input.Fields(r.root.node) {
+		r.protectsAll = r.protectsAll || strings.HasPrefix(key.Value, "x-wso2-")
+	}
+	r.noteLimits(r.root)
 	r.sandbox, r.basePath = r.readEndpoints(r.root, sandboxEndpoints), r.text(r.root, basePath)
+}
+
+// optsOut reports whether API Manager serves an operation without credentials.
+func (r *reader) optsOut(item, op value) bool {
+	disables := func(v value) bool { return strings.EqualFold(r.text(v, "x-wso2-disable-security").text, "true") }
+	return strings.EqualFold(r.text(op, authType).text, "None") || disables(op) || disables(item) || disables(r.root)
+}
+
+// limitingExtensions keep callers from an API, and have no part in the RestApi. Each has the values that limit nobody.
+var limitingExtensions = map[string][]string{
+	"x-throttling-tier": {"Unlimited"}, "x-wso2-throttling-tier": {"Unlimited"}, "x-throttling-limit": nil, "x-wso2-cors": nil,
+	"x-wso2-mutual-ssl": {"optional"}, "x-scope": nil, "x-wso2-request-interceptor": nil,
+}
+
+// noteLimits notes the limiting extensions of a document, a path or an operation.
+func (r *reader) noteLimits(owner value) {
+	for key, n := range input.Fields(r.final(owner).node) {
+		harmless, limits := limitingExtensions[key.Value]
+		isOff := textAt(n, "corsConfigurationEnabled") == "false" || textAt(n, "requestCount") == "-1"
+		if _, known := r.limits[key.Value]; limits && !known && !isOff && !input.IsNull(n) && !slices.Contains(harmless, n.Value) {
+			r.limits[key.Value] = r.final(owner).with(key)
+		}
+	}
+}
+
+// ignoredLimits is the one warning of all limiting extensions.
+func (d *document) ignoredLimits() []*input.Error {
+	names := slices.Sorted(maps.Keys(d.limits))
+	if len(names) == 0 {
+		return nil
+	}
+	return []*input.Error{d.limits[names[0]].errorf("the RestApi leaves out these extensions, so the gateway does not limit callers as they do: %s; add policies or a plan for them", listed(names))}
 }
 
 // readEndpoints returns the URLs of an extension, or nil if a document, path or operation lacks that extension.
@@ -90,8 +129,9 @@ func decideSandbox(d *document, given string) (*v1alpha1.Upstream, []*input.Erro
 		return nil, []*input.Error{s.at.errorf("%s is left out, because --upstream replaces the document's backends; if you need it, set upstream.sandbox in the manifest", sandboxEndpoints)}
 	}
 	upstream := &v1alpha1.Upstream{URL: new(s.url.String())}
+	warnings := []*input.Error{s.at.errorf("upstream.sandbox makes the API's calls fail when the controller of gateway 1.2.0 restarts, until an API is written; on that version, remove it from the manifest")}
 	if isLocal(s.url.Hostname()) {
-		return upstream, []*input.Error{s.at.errorf("the sandbox's host is %s, %s; edit or remove upstream.sandbox in the manifest", s.url.Hostname(), meansGateway)}
+		warnings = append(warnings, s.at.errorf("the sandbox's host is %s, %s; edit or remove upstream.sandbox in the manifest", s.url.Hostname(), meansGateway))
 	}
-	return upstream, nil
+	return upstream, warnings
 }

@@ -62,7 +62,7 @@ func TestAPIManagerExtensions(t *testing.T) {
 		},
 		"WithoutURL":   {document: stale + paths + "x-wso2-production-endpoints: {type: awslambda}\n", says: "--upstream"},
 		"UnknownName":  {document: stale + paths + "x-wso2-production-endpoints: '#/x-wso2-endpoints/b'\n", says: "--upstream"},
-		"Sandbox":      {document: stale + production + sandbox + paths, want: api{"/staff", runtime, "http://staff-trial:8290"}},
+		"Sandbox":      {document: stale + production + sandbox + paths, want: api{"/staff", runtime, "http://staff-trial:8290"}, says: "the controller of gateway 1.2.0 restarts"},
 		"LocalSandbox": {document: stale + production + strings.Replace(sandbox, "staff-trial", "localhost", 1) + paths, want: api{"/staff", runtime, "http://localhost:8290"}, says: "cannot reach"},
 		"BasePath":     {document: stale + production + paths + "x-wso2-basePath: hr/{version}/\n", want: api{"/hr/1.0.0", runtime, ""}},
 		"Expression":   {document: stale + production + paths + "x-wso2-basePath: '/{{ env \"KEY\" }}'\n", says: "--context-path"},
@@ -72,7 +72,7 @@ func TestAPIManagerExtensions(t *testing.T) {
 			want: api{"/people", "http://new/staff", ""}, says: "x-wso2-sandbox-endpoints is left out",
 		},
 	} {
-		r := run(t, tc.document, strings.Fields(tc.args)...)
+		r := run(t, tc.document, strings.Fields(tc.args+" --auth none")...)
 		var printed v1alpha1.RestApi
 		if err := yaml.Unmarshal([]byte(r.Stdout), &printed); err != nil {
 			t.Fatal(err)
@@ -93,5 +93,33 @@ func TestAPIManagerPublicOperation(t *testing.T) {
 	r := run(t, pets+"  /health: {get: {x-auth-type: None}}\nsecurity: [{default: []}]\n", "--auth", "subscription")
 	if r.Code != 0 || !strings.Contains(r.Stderr, "need credentials at the gateway: GET /health;") {
 		t.Errorf("got %+v", r)
+	}
+}
+
+// contract: F4
+func TestAPIManagerProtectsByDefault(t *testing.T) {
+	const base = "x-wso2-basePath: /pets\n"
+	if r := run(t, pets+base); r.Code != 2 || !strings.Contains(r.Stderr, "--auth") {
+		t.Errorf("without --auth: %+v", r)
+	}
+	if r := run(t, pets+"  /users: {get: {x-auth-type: Application & Application User}}\n"); r.Code != 2 {
+		t.Errorf("with only x-auth-type: %+v", r)
+	}
+	if r := run(t, pets+base+"x-wso2-disable-security: true\n"); r.Code != 0 {
+		t.Errorf("with security disabled: %+v", r)
+	}
+	public := "  /a: {get: {x-auth-type: None}}\n  /b: {get: {x-wso2-disable-security: true}}\n  /c: {x-wso2-disable-security: true, get: {}}\n"
+	if r := run(t, pets+public+base, "--auth", "api-key"); r.Code != 0 || !strings.Contains(r.Stderr, "at the gateway: GET /a, GET /b, GET /c;") {
+		t.Errorf("with public operations: %+v", r)
+	}
+
+	limited := "  /a: {get: {x-throttling-tier: 10KPerMin}}\n  /b: {get: {x-throttling-tier: Unlimited}}\n" + base +
+		"x-wso2-cors: {corsConfigurationEnabled: true}\nx-wso2-mutual-ssl: mandatory\n"
+	if r := run(t, pets+limited, "--auth", "subscription"); strings.Count(r.Stderr, "\n") != 1 || !strings.Contains(r.Stderr, "x-throttling-tier, x-wso2-cors, x-wso2-mutual-ssl") {
+		t.Errorf("with limits: %+v", r)
+	}
+	unlimited := "  /b: {get: {x-throttling-tier: Unlimited}}\n" + base + "x-wso2-cors: {corsConfigurationEnabled: false}\n"
+	if r := run(t, pets+unlimited, "--auth", "subscription"); r.Stderr != "" {
+		t.Errorf("without limits: %+v", r)
 	}
 }

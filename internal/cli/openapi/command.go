@@ -99,7 +99,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 		return d.root.errorf("the document has no operation that the gateway can serve")
 	case c.Into == "" && c.Auth == nil && d.secured():
 		return d.root.errorf("the document demands credentials, but the gateway does not enforce its security schemes; " +
-			"pass --auth subscription, --auth api-key or --auth none, which opens the API to everybody")
+			"pass --auth subscription, --auth api-key or --auth none, which opens the API to everybody until you add a policy such as jwt-auth")
 	case c.Into == "":
 		err = c.print(ctx, env, d)
 	case len(d.errors) > 0:

@@ -46,6 +46,12 @@ type document struct {
 	operations []operation
 	// keys are the API keys that callers send, sorted by the names of their schemes.
 	keys []key
+	// mainKeys are those of the document's default security, or else those that most operations use.
+	mainKeys []key
+	// bearers are the schemes of the operations' bearer tokens.
+	bearers []key
+	// limits has the first place of each extension that limits callers.
+	limits map[string]value
 	// Each error stands for operations that are left out.
 	warnings, errors []*input.Error
 }
@@ -66,7 +72,10 @@ type reader struct {
 	methods     map[*yaml.Node][]method
 	serverLists map[*yaml.Node]*serverList
 	securities  map[*yaml.Node]*security
-	usedSchemes map[*yaml.Node]bool
+	// usedSchemes counts the operations of each scheme.
+	usedSchemes map[*yaml.Node]int
+	// protectsAll is true for a document of WSO2's products, which protect each operation that does not opt out.
+	protectsAll bool
 	// namedEndpoints has the entries of x-wso2-endpoints by their references.
 	namedEndpoints map[string]value
 }
@@ -77,9 +86,9 @@ func readDocument(path string, stdin io.Reader) (*document, error) {
 		return nil, err
 	}
 	r := &reader{
-		document: &document{root: value{f.main.root, f.main}}, refs: newReferences(f),
+		document: &document{root: value{f.main.root, f.main}, limits: map[string]value{}}, refs: newReferences(f),
 		reported: map[input.Error]bool{}, routes: map[operation]declaration{}, methods: map[*yaml.Node][]method{},
-		serverLists: map[*yaml.Node]*serverList{}, securities: map[*yaml.Node]*security{}, usedSchemes: map[*yaml.Node]bool{},
+		serverLists: map[*yaml.Node]*serverList{}, securities: map[*yaml.Node]*security{}, usedSchemes: map[*yaml.Node]int{},
 	}
 	switch version := textAt(r.root.node, "openapi"); {
 	case version == "3" || strings.HasPrefix(version, "3."):

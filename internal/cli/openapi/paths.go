@@ -112,11 +112,13 @@ func (r *reader) readPath(key, item value) {
 		return
 	}
 	servers := cmp.Or(r.ownServers(item), r.servers)
+	r.noteLimits(item)
 	for _, part := range chain {
 		for _, m := range r.methodsOf(part, path) {
+			r.noteLimits(m.operation)
 			r.declare(declaration{
 				operation: operation{strings.ToUpper(m.key.node.Value), path}, at: m.key, suffix: suffix,
-				servers: cmp.Or(r.ownServers(m.operation), servers), security: r.securityOf(m.operation),
+				servers: cmp.Or(r.ownServers(m.operation), servers), security: r.securityOf(item, m.operation),
 			})
 		}
 	}

@@ -53,18 +53,18 @@ func (c *Command) restAPI(d *document, namespace string) (*v1alpha1.RestApi, []*
 	p := v1alpha1.RestApiParameters{DisplayName: n.displayName, Version: n.version, Context: contextPath}
 	sandbox, ofSandbox := decideSandbox(d, c.Upstream)
 	p.Upstream.Main.URL, p.Upstream.Sandbox = &upstream, sandbox
-	warnings := slices.Concat(ofNames, ofUpstream, ofSandbox)
+	warnings := slices.Concat(ofNames, ofUpstream, ofSandbox, d.ignoredLimits())
 	switch ptr.Deref(c.Auth, authNone) {
 	case authSubscription:
 		p.Policies = []v1alpha1.Policy{{Name: policySubscription, Version: new("v1")}}
-		header, ofHeader := decideTokenHeader(d.keys)
+		header, ofHeader := decideTokenHeader(d.mainKeys)
 		warnings = append(warnings, ofHeader...)
 		if header != subscriptionHeader {
 			// A header's name has no character that Go and JSON quote differently.
 			p.Policies[0].Params = &runtime.RawExtension{Raw: fmt.Appendf(nil, `{"subscriptionKeyHeader":%q}`, header)}
 		}
 	case authAPIKey:
-		header, ofHeader := decideKeyHeader(d.keys)
+		header, ofHeader := decideKeyHeader(d.mainKeys)
 		warnings = append(warnings, ofHeader...)
 		params, err := json.Marshal(map[string]string{"in": inHeader, "key": header})
 		if err != nil {

@@ -20,6 +20,7 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -43,6 +44,7 @@ const (
 type security struct {
 	// stated is false if the document says nothing, and required is false if callers need nothing.
 	stated, required bool
+	schemes          []*yaml.Node
 }
 
 // A key is a security scheme of the type apiKey.
@@ -53,14 +55,25 @@ type key struct {
 }
 
 // securityOf returns the security of an operation, and notes the schemes that it uses.
-func (r *reader) securityOf(op value) *security {
-	if r.text(op, "x-auth-type").text == "None" {
-		return &security{stated: true} // WSO2 API Manager marks a public operation so.
+func (r *reader) securityOf(item, op value) *security {
+	if r.optsOut(item, op) {
+		return &security{stated: true}
 	}
 	list := r.final(r.field(op, "security"))
 	if !list.is(yaml.SequenceNode) {
 		list = r.final(r.field(r.root, "security"))
 	}
+	s := r.readSecurity(list)
+	for _, scheme := range s.schemes {
+		r.usedSchemes[scheme]++
+	}
+	if !s.required && (r.text(op, authType).text != "" || r.protectsAll && !s.stated) {
+		return &security{stated: true, required: true}
+	}
+	return s
+}
+
+func (r *reader) readSecurity(list value) *security {
 	if s := r.securities[list.node]; s != nil {
 		return s
 	}
@@ -73,7 +86,9 @@ func (r *reader) securityOf(op value) *security {
 			s.required = false
 		}
 		for name := range input.Fields(requirement.node) {
-			r.use(requirement.with(name))
+			if scheme := r.use(requirement.with(name)); scheme != nil {
+				s.schemes = append(s.schemes, scheme)
+			}
 		}
 	}
 	r.securities[list.node] = s
@@ -87,26 +102,31 @@ func (r *reader) schemes() value {
 	return r.field(r.root, "components", "securitySchemes")
 }
 
-// use notes the scheme that a requirement names. OpenAPI 3.2 may name it by a URI, as a $ref does.
-func (r *reader) use(name value) {
+// use notes the scheme that a requirement names, and returns it or nil. OpenAPI 3.2 may name it by a URI, as a $ref does.
+func (r *reader) use(name value) *yaml.Node {
 	scheme := r.field(r.schemes(), name.node.Value)
 	if scheme.node == nil && strings.ContainsAny(name.node.Value, "#/.") {
 		var err *input.Error
 		if scheme, err = r.refs.resolve(name); err != nil {
 			r.warnBroken(err)
-			return
+			return nil
 		}
 	}
-	if scheme.node != nil && !r.usedSchemes[scheme.node] {
-		r.usedSchemes[scheme.node] = true
+	if _, known := r.usedSchemes[scheme.node]; scheme.node != nil && !known {
+		r.usedSchemes[scheme.node] = 0
 		r.addKey(name.node.Value, scheme)
+		if kind := strings.ToLower(r.text(scheme, "type").text); kind == "oauth2" || kind == "openidconnect" || strings.EqualFold(r.text(scheme, "scheme").text, "bearer") {
+			r.bearers = append(r.bearers, key{at: scheme, scheme: name.node.Value})
+		}
 	}
+	return scheme.node
 }
 
 // readKeys completes the keys that the operations use. Many documents define a key and never say
 // that they use it, so if no operation uses one, all count.
 func (r *reader) readKeys() {
-	if len(r.keys) == 0 {
+	noneUsed := len(r.keys) == 0
+	if noneUsed {
 		for _, schemes := range r.chain(r.schemes()) {
 			for name, scheme := range input.Fields(schemes.node) {
 				r.addKey(name.Value, schemes.with(scheme))
@@ -114,6 +134,14 @@ func (r *reader) readKeys() {
 		}
 	}
 	slices.SortStableFunc(r.keys, func(a, b key) int { return cmp.Compare(a.scheme, b.scheme) })
+
+	isMain := func(k key) bool {
+		return r.usedSchemes[k.at.node] == slices.Max(slices.Collect(maps.Values(r.usedSchemes)))
+	}
+	if byDefault := r.securities[r.final(r.field(r.root, "security")).node]; byDefault != nil && len(byDefault.schemes) > 0 {
+		isMain = func(k key) bool { return slices.Contains(byDefault.schemes, k.at.node) }
+	}
+	r.mainKeys = slices.DeleteFunc(slices.Clone(r.keys), func(k key) bool { return !noneUsed && !isMain(k) })
 }
 
 func (r *reader) addKey(name string, scheme value) {
@@ -174,6 +202,10 @@ func misplacedKeys(api *v1alpha1.RestApi, d *document) (warnings []*input.Error)
 		case p.Name == policySubscription:
 			read = append(read, key{scheme: p.Name, in: inHeader, name: cmp.Or(params.SubscriptionKeyHeader, subscriptionHeader)})
 		}
+	}
+	if len(read) > 0 && len(d.bearers) > 0 && !hasPolicy(policies, "jwt-auth") {
+		warnings = append(warnings, d.bearers[0].at.errorf("callers that send only the bearer token of the scheme %.60q are refused, because %s reads the %s %q; to check their tokens, use the policy jwt-auth, as in docs/jwt.md",
+			d.bearers[0].scheme, read[0].scheme, read[0].in, read[0].name))
 	}
 	for _, k := range d.keys {
 		if k.isLogin() {

@@ -137,3 +137,32 @@ func TestIntoAddsNoOpenOperationThatTheDocumentProtects(t *testing.T) {
 		t.Errorf("got %+v, and the file\n%s", r, after)
 	}
 }
+
+// contract: F4
+func TestTheDefaultSchemeDecides(t *testing.T) {
+	const schemes = "components:\n  securitySchemes:\n    admin: {type: apiKey, in: header, name: Admin-Key}\n    user: {type: apiKey, in: header, name: User-Key}\n    login: {type: http, scheme: bearer}\n"
+	const admin = "  /admin: {get: {security: [{admin: []}]}}\n"
+	for name, tc := range map[string]struct {
+		document, header string
+		jwt              bool
+	}{
+		"Default":  {pets + admin + "security: [{user: []}]\n", "User-Key", false},
+		"MostUsed": {head + "paths:\n" + admin + "  /a: {get: {security: [{user: []}]}, put: {security: [{user: []}]}}\n", "User-Key", false},
+		"Bearer":   {pets + admin + "security: [{login: []}]\n", "X-API-Key", true},
+		"Either":   {pets + "security: [{login: []}, {user: []}]\n", "User-Key", true},
+	} {
+		r := run(t, tc.document+schemes, "--auth", "api-key")
+		if r.Code != 0 || !strings.Contains(r.Stdout, "key: "+tc.header) || strings.Contains(r.Stderr, "jwt.md") != tc.jwt {
+			t.Errorf("%s: got %+v", name, r)
+		}
+	}
+	if r := preview(t, pets+"security: [{login: []}]\n"+schemes, petsAPI+"    policies: [{name: jwt-auth}]\n"); strings.Contains(r.Stderr, "Warning") {
+		t.Errorf("with jwt-auth: %+v", r)
+	}
+}
+
+func TestACommentNeedsNoSpace(t *testing.T) {
+	if r := run(t, pets+"x-note: \"b\"# note\n"); r.Code != 0 {
+		t.Errorf("got %+v", r)
+	}
+}
