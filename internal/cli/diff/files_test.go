@@ -122,15 +122,19 @@ func TestRepositories(t *testing.T) {
 	}
 }
 
-// YAML 1.2 has the escape, and kubectl lacks it.
+// YAML 1.2 and kubectl disagree on these texts.
 func TestAManifestThatKubectlCannotRead(t *testing.T) {
 	w := newWorld(t, emulator.InPlace)
 	manifest := documents([]string{apiLine("books", `"\/books"`, "")})
+	plain := strings.ReplaceAll(manifest, `\/`, "/")
 	for name, tc := range map[string]struct {
 		files map[string]string
 		code  int
 	}{
 		"Manifest":  {map[string]string{"a.yaml": manifest}, 2},
+		"Tab":       {map[string]string{"a.yaml": "apiVersion: v1\n\t\nkind: Secret\nmetadata: {name: b}\n" + plain}, 2},
+		"Query":     {map[string]string{"a.yaml": strings.Replace(plain, "name: books", "name: books, annotations: {docs: https://h/p?id=1}", 1)}, 2},
+		"Comment":   {map[string]string{"a.yaml": "apiVersion: v1\nkind: \"Secret\"# note\nmetadata: {name: b}\n" + plain}, 0},
 		"Backslash": {map[string]string{"a.yaml": "# \\/\n" + strings.ReplaceAll(manifest, `\/`, "/")}, 0},
 		"JSON":      {map[string]string{"a.yaml": strings.ReplaceAll(manifest, `\/`, "/"), "b.json": `{"apiVersion": "v1", "kind": "Secret", "metadata": {"name": "b"}, "stringData": {"a": "x\/y"}}`}, 0},
 		"OtherFile": {map[string]string{"a.yaml": strings.ReplaceAll(manifest, `\/`, "/"), "openapi.yaml": `pattern: "a\/b"`}, 0},

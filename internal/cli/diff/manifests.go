@@ -31,7 +31,6 @@ import (
 	"k8s.io/apimachinery/pkg/util/sets"
 	"k8s.io/apimachinery/pkg/util/uuid"
 	"sigs.k8s.io/controller-runtime/pkg/client"
-	kubeyaml "sigs.k8s.io/yaml"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -87,8 +86,8 @@ func (t *tree) readManifests(ctx context.Context, env *command.Env, paths []stri
 	l := loader{tree: t, namespace: connect.Namespace(env), onlyNamespace: env.Namespace, first: map[objectName]int{}, ignored: sets.New[string](), hazards: map[string][]string{}}
 	files := input.Reader{Stdin: env.Stdin, Concerns: concernsDiff, Kustomize: true, Warn: func(e *input.Error) { env.Log.Warnf("%s", e) }}
 	for doc, err := range files.Read(paths) {
-		if err == nil && !t.isBase {
-			err = checkEscapes(doc)
+		if err == nil {
+			doc, err = t.asKubectl(doc)
 		}
 		if err == nil {
 			if err = l.add(ctx, doc); err != nil && t.isBase {
@@ -112,15 +111,17 @@ func (t *tree) readManifests(ctx context.Context, env *command.Env, paths []stri
 	return l.all
 }
 
-// checkEscapes refuses a manifest that only YAML 1.2 allows, because its apply would fail.
-func checkEscapes(doc *input.Document) error {
-	if !strings.Contains(doc.Source, `\/`) || doc.Found && !concernsDiff(doc.Source) {
-		return nil
+// asKubectl gives a manifest the meaning that kubectl gives it, and refuses one whose apply would fail.
+func (t *tree) asKubectl(doc *input.Document) (*input.Document, error) {
+	if groupOf(doc) == "" {
+		return doc, nil
 	}
-	if _, err := kubeyaml.YAMLToJSON([]byte(doc.Source)); err != nil {
-		return doc.Errorf("", `kubectl cannot read \/ in double quotes; write / alone`)
+	read, err := doc.AsKubectl()
+	// The change may correct the base, and a folder may have templates.
+	if err != nil && (t.isBase || doc.Found && !concernsDiff(doc.Source)) {
+		return doc, nil
 	}
-	return nil
+	return read, err
 }
 
 // A loader sorts documents into manifests and others.

@@ -52,6 +52,10 @@ type Document struct {
 	Found bool
 	// Source is the text of the YAML document that has the object. It is empty for JSON.
 	Source string
+
+	// byKubectl returns the objects of Source as kubectl reads them, of which this one has the index.
+	byKubectl func() ([]*yaml.Node, *Error)
+	index     int
 }
 
 // Place returns the file and the object's first line. An object that kustomize built has no line.

@@ -23,6 +23,7 @@ import (
 	"io"
 	"iter"
 	"strings"
+	"sync"
 	"unicode"
 
 	"go.yaml.in/yaml/v4"
@@ -33,6 +34,7 @@ func Parse(file, text string) iter.Seq2[*Document, error] {
 	return func(yield func(*Document, error) bool) {
 		allowance := size{values: MaxValues, bytes: MaxBytes}
 		for line, part := range split(text) {
+			byKubectl := sync.OnceValues(func() ([]*yaml.Node, *Error) { return itemsByKubectl(part, line) })
 			for root, err := range parse(part, line) {
 				if err != nil {
 					err.File = file
@@ -42,12 +44,18 @@ func Parse(file, text string) iter.Seq2[*Document, error] {
 					continue
 				}
 				aliases := expander{allowance: &allowance}
-				for _, item := range items(root) {
-					doc, err := aliases.document(file, item)
-					if err == nil && !startsAsJSON.MatchString(part) {
-						doc.Source = part
+				written := items(root)
+				docs, errs := make([]*Document, len(written)), make([]error, len(written))
+				for i, item := range written {
+					docs[i], errs[i] = aliases.document(file, item)
+				}
+				// kubectl's library has no limit on the size of aliases, so it only gets a text that is within ours.
+				isSound := errors.Join(errs...) == nil && !startsAsJSON.MatchString(part)
+				for i, doc := range docs {
+					if isSound {
+						doc.Source, doc.byKubectl, doc.index = part, byKubectl, i
 					}
-					if !yield(doc, err) {
+					if !yield(doc, errs[i]) {
 						return
 					}
 				}
@@ -135,6 +143,10 @@ func parseYAML(part string, line int) (*yaml.Node, *Error) {
 		}
 	}
 	if !errors.Is(err, io.EOF) {
+		if root := parseYAML11(part); root != nil {
+			shift(root, line-1)
+			return root, nil
+		}
 		at, cause := explain(part, err)
 		return nil, &Error{Line: line + at - 1, Cause: cause}
 	}
