@@ -18,6 +18,7 @@ package routing
 
 import (
 	"cmp"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -101,11 +102,19 @@ func (g Guard) Policies() (names []string) {
 // ChecksAll reports whether the guard has a policy without a condition.
 func (g Guard) ChecksAll() bool { return g.hasCondition(always) }
 
-// ChecksNothing reports whether an artifact serves calls, and no operation has an unconditional guard.
+// ChecksNothing reports whether an artifact serves calls, and no operation has a guard that its callers must pass.
 func ChecksNothing(spec gateway.AnySpec) bool {
 	served := slices.DeleteFunc(spec.Served(), func(o gateway.ServedOperation) bool { return o.Denied })
-	return isDeployed(spec) && len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return GuardOf(o).ChecksAll() })
+	return isDeployed(spec) && len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return slices.ContainsFunc(GuardOf(o), check.binds) })
 }
+
+// sparesSome matches a condition that leaves out some methods or paths, such as the OPTIONS of a browser's preflight.
+var sparesSome = regexp.MustCompile(`^\s*` + notOne + `(\s*&&\s*` + notOne + `)*\s*$`)
+
+const notOne = `(request\.(Method|Path)\s*!=\s*("[^"]*"|'[^']*')|!\(request\.(Method|Path)\s*(==|in)[^()&|]*\)|!request\.Path\.(starts|ends)With\([^()]+\))`
+
+// binds is false if a caller may be able to avoid a check, as by a header.
+func (c check) binds() bool { return c.condition == always || sparesSome.MatchString(c.condition) }
 
 // IsOpen reports whether some operation has no unconditional guard. An agent's card is meant to be public.
 func IsOpen(spec gateway.AnySpec) bool {
