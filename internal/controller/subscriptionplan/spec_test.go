@@ -20,6 +20,7 @@ import (
 	"fmt"
 	"net/http"
 	"regexp"
+	"strings"
 	"testing"
 	"time"
 
@@ -27,6 +28,7 @@ import (
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"github.com/google/go-cmp/cmp"
 	corev1 "k8s.io/api/core/v1"
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
@@ -87,6 +89,18 @@ func TestImport(t *testing.T) {
 		s.Edit(mg, func(mg plan) { mg.Spec.ForProvider.BillingPlan = nil })
 		if s.Settle(mg).Spec.ForProvider.BillingPlan != nil {
 			t.Error("billingPlan was late-initialized again")
+		}
+	})
+	t.Run("SharedByTwoTeams", func(t *testing.T) {
+		s, mg := start(t, map[string]any{"status": "ACTIVE"})
+		s.SettleReady(mg)
+		second := mg.DeepCopy()
+		second.ObjectMeta = metav1.ObjectMeta{Namespace: "other", Name: mg.Name, Annotations: map[string]string{meta.AnnotationKeyExternalName: meta.GetExternalName(mg)}}
+		second.Status = v1alpha1.SubscriptionPlanStatus{}
+		s.Add(second)
+		_, _ = s.Reconcile(second)
+		if message := s.Get(second).GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(message, "subscriptionPlanName") || !strings.Contains(message, "export again") {
+			t.Errorf("the second plan reports %q", message)
 		}
 	})
 	t.Run("WithoutLateInitialize", func(t *testing.T) {

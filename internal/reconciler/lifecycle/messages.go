@@ -115,7 +115,7 @@ func (w words) takenAtOtherGateway(handle string) string {
 // notImportable returns the same message whether the object is missing, has another name or has another
 // owner, so that a tenant cannot probe for other tenants' objects.
 func (w words) notImportable(id, name string) string {
-	return fmt.Sprintf("cannot import the %[1]s with the ID %[2]q and the name %[3]q: the gateway has no such %[1]s, or another resource owns it; if you have renamed a resource, delete the old one, which hands the %[1]s over. Otherwise correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
+	return fmt.Sprintf("cannot import the %[1]s with the ID %[2]q and the name %[3]q: the gateway has no such %[1]s, or another resource owns it; if you have renamed a resource, delete the old one, which hands the %[1]s over. If another namespace manages the %[1]s, remove this resource and name the %[1]s by spec.forProvider.subscriptionPlanName in your Subscriptions, or export again, which does so. Otherwise correct %[4]s or the annotation crossplane.io/external-name, or remove the annotation to have a %[1]s created", w.noun, id, name, w.nameField)
 }
 
 func (w words) nameTaken(name string) string {
