@@ -61,8 +61,8 @@ spec:
   policyName: apiplatform-product-owner
   validationActions: [Deny]
 ---
-# A client-side apply replaces each list that the manifest has, and so drops what others have added to it.
-# This policy refuses such an apply if it would drop a decision that ends tokens or keys.
+# Most tools replace each list that the manifest has, and so drop what others have added to it. This policy
+# refuses a write that would drop another field manager's decision, if that decision ends tokens or keys.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy
 metadata:
@@ -75,23 +75,24 @@ spec:
       apiVersions: ["*"]
       operations: [UPDATE]
       resources: [apiproducts]
-  # Argo CD applies under its own name, and is known by the annotation that it has written.
+  # An owner, an edit by hand and the plugin's commands take a decision back on purpose.
   matchConditions:
-  - name: is-a-client-side-apply
+  - name: is-a-tool
     expression: >-
-      request.options.?fieldManager.orValue('') == 'kubectl-client-side-apply' ||
-      request.options.?fieldManager.orValue('').startsWith('argocd-') &&
-      dyn(object.metadata).?managedFields.orValue([]).exists(m, m.manager == request.options.fieldManager && m.operation == 'Update' &&
-      m.fieldsV1[?'f:metadata'][?'f:annotations'][?'f:kubectl.kubernetes.io/last-applied-configuration'].hasValue())
+      object.spec != oldObject.spec &&
+      !(request.options.?fieldManager.orValue('') in ['kubectl-edit', 'kubectl-patch', 'owner', 'apiplatform-access']) &&
+      !(authorizer.requestResource.check('decide').allowed() && !authorizer.requestResource.check('update').allowed())
   variables:
   - name: new
     expression: "dyn(object.spec)"
   - name: old
     expression: "dyn(oldObject.spec)"
-  # The fields that the manifest has set before. A manifest may drop its own decisions.
+  # The fields that the manifest has set before. A manifest may drop its own decisions. kubectl create has sent
+  # the manifest too, unless it has restored a backup, which has Crossplane's label.
   - name: own
     expression: >-
-      dyn(oldObject.metadata).?managedFields.orValue([]).filter(m, m.manager == request.options.fieldManager)
+      dyn(oldObject.metadata).?managedFields.orValue([]).filter(m, m.manager == request.options.?fieldManager.orValue('') ||
+      m.manager == 'kubectl-create' && !m.fieldsV1[?'f:metadata'][?'f:labels'][?'f:crossplane.io/composite'].hasValue())
       .map(m, m.fieldsV1[?'f:spec'].orValue({}))
   - name: sunsets
     expression: >-
@@ -119,8 +120,8 @@ spec:
   validations:
   - expression: "variables.dropped.size() == 0"
     messageExpression: >-
-      'this apply would drop ' + variables.dropped[0] + ', which somebody else has set, and ended tokens or keys could work again: ' +
-      'copy the decision into the manifest, or apply with --server-side; to change or drop it on purpose, use kubectl edit or patch first'
+      'this write would drop ' + variables.dropped[0] + ', which another field manager has set, and ended tokens or keys could work again: ' +
+      'copy the decision into the manifest, or leave it out and apply with --server-side; to change or drop it on purpose, first make that change with kubectl edit'
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

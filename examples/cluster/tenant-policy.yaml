@@ -48,6 +48,19 @@ spec:
     expression: "([variables.old.?provider.orValue({})] + variables.old.?additionalProviders.orValue([])).map(p, p.?id.orValue(''))"
   - name: written
     expression: "variables.records.filter(r, r in variables.annotations && !(r in variables.oldAnnotations && variables.oldAnnotations[r] == variables.annotations[r]))"
+  # A Subscription or ApiKey that names its API by ID may be an administrator's grant of another team's API.
+  - name: isGrant
+    expression: "variables.isCredential && (has(variables.old.apiId) || variables.old.?parent.?id.hasValue())"
+  - name: changed
+    expression: >-
+      [[variables.spec, variables.oldSpec], [variables.new, variables.old]].map(p,
+      p[0].filter(f, p[0][?f] != p[1][?f]) + p[1].filter(f, !(f in p[0])))
+  - name: leaked
+    expression: "'gateway.apiplatform.crossplane.io/leaked'"
+  - name: changedAnnotations
+    expression: >-
+      (variables.annotations.filter(a, variables.annotations[?a] != variables.oldAnnotations[?a]) + variables.oldAnnotations.filter(a, !(a in variables.annotations)))
+      .filter(a, a.startsWith('gateway.apiplatform.crossplane.io/') || a == 'crossplane.io/paused' && a in variables.annotations)
   validations:
   - expression: "request.kind.kind != 'Certificate'"
     message: "Certificates are not for tenants: every API at the gateway trusts them"
@@ -76,6 +89,21 @@ spec:
       variables.spec.?managementPolicies.orValue(['*']) == ['*'] ||
       variables.isCredential && variables.spec.?managementPolicies == variables.oldSpec.?managementPolicies
     message: "spec.managementPolicies are not for tenants: what they leave at the gateway has nobody to revoke it"
+  # The new value after a leak would start an expiresIn again.
+  - expression: >-
+      !variables.isGrant ||
+      variables.changed[0].all(f, f in ['forProvider', 'suspended', 'expiresAt']) && variables.changed[1].all(f, f in ['status', 'expiresAt']) &&
+      (variables.spec.?suspended.orValue(false) || !variables.oldSpec.?suspended.orValue(false)) &&
+      (!('status' in variables.changed[1]) || variables.new.?status.orValue('') == 'REVOKED' ||
+      variables.new.?status.orValue('') == 'INACTIVE' && variables.old.?status.orValue('') != 'REVOKED') &&
+      [[variables.spec, variables.oldSpec], [variables.new, variables.old]].all(p,
+      !has(p[1].expiresAt) || has(p[0].expiresAt) && timestamp(p[0].expiresAt) <= timestamp(p[1].expiresAt)) &&
+      variables.changedAnnotations.all(a, a == variables.leaked && a in variables.annotations &&
+      (!(a in variables.oldAnnotations) || variables.oldAnnotations[a].split(',').all(l, variables.annotations[a].contains(l.trim()))) &&
+      !(has(variables.old.expiresIn) && dyn(oldObject).?status.?conditions.orValue([]).exists(c, c.reason == 'Expired')))
+    message: >-
+      this resource names its API by ID, so a tenant may only end its access: revoke or suspend it, let it expire sooner,
+      report a leak or delete it; for any other change, ask the administrator
   - expression: "oldObject == null || oldObject.metadata.?finalizers.orValue([]).all(f, f in object.metadata.?finalizers.orValue([]))"
     message: "finalizers are not for tenants to remove: what is then left at the gateway has nobody to revoke it"
 ---

@@ -33,6 +33,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/doctor"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/controlplane"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
 )
 
 // A cluster has the self-service kinds and the shipped roles, but no Crossplane.
@@ -109,6 +110,11 @@ func TestWithKubectl(t *testing.T) {
 	t.Run("NextApply", func(t *testing.T) { nextApply(t, in) })
 	t.Run("AgainstTheManifest", func(t *testing.T) { againstTheManifest(in(t)) })
 	t.Run("PlainApply", func(t *testing.T) { plainApply(t, in) })
+	t.Run("AnyTool", func(t *testing.T) { anyTool(in(t)) })
+	if nightly.On() {
+		t.Run("Helm", func(t *testing.T) { clientSideHelm(in(t)) }) // It may have to build Helm.
+	}
+	t.Run("CreatedThenApplied", func(t *testing.T) { createdThenApplied(in(t)) })
 	t.Run("Claims", func(t *testing.T) { claimsAreAccesses(in(t)) })
 	t.Run("ClaimWarning", func(t *testing.T) { claimsAreWarned(in(t)) })
 }
@@ -236,6 +242,52 @@ func plainApply(t *testing.T, in func(*testing.T) cluster) {
 			}
 		})
 	}
+}
+
+const (
+	setSunset  = `kubectl patch apiproduct music --field-manager owner --type json -p '[{"op":"add","path":"/spec/apis/0/deprecation","value":{"sunset":"2020-01-01T00:00:00Z"}}]' ` + asOwner + "\n"
+	dropSunset = `kubectl patch apiproduct music --type json -p '[{"op":"remove","path":"/spec/apis/0/deprecation"}]' `
+)
+
+func (c cluster) wantSunsetKept(script string) {
+	c.Helper()
+	if out, err := c.try(script); err == nil || !strings.Contains(out, `the sunset of API "v1"`) {
+		c.Errorf("%s: want a refusal, got %v: %s", script, err, out)
+	}
+}
+
+// anyTool drops an owner's sunset under several names.
+func anyTool(c cluster) {
+	c.run(deleteProduct + serverSide + setSunset)
+	c.wantSunsetKept(dropSunset + "-n platform --field-manager terraform")
+	c.wantSunsetKept("kubectl replace -f" + manifestFile)
+	for _, onPurpose := range []string{asOwner + " --field-manager a-portal", "-n platform", "-n platform --field-manager owner"} {
+		c.run(dropSunset + onPurpose + "\n" + setSunset)
+	}
+}
+
+// clientSideHelm upgrades a release as Helm 3 does.
+func clientSideHelm(c cluster) {
+	helm, err := controlplane.FindBinary(c.Context(), "helm")
+	if err != nil {
+		c.Fatal(err)
+	}
+	chart := c.TempDir()
+	upgrade := helm + " upgrade --install music " + chart + " -n platform --server-side=false"
+	c.run(deleteProduct + "mkdir " + chart + "/templates\necho '{apiVersion: v2, name: music, version: 1.0.0}' > " + chart + "/Chart.yaml\n" +
+		"cat > " + chart + "/templates/product.yaml <" + manifestFile + upgrade + "\n" + setSunset)
+	c.wantSunsetKept("sed -i 's#url: http://#&new-#' " + chart + "/templates/product.yaml\n" + upgrade)
+	c.run(dropSunset + asOwner + "\n" + upgrade + "\n" + helm + " uninstall music -n platform")
+}
+
+// createdThenApplied moves the sunset of a manifest that kubectl create has sent first. A restore also uses that command.
+func createdThenApplied(c cluster) {
+	withSunset := func(year, more string) string {
+		return "kubectl create --dry-run=client -o json -f" + strings.TrimSuffix(manifestFile, "\n") + ` | jq '.spec.apis[0].deprecation.sunset = "` + year + `-01-01T00:00:00Z"` + more + "'"
+	}
+	c.run(deleteProduct + withSunset("2998", "") + " | kubectl create -f -\n" + withSunset("2999", "") + " | kubectl apply -f -")
+	c.run(deleteProduct + withSunset("2020", ` | .metadata.labels["crossplane.io/composite"] = "music"`) + " | kubectl create -f -")
+	c.wantSunsetKept(clientSide)
 }
 
 // againstTheManifest has the owner change what the administrator's manifest sets.

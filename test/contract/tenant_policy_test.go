@@ -161,6 +161,24 @@ func TestTenantPolicy(t *testing.T) {
 		if err := tenant.Patch(t.Context(), oldKey, client.RawPatch(types.MergePatchType, []byte(`{"spec":{"suspended":true}}`))); err != nil {
 			t.Errorf("the suspension of an existing key is refused: %v", err)
 		}
+		patchKey := func(c client.Client, patch string, opts ...client.PatchOption) error {
+			return c.Patch(t.Context(), oldKey, client.RawPatch(types.MergePatchType, []byte(patch)), opts...)
+		}
+		framework.Must(t, patchKey(tenant, `{"spec":{"forProvider":{"expiresAt":"2020-01-02T00:00:00Z"}}}`))
+		for _, patch := range []string{
+			`{"spec":{"suspended":false}}`, `{"spec":{"forProvider":{"expiresAt":null}}}`, `{"spec":{"forProvider":{"expiresAt":"2999-01-01T00:00:00Z"}}}`,
+			`{"spec":{"forProvider":{"apiKeySecretRef":{"name":"other"}}}}`, `{"metadata":{"annotations":{"` + gatewayv1alpha1.AnnotationRotateToken + `":"again"}}}`,
+		} {
+			refusedFor("only end", func() error { return patchKey(tenant, patch, client.DryRunAll) })
+		}
+		for _, patch := range []string{
+			`{"spec":{"forProvider":{"expiresAt":"2020-01-01T00:00:00Z"}}}`, `{"metadata":{"labels":{"a":"b"}}}`,
+			`{"metadata":{"annotations":{"` + gatewayv1alpha1.AnnotationLeaked + `":"` + strings.Repeat("0", 64) + `"}}}`,
+		} {
+			if err := patchKey(tenant, patch, client.DryRunAll); err != nil {
+				t.Errorf("%s is refused: %v", patch, err)
+			}
+		}
 		refusedFor("spec.forProvider.parent.id", func() error { return keyFor(gatewayv1alpha1.APIKeyParent{ID: ptr("api")}) })
 		if err := keyFor(gatewayv1alpha1.APIKeyParent{IDRef: &gatewayv1alpha1.Reference{Name: "api"}}); err != nil {
 			t.Errorf("a key for the tenant's own API is refused: %v", err)
@@ -177,6 +195,9 @@ func TestTenantPolicy(t *testing.T) {
 			t.Fatalf("an edit is refused: %v", err)
 		}
 		w.ready(s)
+		for _, status := range []*gatewayv1alpha1.SubscriptionStatusValue{nil, ptr(gatewayv1alpha1.SubscriptionActive)} {
+			refusedFor("only end", edited(func(o *gatewayv1alpha1.Subscription) { o.Spec.ForProvider.Status = status }))
+		}
 		if err := tenant.Delete(t.Context(), s); err != nil {
 			t.Fatal(err)
 		}
