@@ -120,15 +120,18 @@ func (d *draft) play(f fate, p pace) {
 	d.noteMovedAPIs()
 	d.noteKeptWithdrawals()
 	ended := d.noteEnded(was, d.next)
-	for _, c := range d.callers {
-		if d.hasNoSuccessor(c) {
-			ended[c], c.held = true, ""
-		}
+	unlinked := slices.DeleteFunc(slices.Clone(d.callers), func(c *caller) bool { return !d.hasNoSuccessor(c) })
+	for _, c := range unlinked {
+		ended[c], c.held = true, ""
 	}
 
 	d.steady = slices.DeleteFunc(slices.Clone(before), func(c call) bool {
 		return c.by == nil || ended[c.by] || d.disturbed[c.by.role] || d.disturbed[c.by.api]
 	})
+	var predictions []prediction
+	if f != revertedAtOnce {
+		predictions = d.predict(before)
+	}
 	stop := d.failRequest(p.Fails)
 	if d.before != nil {
 		d.push(*d.before, p)
@@ -139,6 +142,7 @@ func (d *draft) play(f fate, p pace) {
 	} else if d.settle(); !d.mistaken {
 		d.wantGrantedAccess()
 	}
+	d.wantPredictions(predictions)
 	stop()
 	if d.steady = nil; f == stays {
 		return
@@ -149,6 +153,9 @@ func (d *draft) play(f fate, p pace) {
 	}
 	lost := d.Events.Count("TokenLost")
 	maps.Copy(ended, d.noteEnded(d.next, was))
+	for _, c := range unlinked {
+		c.held = "" // The revert is no rename either, so it ends the value that the commit has made.
+	}
 	d.push(was, p)
 	d.settle()
 	after := d.passingCalls()

@@ -32,8 +32,7 @@ const (
 	ReasonKeyMissing    xpv2.ConditionReason = "KeyMissing"
 	ReasonParentMissing xpv2.ConditionReason = "ParentMissing"
 	ReasonQuotaExceeded xpv2.ConditionReason = "QuotaExceeded"
-	// ReasonSuspended, like ReasonExpired, comes with Applied and Ready False, although the spec asks
-	// for that state.
+	// ReasonSuspended, like ReasonExpired, comes with Applied False, although the spec asks for that state.
 	ReasonSuspended xpv2.ConditionReason = "Suspended"
 )
 

@@ -22,7 +22,9 @@ import (
 	"fmt"
 	"slices"
 
+	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -89,6 +91,7 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	if err != nil {
 		return err
 	}
+	c.markProblemsOfBase(ctx, p, results)
 	r := newReport(results)
 	if !p.knowsClusterID && slices.ContainsFunc(results, mayNameAnOwner) {
 		env.Log.Warnf("no managed resource shows the cluster's ID, so objects that the provider made earlier can count as conflicts; give the provider's --cluster-id")
@@ -128,6 +131,15 @@ func firstConfig(ctx context.Context, env *command.Env, leads []manifest) (conne
 		product := &unstructured.Unstructured{Object: fields{"apiVersion": groupAccess + "/" + v1alpha1.Version, "kind": kindProduct}}
 		if cluster.Get(ctx, productOf(m.doc.Object(), m.key.Namespace).key, product) == nil {
 			return of(product.Object, product.GetNamespace()), true
+		}
+	}
+	// Files with only composites name no provider config, but the resources of composites do.
+	apis := &v1alpha1.RestApiList{}
+	if err == nil && !slices.ContainsFunc(leads, func(m manifest) bool { return !m.isNamespace() }) && cluster.List(ctx, apis, client.Limit(100)) == nil {
+		for i := range apis.Items {
+			if api := &apis.Items[i]; metav1.GetControllerOfNoCopy(api) != nil {
+				return of(fieldsOf(api), api.Namespace), true
+			}
 		}
 	}
 	return connection.Ref{}, false

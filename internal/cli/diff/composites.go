@@ -19,6 +19,7 @@ package diff
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"maps"
 	"reflect"
@@ -275,7 +276,7 @@ func (p *preview) applyComposite(ctx context.Context, c *composite, m manifest) 
 }
 
 func (c *composite) fail(err error) {
-	c.failed = true
+	c.failed, c.terminating = true, errors.Is(err, errBeingDeleted)
 	c.note(err.Error())
 }
 

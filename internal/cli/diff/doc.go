@@ -31,7 +31,9 @@ limitations under the License.
 //     variablereach.go says which fields can cause one, and references.go in which other resources.
 //   - prune.go finds what leaves the cluster, and prunedeletions.go predicts those deletes. prunedependents.go finds
 //     what depends on them, and prunehide.go hides the deleted objects from the other resources. prunewaits.go has
-//     the deletions that wait, and prunesoftdelete.go those that leave an API at the gateway.
+//     the deletions that wait, and prunesoftdelete.go those that leave an API at the gateway. prunehandover.go
+//     has the renames, prunecredentials.go what becomes of each token and key, and prunecomposites.go what goes
+//     with another project's composite.
 //   - composites.go chooses the products and accesses. compositesimulation.go and compositeparts.go play Crossplane
 //     with compositefunction.go, and compositeverdict.go sums up the outcomes of what they compose.
 //     compositevetoes.go gives the controllers the products.
@@ -56,5 +58,6 @@ limitations under the License.
 //   - callswithdrawals.go finds the withdrawals without effect, and callsresume.go the access that returns.
 //   - noteclosedplans.go names the subscribers whose plan stops taking new subscriptions, and noteobservers.go the
 //     observers whose object gets an owner. notespecs.go adds the notes on each artifact's spec.
+//   - baseproblems.go excuses the problems that the base has too.
 //   - reportchanges.go and reportliterals.go mask values, and report.go and reportmarkdown.go print.
 package diff

@@ -112,6 +112,8 @@ type change struct {
 	// removed are the objects that only the base has. A document is nil for an object that goes with its namespace.
 	removed map[fullName]*input.Document
 	base    map[fullName]*input.Document
+	// before is the change that applies the base, or nil.
+	before *change
 	// leads are the manifests that can name the gateway, the best first.
 	leads []manifest
 }
@@ -132,6 +134,10 @@ func readChange(ctx context.Context, env *command.Env, paths, basePaths []string
 	before := base.readManifests(ctx, env, basePaths)
 	c.leads = slices.Concat(c.leads, before, base.composites)
 	c.base = base.objects
+	c.before = &change{tree: base, given: before, base: c.base, leads: c.leads, removed: map[fullName]*input.Document{}}
+	for i := range before {
+		before[i].asInBase = true
+	}
 	for i, m := range c.given {
 		name := nameIn(groupOf(m.doc), m.doc.Text("kind"), m.key.Namespace, m.doc.Text("metadata", "name"))
 		c.given[i].asInBase = isSame(c.base[name], m.doc)
@@ -152,7 +158,12 @@ func (c *change) removes(name fullName) bool {
 // isEmpty reports whether there is nothing of this project to compare.
 func (c *change) isEmpty() bool {
 	for name := range c.removed {
-		if name.group == configs.Group {
+		if name.group == configs.Group || name.mayCompose() {
+			return false
+		}
+	}
+	for name := range c.objects {
+		if name.mayCompose() {
 			return false
 		}
 	}

@@ -209,6 +209,7 @@ func (p *preview) run(ctx context.Context) ([]Result, error) {
 	p.noteClosedPlans(ctx)
 	p.noteObservers()
 	deletions.finish(ctx)
+	deletions.noteCredentials(ctx)
 	p.warnOfGuesses()
 	for _, it := range p.items {
 		p.noteNewChecks(ctx, it)
@@ -402,7 +403,7 @@ func (p *preview) explain(it *item, err error) {
 	case connection.ProblemOf(err) != "":
 		it.problem = Refused
 	case !isProblem || problem.Reason == v1alpha1.ReasonGatewayUnavailable:
-		it.failed = true
+		it.failed, it.terminating = true, errors.Is(err, errBeingDeleted)
 	case p.stored == nil && slices.Contains(valueMissing, problem.Reason):
 		it.doubt.write = true
 		it.note("there is no cluster to read its Secret or ConfigMap from; add that object to the files")

@@ -28,6 +28,7 @@ type findings struct {
 	Pruned     bool
 	Changes    []Change
 	Dependents []Dependent
+	Credential Fate
 
 	// write is what would happen if nothing stood in the way, or Unknown if that cannot be predicted. It is empty
 	// until the resource has been observed.
@@ -41,8 +42,8 @@ type findings struct {
 	partlyRefused bool
 	// softDeleted is true for a delete that leaves the artifact at the gateway.
 	softDeleted bool
-	// failed is true if an error kept the resource from being compared.
-	failed bool
+	// failed is true if an error kept the resource from being compared, and terminating if that error is its deletion.
+	failed, terminating bool
 	// noEffect is true if the change is meant to end access, and would not.
 	noEffect bool
 	// suspends, resumes and endsLeak say what happens to a token or key.
@@ -93,7 +94,7 @@ func (f *findings) conclude() Result {
 	r := Result{
 		Kind: f.Kind, Namespace: f.Namespace, Name: f.Name, Claim: f.Claim, ComposedBy: f.ComposedBy,
 		Action: f.action(), Changes: f.Changes, Dependents: f.Dependents, Notes: slices.Clone(f.unknownValues),
-		Pruned: f.Pruned, SoftDeleted: f.softDeleted, Resumes: f.resumes, failed: f.failed,
+		Pruned: f.Pruned, SoftDeleted: f.softDeleted, Resumes: f.resumes, Credential: f.Credential, failed: f.failed, terminating: f.terminating,
 	}
 	if !f.doubt.problem {
 		r.Reason, r.partlyRefused = f.reason, f.partlyRefused

@@ -40,6 +40,7 @@ import (
 
 // applyChange makes the overlay and the items what the change leaves of the cluster.
 func (p *preview) applyChange(ctx context.Context) {
+	p.pruneComposites(ctx)
 	p.pruneNamespaces(ctx)
 	p.pruneValues(ctx)
 	p.apply(ctx, p.change.given)

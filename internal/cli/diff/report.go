@@ -85,8 +85,14 @@ type Result struct {
 	// Claim is true for an APIAccess of the legacy group.
 	Claim bool `json:"claim,omitempty"`
 
-	// failed is true if an error kept the resource from being compared.
-	failed bool
+	// Credential says what becomes of the token or key of a pruned Subscription or ApiKey. The resource that takes its
+	// place has the same value.
+	Credential Fate `json:"credential,omitempty"`
+	// InBase is true for a problem that the commit neither causes nor touches, and that therefore fails nothing.
+	InBase bool `json:"inBase,omitempty"`
+
+	// failed is true if an error kept the resource from being compared, and terminating if that error is its deletion.
+	failed, terminating bool
 	// partlyRefused is true for a write that happens, and still fails --fail-on refused.
 	partlyRefused bool
 }
@@ -145,7 +151,7 @@ func newReport(results []Result) Report {
 }
 
 func (r Report) failed() bool {
-	return slices.ContainsFunc(r.Resources, func(result Result) bool { return result.failed })
+	return slices.ContainsFunc(r.Resources, func(result Result) bool { return result.failed && !result.InBase })
 }
 
 func (r Report) write(env *command.Env, format string) error {
@@ -188,14 +194,18 @@ func (r Report) counts() string {
 
 // has reports whether a resource has one of the outcomes, or without any, whether one would change.
 func (r Report) has(outcomes []Action) bool {
-	if len(outcomes) == 0 {
-		return r.Summary[Unchanged] < len(r.Resources)
-	}
-	return slices.ContainsFunc(outcomes, func(a Action) bool { return r.Summary[a] > 0 }) ||
-		slices.ContainsFunc(r.Resources, func(r Result) bool {
-			return r.Opens && slices.Contains(outcomes, open) || r.Resumes && slices.Contains(outcomes, resume) ||
-				r.partlyRefused && slices.Contains(outcomes, Refused)
-		})
+	return slices.ContainsFunc(r.Resources, func(result Result) bool {
+		action := result.Action
+		if result.InBase {
+			// A write and a resumption count all the same.
+			result.partlyRefused, result.Opens = false, result.Opens && action != Unchanged
+			if action == Refused || action == Conflict || action == Unknown {
+				action = Unchanged
+			}
+		}
+		return len(outcomes) == 0 && action != Unchanged || slices.Contains(outcomes, action) || result.Opens && slices.Contains(outcomes, open) ||
+			result.Resumes && slices.Contains(outcomes, resume) || result.partlyRefused && slices.Contains(outcomes, Refused)
+	})
 }
 
 // The text shows only the beginning of long values and lists. JSON has them in full.

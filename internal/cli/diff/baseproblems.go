@@ -1,0 +1,88 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package diff
+
+import (
+	"context"
+	"io"
+	"reflect"
+	"slices"
+
+	"k8s.io/apimachinery/pkg/util/sets"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/terminal"
+)
+
+// One stuck resource must not fail every pull request, or people learn to override the check. So a problem fails
+// nothing if the commit leaves its resource alone, and the base has the same problem.
+
+// markProblemsOfBase compares the base too, if a resource that the commit does not touch has a problem.
+func (c *Command) markProblemsOfBase(ctx context.Context, p *preview, results []Result) {
+	if p.change.before == nil {
+		return
+	}
+	touched := p.touched()
+	isCandidate := func(r Result) bool { return r.hasProblem() && !touched.Has(r.String()) && !touched.Has(r.ComposedBy) }
+	if !slices.ContainsFunc(results, isCandidate) {
+		return
+	}
+	quiet := *p.env
+	quiet.Log = terminal.NewLog(io.Discard, p.env.Getenv)
+	base, err := c.newPreview(ctx, &quiet, p.change.before)
+	var before []Result
+	if err == nil {
+		before, err = base.run(ctx)
+	}
+	if err != nil {
+		p.env.Log.Warnf("the base cannot be compared, so its problems count too: %s", err)
+		return
+	}
+	inBase := map[string]Result{}
+	for _, r := range before {
+		inBase[r.String()] = r
+	}
+	for i, r := range results {
+		if isCandidate(r) && reflect.DeepEqual(r, inBase[r.String()]) {
+			results[i].InBase, results[i].Notes = true, append(r.Notes, "the base has the same problem, so it does not fail this check")
+		}
+	}
+}
+
+// hasProblem is false for an error of the comparison, which may hide any change.
+func (r *Result) hasProblem() bool {
+	return r.Action == Refused || r.Action == Conflict || r.partlyRefused || r.terminating || r.Opens && r.Action == Unchanged
+}
+
+// touched names the objects that the commit adds, edits or removes, and the resources that read such a Secret or ConfigMap.
+func (p *preview) touched() sets.Set[string] {
+	names, values := sets.New[string](), sets.New[objectName]()
+	for _, all := range []map[fullName]*input.Document{p.change.objects, p.change.removed} {
+		for name, doc := range all {
+			if !isSame(p.change.base[name], p.change.objects[name]) {
+				names.Insert(name.String())
+				values.Insert(valuesMadeBy(name, doc)...)
+			}
+		}
+	}
+	for _, it := range p.items {
+		if len(values) > 0 && slices.ContainsFunc(valuesReadBy(it.mg), func(ref valueRef) bool { return values.Has(ref.objectName) }) {
+			names.Insert(it.String())
+		}
+	}
+	return names
+}
