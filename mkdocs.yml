@@ -56,6 +56,7 @@ nav:
   - guarantees.md
   - security.md
   - performance.md
+  - benchmarks/README.md
   - testing.md
 - Reference:
   - glossary.md
@@ -64,7 +65,6 @@ nav:
   - health.md
   - self-service-reference.md
   - plugin.md
-  - upgrade-notes.md
   - operations.md
   # hack/site/github_markdown.py makes this page of test/contract/SPECIFICATION.md.
   - specification.md

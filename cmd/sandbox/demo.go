@@ -129,6 +129,9 @@ func (t *scenario) routerCaughtUp(context.Context) error {
 func (t *scenario) changePlan(ctx context.Context) error {
 	return t.edit(ctx, func(s *gatewayv1alpha1.SubscriptionSpec) {
 		s.ForProvider.SubscriptionPlanIDRef = &gatewayv1alpha1.Reference{Name: gold}
+		if t.legacy {
+			s.ReplacementPolicy = gatewayv1alpha1.ReplaceAllowDowntime
+		}
 	})
 }
 

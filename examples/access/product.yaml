@@ -10,9 +10,6 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
-  # Lets teams change plans on gateways before 2026.10.0. A plan change
-  # can refuse calls there for a few seconds.
-  replacementPolicy: AllowDowntime
   apis:
   # The API's handle on the gateway is books.v1.
   - name: v1

@@ -19,7 +19,6 @@ metadata:
 spec:
   # Blocks deletion of the product, even when no APIAccess uses it.
   protected: true
-  replacementPolicy: AllowDowntime
   # Rotates generated tokens every 90 days. The old token works for one more day.
   rotation:
     every: 2160h

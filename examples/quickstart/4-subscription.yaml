@@ -13,9 +13,6 @@ metadata:
   namespace: default
   name: web-shop
 spec:
-  # Gateways before 2026.10.0 cannot change a subscription's plan, so let the provider
-  # replace the subscription there. That can cause a few seconds of downtime.
-  replacementPolicy: AllowDowntime
   forProvider:
     # The requested subscription ID. Gateways before 2026.10.0 assign their own.
     externalRefId: books-web-shop

@@ -1,4 +1,4 @@
-# Deleting an API also deletes its subscriptions and API keys on the gateway. This
+# Deleting an API ends the calls of all its subscriptions and API keys. This
 # admission policy blocks deletion of labeled RestApis. It needs Kubernetes 1.30 or later,
 # and works without Crossplane.
 #

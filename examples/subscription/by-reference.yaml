@@ -1,6 +1,6 @@
 # A subscription that refers to a RestApi and a SubscriptionPlan. Change
 # subscriptionPlanIdRef to change the plan, or remove it to remove the rate limit.
-# On gateways before 2026.10.0, both need the replacementPolicy AllowDowntime.
+# On gateways before 2026.10.0, both need a replacementPolicy, as in change-plan.yaml.
 #
 # The examples in this folder need examples/quickstart: the provider config default, the
 # API books-v1, and the plans bronze and gold.
@@ -18,7 +18,6 @@ metadata:
   namespace: default
   name: mobile-app
 spec:
-  replacementPolicy: AllowDowntime
   forProvider:
     externalRefId: books-mobile-app
     apiIdRef:

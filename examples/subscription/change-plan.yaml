@@ -8,6 +8,8 @@ metadata:
   namespace: default
   name: mobile-app
 spec:
+  # Gateways before 2026.10.0 need this to change a plan, which can refuse calls for a few
+  # seconds. There it also lets a lost or overwritten connection Secret end the callers' token.
   replacementPolicy: AllowDowntime
   forProvider:
     externalRefId: books-mobile-app

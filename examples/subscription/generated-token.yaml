@@ -14,7 +14,6 @@ metadata:
   namespace: default
   name: reports
 spec:
-  replacementPolicy: AllowDowntime
   forProvider:
     apiIdRef:
       name: books-v1

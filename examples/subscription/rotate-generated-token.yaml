@@ -12,7 +12,6 @@ metadata:
   annotations:
     gateway.apiplatform.crossplane.io/rotate-token: "2026-12-01"
 spec:
-  replacementPolicy: AllowDowntime
   forProvider:
     apiIdRef:
       name: books-v1

@@ -60,6 +60,10 @@ func bundle(w *world) {
 
 	w.showsConflict(clash)
 	w.delete(returns)
+	// The gate sees what the removal of a bundle takes along.
+	if r := w.predict(w.manifests(w.example("composition/bundle/orders.yaml")...), ""); !strings.Contains(r.Stdout, "RestApi "+orders.GetNamespace()+"/orders: delete") || strings.Count(r.Stdout, "the token ends") != 2 {
+		w.t.Errorf("diff on the removal of the bundle: %+v", r)
+	}
 	w.shell(`kubectl -n crossplane-system delete apibundle orders --cascade=foreground --timeout=2m`)
 	w.bundleRemoved("returns")
 	w.bundleGives("orders", map[string]string{"web": "orders-gold 10000/Hour", "mobile": "orders-bronze 100/Hour"})

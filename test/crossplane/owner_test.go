@@ -264,7 +264,7 @@ func ownerIsConfined(owner *world, product, ask *unstructured.Unstructured) {
 		set("/spec/allowedNamespaces", `{}`):                                                              "spec.allowedNamespaces is not",
 		set("/spec/ownTokens", `"Allow"`):                                                                 "spec.ownTokens is not",
 		set("/spec/crossplane/compositionRef/name", `"other"`):                                            "spec.crossplane is not",
-		remove("/spec/replacementPolicy"):                                                                 "spec.replacementPolicy is not",
+		remove("/spec/rotation"):                                                                          "spec.rotation is not",
 		set("/metadata/annotations", `{"crossplane.io/paused":"true"}`):                                   "metadata is not",
 		set("/metadata/annotations", `{"gateway.apiplatform.crossplane.io/delete-credentials":"true"}`):   "metadata is not",
 		set("/metadata/ownerReferences", `[{"apiVersion":"v1","kind":"ConfigMap","name":"a","uid":"b"}]`): "metadata is not",

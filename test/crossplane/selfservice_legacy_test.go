@@ -64,7 +64,6 @@ func TestSelfServiceOnLegacyGateway(t *testing.T) {
 	long := func(c string) string { return strings.Repeat(c, 49) + "." + strings.Repeat(c, 13) }
 	product := w.example("access/product.yaml")[0]
 	product.SetName(long("p"))
-	unstructured.RemoveNestedField(product.Object, "spec", "replacementPolicy")
 	accessTo := func(example, name string) *unstructured.Unstructured {
 		o := w.example(example)[0]
 		o.SetName(name)

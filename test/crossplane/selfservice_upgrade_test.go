@@ -65,7 +65,6 @@ func TestUpgradeFromRelease(t *testing.T) {
 	}
 
 	product, ask := w.example("access/product.yaml")[0], w.example("access/access.yaml")[0]
-	unstructured.RemoveNestedField(product.Object, "spec", "replacementPolicy") // The first release lacks it.
 	gateway := w.example("quickstart/1-gateway.yaml")
 	for _, o := range slices.Concat(gateway, []*unstructured.Unstructured{product, ask}) {
 		w.served(o)

@@ -23,7 +23,7 @@ import (
 )
 
 // The README promises that its Subscription can change its plan, token and status. A legacy gateway, which
-// most users have, makes the first two changes only with a replacementPolicy.
+// most users have, changes the plan only with a replacementPolicy.
 func TestReadmeSubscription(t *testing.T) {
 	all, err := page.All("testdata/readme")
 	if err != nil {

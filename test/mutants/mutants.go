@@ -851,6 +851,41 @@ var mutants = []mutant{
 		test: "TestManagedCredentialsLeaveASoftDeletedAPI", testPkg: restAPI,
 	},
 	{
+		name: "copy-for-another-customer-succeeds", promise: "A14",
+		pkg: "internal/domain/succession", fn: "compareAPIs", edit: returns("true", "false"),
+		test: "TestJudge",
+	},
+	{
+		name: "api-with-delete-credentials-has-a-successor", promise: "A14",
+		pkg: "internal/domain/succession", fn: "Judge", edit: forces("DeletesCredentials", false),
+		test: "TestJudge",
+	},
+	{
+		name: "second-rename-strands-the-secret", promise: "A14",
+		pkg: "internal/reconciler/successor", fn: "Credentials.isStranded", edit: returns("false"),
+		test: "TestSecondRenameInterruptsAHandOver", testPkg: life,
+	},
+	{
+		name: "revert-leaves-token-on-other-api", promise: "A14",
+		pkg: "internal/domain/selection", fn: "Lead.IsBack", edit: returns("false"),
+		test: "TestWholeCommits", testPkg: life,
+	},
+	{
+		name: "revert-keeps-own-token-from-its-api", promise: "A14",
+		pkg: "internal/reconciler/successor", fn: "reader.addressOfSuccessor", edit: returns("r.issued().Address"),
+		test: "TestRevertGivesASelectorItsOwnValueBack", testPkg: life,
+	},
+	{
+		name: "pasted-token-deletes-subscription", promise: "S38",
+		pkg: subscription + "/secrets", fn: "Keeper.RefusePasted", edit: returns("nil"),
+		test: "TestAPastedTokenGetsNoSubscriptionDeleted", testPkg: subscription,
+	},
+	{
+		name: "diff-predicts-a-refused-plan", promise: "S38",
+		pkg: subscription + "/secrets", fn: "Keeper.IsEditedByCommit", edit: returns("true"),
+		test: "TestDiffPredictsThePlanOfAnImport", testPkg: "internal/cli/diff",
+	},
+	{
 		name: "prune-deletes-renamed-object", promise: "A14",
 		pkg: lifecycle, fn: "handleScheme.passOn", edit: returns("false", "nil"),
 		test: "TestLifecycle", testPkg: restAPI,

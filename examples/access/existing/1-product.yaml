@@ -8,7 +8,6 @@ metadata:
 spec:
   # Without the product, nothing manages the API. Only APIAccesses would block its deletion.
   protected: true
-  replacementPolicy: AllowDowntime
   rotation:
     overlap: 24h
   apis:

@@ -12,9 +12,6 @@ spec:
   allowedNamespaces:
     matchLabels:
       api-consumer: "true"
-  # Lets teams change plans on gateways before 2026.10.0. A plan change
-  # can refuse calls there for a few seconds.
-  replacementPolicy: AllowDowntime
   # After a rotation, the old token works for this long, so that Pods can pick up the new one.
   rotation:
     overlap: 24h

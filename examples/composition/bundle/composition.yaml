@@ -107,8 +107,8 @@ spec:
           kind: Subscription
           spec:
             adoptionPolicy: IfExclusive
-            # Gateways before 2026.10.0 need this to change a plan. A plan change can
-            # refuse calls there for a few seconds.
+            # Gateways before 2026.10.0 need this to change a plan, which can refuse calls for a few
+            # seconds. There it also lets a lost or overwritten connection Secret end the callers' token.
             replacementPolicy: AllowDowntime
             # After a rotation, the old token works for this long, so that Pods can pick up the new one.
             rotation:

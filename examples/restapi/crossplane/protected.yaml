@@ -1,4 +1,4 @@
-# Deleting an API also deletes its subscriptions and API keys on the gateway. This
+# Deleting an API ends the calls of all its subscriptions and API keys. This
 # Crossplane Usage blocks deletion of the API while the Subscription exists.
 # See docs/retire.md#protect-an-api.
 apiVersion: protection.crossplane.io/v1beta1

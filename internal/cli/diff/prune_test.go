@@ -195,7 +195,7 @@ func TestPruning(t *testing.T) {
 			after: []string{"metadata: {name: books", "metadata: {name: novels, annotations: {crossplane.io/external-name: books}", "name: books", "name: novels"},
 			want:  want{"RestApi/books": Unchanged, "RestApi/novels": Update},
 		},
-		"SubscriptionRenamed": {after: []string{"name: shop", "name: store"}, want: want{"Subscription/shop": Unchanged}},
+		"SubscriptionRenamed": {after: []string{"name: shop", "name: store"}, want: want{"Subscription/shop": Unchanged, "Subscription/store": Unchanged}},
 		"SecretInUse":         {remove: []string{"shared"}, want: want{"ManagedSecret/shared": Refused}},
 		"SecretLeft": {
 			remove: []string{"shared"}, after: []string{", auth: {header: A, valueManagedSecretRef: {name: shared}}", ""}, want: want{"ManagedSecret/shared": Delete, "Mcp/tools": Update},

@@ -76,9 +76,9 @@ func TestDiffPredictsARenameThatKeepsAGeneratedCredential(t *testing.T) {
 		byExternalName         bool
 		want                   map[string]Action
 	}{
-		"Token":                    {"Subscription", token, "conn", false, map[string]Action{"Subscription/old": Unchanged}},
-		"Token/ExternalName":       {"Subscription", token, "conn", true, map[string]Action{"Subscription/old": Unchanged}},
-		"Token/ExternalNameSecret": {"Subscription", token, "conn-2", true, map[string]Action{"Subscription/old": Unchanged}},
+		"Token":                    {"Subscription", token, "conn", false, map[string]Action{"Subscription/old": Unchanged, "Subscription/next": Unchanged}},
+		"Token/ExternalName":       {"Subscription", token, "conn", true, map[string]Action{"Subscription/old": Unchanged, "Subscription/next": Unchanged}},
+		"Token/ExternalNameSecret": {"Subscription", token, "conn-2", true, map[string]Action{"Subscription/old": Unchanged, "Subscription/next": Unchanged}},
 		"Key":                      {"ApiKey", key, "conn", false, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged}},
 		"Key/ExternalName":         {"ApiKey", key, "conn", true, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged}},
 		"Key/ExternalNameSecret":   {"ApiKey", key, "conn-2", true, map[string]Action{"ApiKey/old": Unchanged, "ApiKey/next": Unchanged}},

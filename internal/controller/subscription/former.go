@@ -72,7 +72,7 @@ func (e *external) withdrawFormer(ctx context.Context, w formerWithdrawal) error
 		if e.records.NoteWrite(ctx, err); err != nil {
 			return err
 		}
-		e.Recorder.Event(e.CR, event.Warning("Replaced", fmt.Errorf("set the replaced subscription %q to %s: it was back at the gateway, as after a restore; delete it there", id, w.status)))
+		e.Recorder.Event(e.CR, event.Warning("Replaced", fmt.Errorf("set the replaced subscription %q to %s: it was back at the gateway, as after a restore, and stays closed after a resumption; delete it there, unless it has the only copy of an imported customer's token", id, w.status)))
 	}
 	return nil
 }
