@@ -325,6 +325,9 @@ func (r *repository) in(d time.Duration) *metav1.Time {
 // watchReconcile does what the cluster and the callers do after each reconcile.
 func (r *repository) watchReconcile(kind string, key client.ObjectKey, reconcile func()) {
 	before := r.Gateway.Writes()
+	if before > 1000 {
+		r.fail("the provider does not stop writing")
+	}
 	reconcile()
 	writes := r.Gateway.Requests(emulator.Match{Writes: true})[before:]
 	for _, w := range writes {

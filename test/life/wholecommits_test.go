@@ -78,6 +78,8 @@ func TestWholeCommits(t *testing.T) {
 		"KeyLeavesASoftDeletedAPI":        {twice(withKeys(created, byHand)), append([]fixedCommit{commitOf(stays, renameSameHandle, api)}, movedLater...)},
 		"InheritedHandleIsRetitled":       {withTokens(created, byHand), []fixedCommit{commitOf(stays, renameSameTitle, api), commitOf(revertedSettled, retitleSameHandle, api)}},
 		"SuspendedKeyIsRenamedWithItsAPI": {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameSameTitle, api, suspendCaller, first, renameCallerAndSecret, first)}},
+		"ImportIsLinkedOnlyByItsSecret":   {withTokens(imported), []fixedCommit{commitOf(stays, renameCallerOnly, first), commitOf(revertedSettled, renameCallerAndSecret, first)}},
+		"LeakedTokenFollowsItsAPI":        {withTokens(castCaller{Source: importedWithValue, API: byReference}, created), []fixedCommit{commitOf(stays, "report the value", first), commitOf(stays, retitle, api)}},
 		"PrunedImport":                    {withTokens(imported), []fixedCommit{commitOf(revertedSettled, pruneCaller, first)}},
 	} {
 		for generation, legacy := range map[string]bool{"Legacy": true, "InPlace": false} {

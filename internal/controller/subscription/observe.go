@@ -107,7 +107,13 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 		return &observation{exists: true, replace: step}, err
 	}
 	// The gateway's database may have been restored, with other subscriptions in place of this one.
-	e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
+	mayFollow := in.Desired.APIProblem == nil && in.Desired.APIID != in.Baseline.Fields[spec.FieldAPIID]
+	if mayFollow {
+		// The answers may be about the new API's subscriptions. Those of the former API would outdate them for ever.
+		e.tokens.ForgetOutdatedAnswers(ctx, secrets.Seen{}, nil)
+	} else {
+		e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
+	}
 	e.leaks.Reopen()
 	e.leaks.FindRevived(ctx, in)
 	if !e.Policies.ShouldCreate() {
@@ -132,6 +138,9 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 	}
 	if in, err = e.followRenamedAPI(ctx, in); err != nil {
 		return nil, err
+	}
+	if mayFollow {
+		e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
 	}
 	refusedEdit := checkImmutable(e.CR, in.Baseline, in.Desired, &gateway.Subscription{})
 	in.Desired = desiredForRecreate(e.CR, in.Baseline, in.Desired)

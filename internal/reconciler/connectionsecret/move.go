@@ -77,8 +77,12 @@ func (m Mover) Move(ctx context.Context) (from, to *corev1.Secret, err error) {
 	switch {
 	case err != nil:
 		return nil, nil, err
-	case from == nil || !m.Belongs(from) || !m.hasValue(from):
+	case from == nil || !m.Belongs(from):
 		status.ConnectionSecretName = ""
+		return nil, nil, nil
+	case !m.hasValue(from):
+		// The name may be all that links an imported subscription to the manifest of a revert.
+		status.ConnectionSecretName, status.FormerConnectionSecrets = "", append(slices.DeleteFunc(status.FormerConnectionSecrets, func(name string) bool { return name == from.Name }), from.Name)
 		return nil, nil, nil
 	case metav1.GetControllerOf(from) == nil:
 		// The Secret is restored, and its value may have been withdrawn since the backup. A copy would hide that, so
@@ -155,7 +159,7 @@ func (m Mover) copy(ctx context.Context, from, over *corev1.Secret) (*corev1.Sec
 }
 
 // ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and forgets
-// the Secrets that have no value left. It sends no request for a resource without such Secrets.
+// the Secrets that have no value left, unless the resource has none either. It sends no request for a resource without such Secrets.
 func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	status := m.Resource.CredentialStatus()
 	if len(status.FormerConnectionSecrets) == 0 || Name(m.Resource) == "" {
@@ -173,8 +177,8 @@ func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 		if name == Name(m.Resource) || name == m.Source {
 			continue // A user's next value in the source must not pass for a replaced value.
 		}
-		hasValue, failed := m.clear(ctx, name, current, leaks)
-		if err = errors.Join(err, failed); hasValue || failed != nil {
+		keep, failed := m.clear(ctx, name, current, leaks)
+		if err = errors.Join(err, failed); keep || failed != nil {
 			left = append(left, name)
 		}
 	}
@@ -182,7 +186,7 @@ func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	return err
 }
 
-func (m Mover) clear(ctx context.Context, name string, current *corev1.Secret, leaks leak.Record) (hasValue bool, err error) {
+func (m Mover) clear(ctx context.Context, name string, current *corev1.Secret, leaks leak.Record) (keep bool, err error) {
 	was, err := m.read(ctx, name)
 	if was == nil || !m.Belongs(was) {
 		return false, err
@@ -194,7 +198,7 @@ func (m Mover) clear(ctx context.Context, name string, current *corev1.Secret, l
 	if len(s.Data) < len(was.Data) {
 		err = m.Kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{}))
 	}
-	return m.hasValue(s), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
+	return m.hasValue(s) || !m.hasValue(current), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
 }
 
 func (m Mover) isWithdrawn(value string, current *corev1.Secret, leaks leak.Record) bool {
