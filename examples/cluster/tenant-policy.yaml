@@ -89,7 +89,7 @@ spec:
       variables.spec.?managementPolicies.orValue(['*']) == ['*'] ||
       variables.isCredential && variables.spec.?managementPolicies == variables.oldSpec.?managementPolicies
     message: "spec.managementPolicies are not for tenants: what they leave at the gateway has nobody to revoke it"
-  # The new value after a leak would start an expiresIn again.
+  # The new value after a leak would start an expiresIn again, so such a key has to be suspended too.
   - expression: >-
       !variables.isGrant ||
       variables.changed[0].all(f, f in ['forProvider', 'suspended', 'expiresAt']) && variables.changed[1].all(f, f in ['status', 'expiresAt']) &&
@@ -100,10 +100,10 @@ spec:
       !has(p[1].expiresAt) || has(p[0].expiresAt) && timestamp(p[0].expiresAt) <= timestamp(p[1].expiresAt)) &&
       variables.changedAnnotations.all(a, a == variables.leaked && a in variables.annotations &&
       (!(a in variables.oldAnnotations) || variables.oldAnnotations[a].split(',').all(l, variables.annotations[a].contains(l.trim()))) &&
-      !(has(variables.old.expiresIn) && dyn(oldObject).?status.?conditions.orValue([]).exists(c, c.reason == 'Expired')))
+      (!has(variables.old.expiresIn) || variables.spec.?suspended.orValue(false)))
     message: >-
       this resource names its API by ID, so a tenant may only end its access: revoke or suspend it, let it expire sooner,
-      report a leak or delete it; for any other change, ask the administrator
+      report a leak or delete it; for any other change, an administrator has to be exempted in this policy
   - expression: "oldObject == null || oldObject.metadata.?finalizers.orValue([]).all(f, f in object.metadata.?finalizers.orValue([]))"
     message: "finalizers are not for tenants to remove: what is then left at the gateway has nobody to revoke it"
 ---

@@ -246,7 +246,7 @@ func (d *draft) wantNoNewCalls(before, after []call, ended map[*caller]bool) {
 	for _, c := range after {
 		couldCall := slices.ContainsFunc(before, func(b call) bool { return b.by == c.by && b.context == c.context })
 		replacement := ended[c.by] && couldCall && c.value == d.published(c.by)
-		if !slices.Contains(before, c) && !replacement && !d.endsWithdrawalOutsideGit(c) && !d.endsRefusalOfSelector(c) {
+		if !slices.Contains(before, c) && !replacement && !d.endsWithdrawalOutsideGit(c) && !d.replacesAdrift(c) {
 			d.fail("%s passes after the revert, and did not before the commit", c)
 		}
 	}
@@ -269,10 +269,10 @@ func (d *draft) endsWithdrawalOutsideGit(c call) bool {
 	return committed == nil || ptr.Deref(asSubscription(committed).Spec.ForProvider.Status, "") == v1alpha1.SubscriptionActive
 }
 
-// endsRefusalOfSelector reports whether a reverted commit has replaced a resource whose selector was kept from an API
-// at another URL. Only that resource knew the former URL, and its manifest asks for the new one (S25).
-func (d *draft) endsRefusalOfSelector(c call) bool {
-	if c.by == nil || c.by.API != byLabels || !d.head.adrift[c.by.role] || d.head.api(c.by.api) == nil {
+// replacesAdrift reports whether a reverted commit has replaced a resource that could not follow to its API. Only that
+// resource knew the former API, and its manifest asks for the new one (S25, R18).
+func (d *draft) replacesAdrift(c call) bool {
+	if c.by == nil || !d.head.adrift[c.by.role] || d.head.api(c.by.api) == nil {
 		return false
 	}
 	replaced := d.next.resource(c.by) == nil || isRenamed(d.head, d.next, c.by)

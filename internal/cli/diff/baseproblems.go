@@ -58,7 +58,7 @@ func (c *Command) markProblemsOfBase(ctx context.Context, p *preview, results []
 	}
 	for i, r := range results {
 		if isCandidate(r) && reflect.DeepEqual(r, inBase[r.String()]) {
-			results[i].InBase, results[i].Notes = true, append(r.Notes, "the base has the same problem, so it does not fail this check")
+			results[i].InBase, results[i].Notes = true, append(r.Notes, "this problem does not count, because the base has it too")
 		}
 	}
 }

@@ -22,9 +22,7 @@ import (
 	"fmt"
 	"slices"
 
-	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
@@ -93,6 +91,9 @@ func (c *Command) Run(ctx context.Context, env *command.Env) error {
 	}
 	c.markProblemsOfBase(ctx, p, results)
 	r := newReport(results)
+	if len(results) == 0 && !files.hasOurs() {
+		env.Log.Warnf("nothing was compared: the files have no managed resource of this provider, and change no composite that controls one")
+	}
 	if !p.knowsClusterID && slices.ContainsFunc(results, mayNameAnOwner) {
 		env.Log.Warnf("no managed resource shows the cluster's ID, so objects that the provider made earlier can count as conflicts; give the provider's --cluster-id")
 	}
@@ -133,21 +134,16 @@ func firstConfig(ctx context.Context, env *command.Env, leads []manifest) (conne
 			return of(product.Object, product.GetNamespace()), true
 		}
 	}
-	// Files with only composites name no provider config, but the resources of composites do.
-	apis := &v1alpha1.RestApiList{}
-	if err == nil && !slices.ContainsFunc(leads, func(m manifest) bool { return !m.isNamespace() }) && cluster.List(ctx, apis, client.Limit(100)) == nil {
-		for i := range apis.Items {
-			if api := &apis.Items[i]; metav1.GetControllerOfNoCopy(api) != nil {
-				return of(fieldsOf(api), api.Namespace), true
-			}
-		}
-	}
 	return connection.Ref{}, false
 }
 
 func (c *Command) newPreview(ctx context.Context, env *command.Env, files *change) (*preview, error) {
 	flags, scoped := c.Flags, *env
-	if config, ok := firstConfig(ctx, env, files.leads); ok {
+	config, ok := firstConfig(ctx, env, files.leads)
+	if !ok && !flags.Named() {
+		config, ok = configOfComposed(ctx, env, files)
+	}
+	if ok {
 		if scoped.Namespace = config.Namespace; !flags.Named() {
 			flags = connect.FlagsFor(config.Kind, config.Name)
 		}

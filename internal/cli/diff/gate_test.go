@@ -148,6 +148,7 @@ func TestDiffSaysWhatBecomesOfACredential(t *testing.T) {
 		"SuccessorIsBroken": {token("old", "conn", ""), token("next", "conn", ", subscriptionPlanName: Unknown"), "the token ends, and Secret default/conn keeps", 1},
 		"OtherSecret":       {token("old", "conn", ""), token("next", "conn-2", ""), "the token is replaced", 1},
 		"KeyWithOtherName":  {key("old", "conn", ""), key("next, annotations: {crossplane.io/external-name: other}", "conn", ""), "the key is replaced", 1},
+		"OtherAPI":          {token("old", "conn", own), strings.Replace(token("next", "conn", own), "name: books", "name: watched", 1), "the token ends", 1},
 		"Deleted":           {token("old", "conn", ""), "", "the token ends, and no Secret keeps", 1},
 		"DeletedKey":        {key("old", "conn", ""), "", "the key ends, and no Secret keeps", 1},
 		"DeletedOwn":        {token("old", "conn", own), "", "the token ends, and Secret default/values keeps", 1},
@@ -166,7 +167,7 @@ func TestDiffSaysWhatBecomesOfACredential(t *testing.T) {
 			}
 			was, r := value("conn"), w.workflow(before, after)
 			lines := 1
-			if tc.after != "" && name != "SuccessorIsBroken" {
+			if tc.after != "" && !strings.Contains(tc.says, "ends") {
 				lines = 2
 			}
 			if r.Code != tc.code || strings.Count(r.Stdout, tc.says) != lines {
@@ -183,7 +184,7 @@ func TestDiffSaysWhatBecomesOfACredential(t *testing.T) {
 }
 
 func (w *world) holds(token string) bool {
-	return slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return w.Gateway.HoldsToken(s.ID, token) })
+	return slices.ContainsFunc(w.Gateway.Subscriptions(), func(s emulator.Subscription) bool { return s.APIHandle == "books" && w.Gateway.HoldsToken(s.ID, token) })
 }
 
 // contract: G1, S38

@@ -167,7 +167,11 @@ func (c *change) isEmpty() bool {
 			return false
 		}
 	}
-	return !slices.ContainsFunc(c.leads, func(m manifest) bool { return !m.isNamespace() })
+	return !c.hasOurs()
+}
+
+func (c *change) hasOurs() bool {
+	return slices.ContainsFunc(c.leads, func(m manifest) bool { return !m.isNamespace() })
 }
 
 // isSame reports whether a document of the base is as one of the files.

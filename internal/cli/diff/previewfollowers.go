@@ -82,7 +82,11 @@ func (p *preview) noteFollower(it *item) {
 	if !it.follows() {
 		return
 	}
-	if it.note(writeplan.FollowsNote); it.write != Create {
+	if !slices.Contains(it.notes, note{text: writeplan.FollowsNote}) {
+		it.note(writeplan.FollowsNote)
+	}
+	// A key that was just created needs a dummy key under its former API first, so its plan has no create yet.
+	if it.write != Create && it.action() != Unchanged {
 		return
 	}
 	it.write = Replace

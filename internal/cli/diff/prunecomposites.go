@@ -24,9 +24,16 @@ import (
 
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/apimachinery/pkg/apis/meta/v1/unstructured"
+	"k8s.io/apimachinery/pkg/util/sets"
+	"sigs.k8s.io/controller-runtime/pkg/client"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/command"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/connect"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // This file follows the owner references from this project's resources up to the composites and claims of other
@@ -42,6 +49,8 @@ type foreign struct {
 	name   fullName
 	stored *unstructured.Unstructured
 }
+
+const labelComposite, labelClaim = "crossplane.io/composite", "crossplane.io/claim-name"
 
 // maxOwners ends a cycle of owner references.
 const maxOwners = 16
@@ -131,7 +140,7 @@ func (f foreignComposites) ownersInChange(ctx context.Context, o metav1.Object) 
 			}
 		}
 		if below = above.stored; above.stored == nil {
-			return append(found, f.rootsByLabel(o, found)...)
+			return append(found, f.rootsByLabel(o, above, found)...)
 		}
 	}
 	return found
@@ -139,8 +148,11 @@ func (f foreignComposites) ownersInChange(ctx context.Context, o metav1.Object) 
 
 // rootsByLabel is for a user who may not read the composites. Crossplane labels each resource with the name of its
 // topmost composite, and of that composite's claim.
-func (f foreignComposites) rootsByLabel(o metav1.Object, known []foreign) (found []foreign) {
-	for _, label := range []string{"crossplane.io/composite", "crossplane.io/claim-name"} {
+func (f foreignComposites) rootsByLabel(o metav1.Object, unread foreign, known []foreign) (found []foreign) {
+	for _, label := range []string{labelComposite, labelClaim} {
+		if o.GetLabels()[label] == unread.name.key.Name && unread.name.key.Namespace != "" {
+			continue // The owner reference has the kind too, so an object of another kind is no match.
+		}
 		for _, name := range f.named[o.GetLabels()[label]] {
 			namespace := cmp.Or(o.GetLabels()["crossplane.io/claim-namespace"], o.GetNamespace())
 			doc := cmp.Or(f.change.objects[name], f.change.removed[name])
@@ -169,4 +181,26 @@ func (f foreignComposites) ownerOf(ctx context.Context, o metav1.Object) (foreig
 		f.read[full] = foreign{full, stored}
 	}
 	return f.read[full], name != ""
+}
+
+// configOfComposed returns the provider config of an API that a composite in the files controls. Such files name none.
+func configOfComposed(ctx context.Context, env *command.Env, files *change) (connection.Ref, bool) {
+	cluster, err := connect.Cluster(env)
+	apis := &v1alpha1.RestApiList{}
+	if err != nil || files.hasOurs() || cluster.List(ctx, apis, client.InNamespace(env.Namespace)) != nil {
+		return connection.Ref{}, false
+	}
+	names := sets.New[string]()
+	for _, name := range slices.Concat(sortedNames(files.objects), sortedNames(files.removed)) {
+		names.Insert(name.key.Name)
+	}
+	for i := range apis.Items {
+		api := &apis.Items[i]
+		if ref := metav1.GetControllerOfNoCopy(api); ref != nil && names.HasAny(ref.Name, api.Labels[labelComposite], api.Labels[labelClaim]) {
+			config := scheduling.ConfigOf(api)
+			config.Namespace = api.Namespace
+			return config, true
+		}
+	}
+	return connection.Ref{}, false
 }

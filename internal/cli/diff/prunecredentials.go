@@ -54,7 +54,7 @@ func (d *deletions) noteCredentials(ctx context.Context) {
 	}
 	for _, it := range d.items {
 		if it.action() == Create && it.stored == nil {
-			for _, caller := range callerKeys(it.mg, it.parentInPlan().Handle) {
+			for _, caller := range callerKeys(it, it.parentInPlan().Handle) {
 				creators[caller] = it
 			}
 		}
@@ -71,7 +71,7 @@ func (d *deletions) noteCredentials(ctx context.Context) {
 			continue
 		}
 		if next == nil {
-			for _, caller := range callerKeys(it.mg, parentInStatus(it.mg).Handle) {
+			for _, caller := range callerKeys(it, parentInStatus(it.mg).Handle) {
 				next = cmp.Or(next, creators[caller])
 			}
 		}
@@ -81,13 +81,14 @@ func (d *deletions) noteCredentials(ctx context.Context) {
 	}
 }
 
-// callerKeys identifies the caller of a Subscription or an ApiKey: by its connection Secret, and by its application.
-func callerKeys(mg managedResource, api string) (keys []string) {
-	if name := connectionsecret.NameInSpec(mg); name != "" {
-		keys = append(keys, "secret/"+mg.GetNamespace()+"/"+name)
+// callerKeys identifies a caller of an API: by its connection Secret, and by its application.
+func callerKeys(it *item, api string) (keys []string) {
+	prefix := it.Kind + "/" + it.Namespace + "/" + api
+	if name := connectionsecret.NameInSpec(it.mg); name != "" {
+		keys = append(keys, prefix+"/secret/"+name)
 	}
-	if s, ok := mg.(*v1alpha1.Subscription); ok && ptr.Deref(s.Spec.ForProvider.ApplicationID, "") != "" {
-		keys = append(keys, "application/"+s.Namespace+"/"+api+"/"+*s.Spec.ForProvider.ApplicationID)
+	if s, ok := it.mg.(*v1alpha1.Subscription); ok && ptr.Deref(s.Spec.ForProvider.ApplicationID, "") != "" {
+		keys = append(keys, prefix+"/application/"+*s.Spec.ForProvider.ApplicationID)
 	}
 	return keys
 }
@@ -114,7 +115,7 @@ func (d *deletions) noteFate(ctx context.Context, it, next *item, objectStays bo
 	if own, secret := d.valueAfter(ctx, it); own == value {
 		copyIn = secret
 	}
-	creates := next != nil && next.plan.Has(writeplan.Create) && next.writes()
+	creates := next != nil && (next.plan.Has(writeplan.Create) || next.follows()) && next.writes()
 	// A suspended ApiKey has no key at the gateway, and creates it when it resumes.
 	waits := next != nil && next.action() == Unchanged && d.endOf(next.mg) != ""
 	rotates := next != nil && (next.endsLeak || slices.ContainsFunc(next.Changes, func(c Change) bool { return c.secret }))
@@ -141,8 +142,13 @@ func (d *deletions) noteFate(ctx context.Context, it, next *item, objectStays bo
 	}
 }
 
-// valueBefore returns the token or key in the Secrets of a stored resource, or "".
+// valueBefore returns the token or key of a stored resource, or "" if no Secret is known to have it.
 func (d *deletions) valueBefore(ctx context.Context, mg managedResource) string {
+	value := d.appliedCredential(ctx, mg)
+	if _, isKey := mg.(*v1alpha1.ApiKey); value != "" || !isKey {
+		return value
+	}
+	// The gateway lacks a suspended key, whose value is in its Secret all the same.
 	if name, key := ownCredential(mg); name != "" {
 		return credentialIn(ctx, d.cluster, mg.GetNamespace(), name, key)
 	}

@@ -198,10 +198,10 @@ func (r Report) has(outcomes []Action) bool {
 		action := result.Action
 		if result.InBase {
 			// A write and a resumption count all the same.
-			result.partlyRefused, result.Opens = false, result.Opens && action != Unchanged
 			if action == Refused || action == Conflict || action == Unknown {
 				action = Unchanged
 			}
+			result.partlyRefused, result.Opens = false, result.Opens && action != Unchanged
 		}
 		return len(outcomes) == 0 && action != Unchanged || slices.Contains(outcomes, action) || result.Opens && slices.Contains(outcomes, open) ||
 			result.Resumes && slices.Contains(outcomes, resume) || result.partlyRefused && slices.Contains(outcomes, Refused)

@@ -67,7 +67,7 @@ func (r *reader) securityOf(item, op value) *security {
 	for _, scheme := range s.schemes {
 		r.usedSchemes[scheme]++
 	}
-	if !s.required && (r.text(op, authType).text != "" || r.protectsAll && !s.stated) {
+	if !s.required && (r.text(op, authType).text != "" || r.protectsAll) {
 		return &security{stated: true, required: true}
 	}
 	return s

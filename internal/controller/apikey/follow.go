@@ -39,7 +39,7 @@ func (e *external) lead(l location) selection.Lead {
 	switch ref := e.cr.Spec.ForProvider.Parent.IDRef; {
 	case l.spec.refusal != nil:
 	case l.spec.problem == nil:
-		return selection.Lead{Handle: l.spec.Handle}
+		return selection.Resolved(e.cr.CredentialStatus(), ref, l.spec.Handle)
 	case ref != nil && l.spec.awaited == "":
 		return selection.Lead{Missing: ref.Name}
 	}
@@ -52,8 +52,7 @@ func (e *external) leadsBack(l location) bool {
 }
 
 // leavesParent reports whether the resource gives up its keys, to create them under the parent of its spec. That is
-// so if their parent is soft-deleted, or the spec leads back. It returns a problem if the keys have to stay under a
-// soft-deleted parent.
+// so if their parent is soft-deleted, or the spec leads back. It returns a problem if the keys have to stay then.
 func (e *external) leavesParent(ctx context.Context, l location, desired gateway.APIKeyID) (bool, error) {
 	leadsBack := e.leadsBack(l)
 	if !leadsBack {
@@ -82,7 +81,7 @@ func (e *external) leavesParent(ctx context.Context, l location, desired gateway
 		return true, nil
 	}
 	if scheduling.KeepPolling(ctx); leadsBack {
-		return false, nil
+		return false, rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.parent names a former API again, but the key stays on the %s, because %s; correct that, or name the %[1]s", l.id.Parent, obstacle)
 	}
 	return false, rules.Problemf(v1alpha1.ReasonImmutableField, "spec.forProvider.parent now leads to the %s, but the key stays on its former API, because %s; %s",
 		desired.Parent, obstacle, remedy.OnSoftDeleted(l.id.Parent))

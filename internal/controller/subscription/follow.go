@@ -40,7 +40,7 @@ func (e *external) leadOf(ctx context.Context, d spec.Desired) selection.Lead {
 	switch ref := e.CR.Spec.ForProvider.APIIDRef; {
 	case d.APIRefusal != nil:
 	case d.APIProblem == nil:
-		return selection.Lead{Handle: d.APIID}
+		return selection.Resolved(e.CR.CredentialStatus(), ref, d.APIID)
 	case ref != nil && e.references.AwaitedAPI(ctx) == "":
 		return selection.Lead{Missing: ref.Name}
 	}
@@ -101,10 +101,13 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 	}
 	lead, status := e.leadOf(ctx, d), e.CR.CredentialStatus()
 	if lead.IsBack(status, api.Handle) && e.CR.Spec.ForProvider.APIID == nil {
-		if e.whyTokenStays(ctx, in) == "" {
+		obstacle := e.whyTokenStays(ctx, in)
+		if obstacle == "" {
 			return in, e.leaving(live)
 		}
 		scheduling.KeepPolling(ctx)
+		in.Immutable = rules.Problemf(v1alpha1.ReasonImmutableField, "%s names a former API again, but the subscription stays on the API %q, because %s; correct that, or name the API %[2]q", spec.APIField(e.CR), api.Handle, obstacle)
+		return in, nil
 	}
 	if !e.Gateway.IsSoftDeleted(ctx, api, suspected) {
 		return in, nil

@@ -105,16 +105,20 @@ func (g Guard) ChecksAll() bool { return g.hasCondition(always) }
 // ChecksNothing reports whether an artifact serves calls, and no operation has a guard that its callers must pass.
 func ChecksNothing(spec gateway.AnySpec) bool {
 	served := slices.DeleteFunc(spec.Served(), func(o gateway.ServedOperation) bool { return o.Denied })
-	return isDeployed(spec) && len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool { return slices.ContainsFunc(GuardOf(o), check.binds) })
+	return isDeployed(spec) && len(served) > 0 && !slices.ContainsFunc(served, func(o gateway.ServedOperation) bool {
+		return slices.ContainsFunc(GuardOf(o), func(c check) bool { return c.binds(o.Method) })
+	})
 }
 
-// sparesSome matches a condition that leaves out some methods or paths, such as the OPTIONS of a browser's preflight.
-var sparesSome = regexp.MustCompile(`^\s*` + notOne + `(\s*&&\s*` + notOne + `)*\s*$`)
+// sparesMethods matches a condition that only leaves out some methods, such as the OPTIONS of a browser's preflight.
+var sparesMethods = regexp.MustCompile(`^\s*` + notMethod + `(\s*&&\s*` + notMethod + `)*\s*$`)
 
-const notOne = `(request\.(Method|Path)\s*!=\s*("[^"]*"|'[^']*')|!\(request\.(Method|Path)\s*(==|in)[^()&|]*\)|!request\.Path\.(starts|ends)With\([^()]+\))`
+const notMethod = `(request\.Method\s*!=\s*["']\w+["']|!\(request\.Method\s*(==|in)[\w\s"',\[\]]+\))`
 
-// binds is false if a caller may be able to avoid a check, as by a header.
-func (c check) binds() bool { return c.condition == always || sparesSome.MatchString(c.condition) }
+// binds reports whether no call with a method can avoid a check.
+func (c check) binds(method string) bool {
+	return c.condition == always || sparesMethods.MatchString(c.condition) && !strings.Contains(c.condition, strings.ToUpper(method))
+}
 
 // IsOpen reports whether some operation has no unconditional guard. An agent's card is meant to be public.
 func IsOpen(spec gateway.AnySpec) bool {

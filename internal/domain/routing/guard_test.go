@@ -24,8 +24,8 @@ import (
 
 func TestAConditionThatSparesPreflightsStillChecks(t *testing.T) {
 	for condition, checks := range map[string]bool{
-		``: true, `request.Method != "OPTIONS"`: true, `request.Method != 'OPTIONS' && request.Path != "/health"`: true, `!(request.Method in ["OPTIONS", "HEAD"])`: true,
-		`false`: false, `request.Method == "POST"`: false, `request.Method != "OPTIONS" && "x-check" in request.Headers`: false,
+		``: true, `request.Method != "OPTIONS"`: true, `request.Method != 'OPTIONS' && request.Method != "HEAD"`: true, `!(request.Method in ["OPTIONS", "HEAD"])`: true,
+		`false`: false, `request.Method != "GET"`: false, `request.Method == "POST"`: false, `request.Method != "OPTIONS" && "x-check" in request.Headers`: false,
 	} {
 		spec := gateway.RestAPISpec{
 			Policies:   []gateway.Policy{{Name: PolicyKey, ExecutionCondition: condition}},

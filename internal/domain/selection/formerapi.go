@@ -17,6 +17,7 @@ limitations under the License.
 package selection
 
 import (
+	"cmp"
 	"slices"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -41,10 +42,27 @@ func (l Lead) IsBack(s *v1alpha1.CredentialStatus, current string) bool {
 
 // NoteLoss records that the API with the handle current no longer serves the token or key.
 func (l Lead) NoteLoss(s *v1alpha1.CredentialStatus, current string) {
-	isCurrent := func(former v1alpha1.FormerAPI) bool { return former.ID == current }
-	if l == (Lead{}) || l.Handle == current || l.IsBack(s, current) || l.Missing == "" && slices.ContainsFunc(s.FormerAPIs, isCurrent) {
+	if l == (Lead{}) || l.Handle == current || l.IsBack(s, current) {
 		return
 	}
-	all := append(slices.DeleteFunc(slices.Clone(s.FormerAPIs), isCurrent), v1alpha1.FormerAPI{ID: current, Reference: l.Missing})
-	s.FormerAPIs = all[max(len(all)-maxFormerAPIs, 0):]
+	if i := slices.IndexFunc(s.FormerAPIs, func(former v1alpha1.FormerAPI) bool { return former.ID == current }); i >= 0 {
+		s.FormerAPIs[i].Reference = cmp.Or(s.FormerAPIs[i].Reference, l.Missing)
+		return
+	}
+	s.FormerAPIs = append(s.FormerAPIs[max(len(s.FormerAPIs)+1-maxFormerAPIs, 0):], v1alpha1.FormerAPI{ID: current, Reference: l.Missing})
+}
+
+// Resolved returns the lead of a reference, which may be nil, to an API. From now on its name stands for that API, and
+// for no former one: the token or key must stay if that resource is missing later.
+func Resolved(s *v1alpha1.CredentialStatus, ref *v1alpha1.Reference, handle string) Lead {
+	if ref == nil {
+		return Lead{Handle: handle}
+	}
+	s.FormerAPIs = slices.DeleteFunc(s.FormerAPIs, func(former v1alpha1.FormerAPI) bool { return former.ID != handle && former.ID == ref.Name })
+	for i, former := range s.FormerAPIs {
+		if former.ID != handle && former.Reference == ref.Name {
+			s.FormerAPIs[i].Reference = ""
+		}
+	}
+	return Lead{Handle: handle}
 }

@@ -45,3 +45,16 @@ func TestWayBack(t *testing.T) {
 		t.Errorf("want the last %d APIs, got %+v", maxFormerAPIs, s.FormerAPIs)
 	}
 }
+
+// contract: A14
+func TestTheNameOfTheNewAPILeadsNotBack(t *testing.T) {
+	for _, name := range []string{"next", "books"} {
+		s := &v1alpha1.CredentialStatus{}
+		Lead{Missing: name}.NoteLoss(s, "books")
+		Resolved(s, &v1alpha1.Reference{Name: name}, "films").NoteLoss(s, "books")
+		Resolved(s, &v1alpha1.Reference{Name: name}, "films")
+		if (Lead{Missing: name}).IsBack(s, "films") {
+			t.Errorf("the token leaves its API when the resource %q goes: %+v", name, s.FormerAPIs)
+		}
+	}
+}

@@ -168,7 +168,11 @@ func watchSuccessors[M resource.ModernManaged](k *scheduling.Kind[M], kube clien
 		return nil
 	})
 	rules.AddIndex(k, indexNames, func(mg M) []string {
-		if name := def.nameOf(mg); name != "" {
+		name := def.nameOf(mg)
+		if deleted, ok := resource.Managed(mg).(v1alpha1.Managed); ok && name != "" && meta.WasDeleted(mg) {
+			return successor.UniqueNames(deleted)
+		}
+		if name != "" {
 			return []string{name}
 		}
 		return nil

@@ -61,9 +61,11 @@ func (k *Keeper) findHolder(ctx context.Context, t token.Token) (*v1alpha1.Subsc
 		if name, _ := spec.TokenSource(o); name == "" || !o.Status.Deployed || at.ID == own.ID || at.APIID != own.APIID || at.Endpoint != own.Endpoint {
 			continue
 		}
-		if read, err := ReadAnyToken(ctx, k.Kube, o); err != nil {
-			return nil, read, err
-		} else if read.Value == t.Value {
+		switch read, err := ReadAnyToken(ctx, k.Kube, o); {
+		case err != nil, read.Unreadable && read.Problem.Reason == v1alpha1.ReasonTokenSecretMissing:
+			// The error would name a Secret that may be another tenant's.
+			return nil, read, errors.New("cannot read the Secret of another Subscription to the API, to compare the tokens; the plan stays until that succeeds")
+		case read.Value == t.Value:
 			return o, read, nil
 		}
 	}
