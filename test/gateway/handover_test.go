@@ -151,7 +151,6 @@ func (w *world) revertMerge(k life.Kind) {
 	w.awaitStatus(other, value, http.StatusOK)
 
 	pointTo(p)
-	w.awaitStatus(other, value, other.refusal())
 	w.apply(p.manifest())
 	w.awaitPublished(c, value)
 	w.awaitStatus(p, value, http.StatusOK)

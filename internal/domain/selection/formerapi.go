@@ -35,8 +35,9 @@ type Lead struct{ Handle, Missing string }
 // IsBack reports whether the reference names an API that the token or key has left. current is the handle of its API now.
 func (l Lead) IsBack(s *v1alpha1.CredentialStatus, current string) bool {
 	return slices.ContainsFunc(s.FormerAPIs, func(former v1alpha1.FormerAPI) bool {
-		isNamed := l.Missing != "" && (l.Missing == former.ID || l.Missing == former.Reference)
-		return former.ID != current && (l.Handle == former.ID || isNamed)
+		// Any other missing name is a stale or mistyped reference, which ends no access.
+		hasDangled := l.Missing != "" && l.Missing == former.Reference
+		return former.ID != current && (l.Handle == former.ID || hasDangled)
 	})
 }
 
@@ -58,7 +59,6 @@ func Resolved(s *v1alpha1.CredentialStatus, ref *v1alpha1.Reference, handle stri
 	if ref == nil {
 		return Lead{Handle: handle}
 	}
-	s.FormerAPIs = slices.DeleteFunc(s.FormerAPIs, func(former v1alpha1.FormerAPI) bool { return former.ID != handle && former.ID == ref.Name })
 	for i, former := range s.FormerAPIs {
 		if former.ID != handle && former.Reference == ref.Name {
 			s.FormerAPIs[i].Reference = ""

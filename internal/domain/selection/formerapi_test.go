@@ -33,7 +33,7 @@ func TestWayBack(t *testing.T) {
 	Lead{Handle: "films"}.NoteLoss(s, "books")
 	// The new API is deleted too, before the revert arrives.
 	Lead{Missing: "films"}.NoteLoss(s, "films")
-	for lead, want := range map[Lead]bool{{Handle: "books"}: true, {Missing: "books"}: true, {Missing: "books-resource"}: true, {}: false, {Missing: "typo"}: false, {Handle: "films"}: false, {Handle: "songs"}: false} {
+	for lead, want := range map[Lead]bool{{Handle: "books"}: true, {Missing: "books"}: false, {Missing: "books-resource"}: true, {}: false, {Missing: "typo"}: false, {Handle: "films"}: false, {Handle: "songs"}: false} {
 		if got := lead.IsBack(s, "films"); got != want {
 			t.Errorf("%+v leads back: %t, with %+v", lead, got, s.FormerAPIs)
 		}
