@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A forcedDifference between twins is one that the provider cannot avoid without a guess.
@@ -68,6 +69,12 @@ var forcedDifferences = []forcedDifference{
 		advice:  "set the provider config's spec.ownership to Exclusive",
 		follow: func(p played) {
 			p.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipExclusive })
+			if p.catchUp(); !strings.Contains(p.get(p.consumers[0]).GetCondition(v1alpha1.TypeApplied).Message, "put the token into a new Secret") {
+				return
+			}
+			s := p.newOwnSecret(p.first)
+			framework.Must(p.t, p.Kube.Delete(p.t.Context(), s))
+			p.Add(s)
 		},
 	},
 	{

@@ -70,7 +70,7 @@ func copyLines(to, from *yaml.Node, line int) {
 		line = from.Line
 	}
 	to.Line = line
-	if to.Kind == yaml.SequenceNode {
+	if to.Kind != yaml.MappingNode {
 		for i, item := range to.Content {
 			var written *yaml.Node
 			if from != nil && i < len(from.Content) {
@@ -78,14 +78,14 @@ func copyLines(to, from *yaml.Node, line int) {
 			}
 			copyLines(item, written, line)
 		}
-	} else if to.Kind == yaml.MappingNode {
-		keys := map[string][2]*yaml.Node{}
-		for key, value := range Fields(from) {
-			keys[key.Value] = [2]*yaml.Node{key, value}
-		}
-		for key, value := range Fields(to) {
-			copyLines(key, keys[key.Value][0], line)
-			copyLines(value, keys[key.Value][1], line)
-		}
+		return
+	}
+	keys := map[string][2]*yaml.Node{}
+	for key, value := range Fields(from) {
+		keys[key.Value] = [2]*yaml.Node{key, value}
+	}
+	for key, value := range Fields(to) {
+		copyLines(key, keys[key.Value][0], line)
+		copyLines(value, keys[key.Value][1], line)
 	}
 }

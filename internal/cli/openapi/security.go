@@ -20,7 +20,6 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
-	"maps"
 	"net/http"
 	"regexp"
 	"slices"
@@ -136,7 +135,7 @@ func (r *reader) readKeys() {
 	slices.SortStableFunc(r.keys, func(a, b key) int { return cmp.Compare(a.scheme, b.scheme) })
 
 	isMain := func(k key) bool {
-		return r.usedSchemes[k.at.node] == slices.Max(slices.Collect(maps.Values(r.usedSchemes)))
+		return !slices.ContainsFunc(r.keys, func(other key) bool { return r.usedSchemes[other.at.node] > r.usedSchemes[k.at.node] })
 	}
 	if byDefault := r.securities[r.final(r.field(r.root, "security")).node]; byDefault != nil && len(byDefault.schemes) > 0 {
 		isMain = func(k key) bool { return slices.Contains(byDefault.schemes, k.at.node) }

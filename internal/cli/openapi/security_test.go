@@ -149,6 +149,7 @@ func TestTheDefaultSchemeDecides(t *testing.T) {
 		"Default":  {pets + admin + "security: [{user: []}]\n", "User-Key", false},
 		"MostUsed": {head + "paths:\n" + admin + "  /a: {get: {security: [{user: []}]}, put: {security: [{user: []}]}}\n", "User-Key", false},
 		"Bearer":   {pets + admin + "security: [{login: []}]\n", "X-API-Key", true},
+		"OnlyKey":  {head + "paths:\n" + admin + "  /a: {get: {security: [{login: []}]}, put: {security: [{login: []}]}}\n", "Admin-Key", true},
 		"Either":   {pets + "security: [{login: []}, {user: []}]\n", "User-Key", true},
 	} {
 		r := run(t, tc.document+schemes, "--auth", "api-key")

@@ -93,8 +93,8 @@ func (e *external) isAPIDeleted(ctx context.Context, handle string) (bool, error
 func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *observation) {
 	d, api := in.Desired, remote.APIParent(in.Baseline.Fields[spec.FieldAPIID])
 	unresolved := d.APIProblem != nil && d.APIProblem.Reason == v1alpha1.ReasonAPIMissing
-	leadsElsewhere := d.APIProblem == nil && d.APIID != api.Handle && e.CR.Spec.ForProvider.APIID == nil
-	suspected := unresolved || leadsElsewhere || e.Previous.Reason == v1alpha1.ReasonAPIMissing
+	mayFollow := leadsElsewhere(in) && e.CR.Spec.ForProvider.APIID == nil
+	suspected := unresolved || mayFollow || e.Previous.Reason == v1alpha1.ReasonAPIMissing
 	// A revocation waits for no read, and has to get through before the API can return.
 	if e.updater.NeedsRevoking(d, live) {
 		return in, nil
@@ -114,7 +114,7 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 	}
 	lead.NoteLoss(status, api.Handle)
 
-	if leadsElsewhere && d.APIRefusal == nil {
+	if mayFollow && d.APIRefusal == nil {
 		obstacle := e.whyTokenStays(ctx, in)
 		if obstacle == "" {
 			if softDeleted, _ := e.Gateway.ConfirmSoftDeleted(ctx, api); softDeleted {
@@ -178,4 +178,18 @@ func (e *external) leaveAPI(ctx context.Context, ids []string) error {
 		e.EndReadLag()
 	}
 	return nil
+}
+
+func leadsElsewhere(in spec.Inputs) bool {
+	return in.Desired.APIProblem == nil && in.Desired.APIID != in.Baseline.Fields[spec.FieldAPIID]
+}
+
+// forgetAnswersOfGone is forgetOutdatedAnswers for a resource that may follow a renamed API. Its answers may be about
+// the new API's subscriptions, and those of the former API would outdate them for ever.
+func (e *external) forgetAnswersOfGone(ctx context.Context, in spec.Inputs) {
+	if leadsElsewhere(in) {
+		e.tokens.ForgetOutdatedAnswers(ctx, secrets.Seen{}, nil)
+	} else {
+		e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
+	}
 }

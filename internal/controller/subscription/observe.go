@@ -107,13 +107,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 		return &observation{exists: true, replace: step}, err
 	}
 	// The gateway's database may have been restored, with other subscriptions in place of this one.
-	mayFollow := in.Desired.APIProblem == nil && in.Desired.APIID != in.Baseline.Fields[spec.FieldAPIID]
-	if mayFollow {
-		// The answers may be about the new API's subscriptions. Those of the former API would outdate them for ever.
-		e.tokens.ForgetOutdatedAnswers(ctx, secrets.Seen{}, nil)
-	} else {
-		e.forgetOutdatedAnswers(ctx, in, secrets.Seen{})
-	}
+	e.forgetAnswersOfGone(ctx, in)
 	e.leaks.Reopen()
 	e.leaks.FindRevived(ctx, in)
 	if !e.Policies.ShouldCreate() {
@@ -136,6 +130,7 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 		// The recreate would do too, but it may never be possible.
 		return &observation{exists: true, resend: &resend{in: in}}, nil
 	}
+	mayFollow := leadsElsewhere(in)
 	if in, err = e.followRenamedAPI(ctx, in); err != nil {
 		return nil, err
 	}
