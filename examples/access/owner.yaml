@@ -121,7 +121,8 @@ spec:
   - expression: "variables.dropped.size() == 0"
     messageExpression: >-
       'this write would drop ' + variables.dropped[0] + ', which another field manager has set, and ended tokens or keys could work again: ' +
-      'copy the decision into the manifest, or leave it out and apply with --server-side; to change or drop it on purpose, first make that change with kubectl edit'
+      'copy the decision into the manifest, or leave it out and apply with --server-side; to change or drop it on purpose, first make that change with kubectl edit' +
+      (request.options.?fieldManager.orValue('') == '' ? '; a program has to send a fieldManager to drop its own decisions' : '')
     reason: Forbidden
 ---
 apiVersion: admissionregistration.k8s.io/v1

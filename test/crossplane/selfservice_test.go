@@ -96,7 +96,7 @@ func (w *world) subscriptionOf(ask *unstructured.Unstructured) *unstructured.Uns
 // edit an object as a person does.
 func (w *world) edit(o *unstructured.Unstructured, patch string) {
 	w.t.Helper()
-	if err := w.kube.Patch(w.t.Context(), o.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch))); err != nil {
+	if err := w.kube.Patch(w.t.Context(), o.DeepCopy(), client.RawPatch(types.MergePatchType, []byte(patch)), testEditor); err != nil {
 		w.t.Fatalf("cannot edit %s %s: %v", o.GetKind(), o.GetName(), err)
 	}
 }
@@ -595,3 +595,6 @@ spec:
 		w.uninstalled()
 	})
 }
+
+// testEditor names the tests' edits. Only a named field manager may take its own decisions back.
+const testEditor = client.FieldOwner("test-edit")

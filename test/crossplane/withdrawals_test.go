@@ -119,7 +119,7 @@ func (c closing) withdraws(w *world, spec string) {
 	w.eventually("the product is as before", func() error {
 		restored := w.get(c.product)
 		restored.Object["spec"] = before
-		return w.kube.Update(w.t.Context(), restored)
+		return w.kube.Update(w.t.Context(), restored, testEditor)
 	})
 	c.answers(w, http.StatusOK)
 }

@@ -99,6 +99,5 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
-  replacementPolicy: AllowDowntime
   writeConnectionSecretToRef:
     name: web-shop

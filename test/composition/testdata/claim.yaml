@@ -113,6 +113,5 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
-  replacementPolicy: AllowDowntime
   writeConnectionSecretToRef:
     name: reports

@@ -80,7 +80,6 @@ spec:
   providerConfigRef:
     kind: ClusterProviderConfig
     name: default
-  replacementPolicy: AllowDowntime
 status:
   accessCount: 0
   apis:
@@ -310,7 +309,7 @@ metadata:
 ---
 apiVersion: v1
 data:
-  digest: 72dcfe1e376c8390308ef3f3b890879e432ad474d9663279d8e82c589829d20c
+  digest: b9fbe32c8c01146b4750a6bda4ba86e0097699d6e90d9c9dad4b38b5219124d4
 kind: ConfigMap
 metadata:
   annotations:
