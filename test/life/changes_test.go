@@ -253,6 +253,8 @@ func (d *draft) importCaller(role string) bool {
 	}
 	c.Source, c.API = either(c.isKey(), importedWithValue, exported), byReference
 	d.addManifests(d.next, c)
+	// The import of a key creates it again, because the gateway takes its record only with a create.
+	d.disturbed[role] = d.disturbed[role] || c.isKey()
 	return true
 }
 

@@ -125,6 +125,8 @@ func (d *draft) wantPredictions(all []prediction) {
 		switch isChecked := d.answer(call{context: p.context}) != http.StatusOK; {
 		case p.fate == diff.Kept && !passes && d.grants(p.by) && !d.mistaken:
 			d.fail("diff says that the value is kept, but %s gets %d", p.call, d.answer(p.call))
+		case d.next.adrift[p.by.role] && passes:
+			// An API that is deleted in the middle of its callers' hand-over passes its handle on, and so keeps more.
 		case p.fate != diff.Kept && passes && isChecked:
 			d.fail("diff says that the value is %s, but %s passes", p.fate, p.call)
 		case p.fate == diff.Lost && inSecret, p.fate == diff.Ended && !inSecret:

@@ -494,8 +494,8 @@ type SubscriptionStatus struct {
 	FormerIDs []string `json:"formerIds,omitempty"`
 
 	// IDs of up to five ACTIVE subscriptions of the same application and API that no
-	// resource owns. Their tokens keep working when this Subscription is revoked or
-	// deleted.
+	// resource owns. Their tokens keep working when this Subscription is deleted. A
+	// revocation reaches only those that are in formerIds.
 	// +optional
 	// +listType=atomic
 	UnownedIDs []string `json:"unownedIds,omitempty"`

@@ -20,11 +20,13 @@ import (
 	"context"
 	"errors"
 	"net/http"
+	"slices"
 	"strings"
 	"sync/atomic"
 	"testing"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	kerrors "k8s.io/apimachinery/pkg/api/errors"
@@ -198,6 +200,21 @@ func TestARevocationReachesAFormerSubscription(t *testing.T) {
 			w.wantCalls(true, thirdToken)
 			w.wantWithdrawal(true, "no resource owns")
 		})
+	}
+}
+
+// contract: S44
+func TestAFormerSubscriptionGetsNoAdviceToImportIt(t *testing.T) {
+	w := surveyed(t, emulator.Legacy)
+	restoreGateway := w.BackUpCredentials()
+	w.setToken("tok", otherToken)
+	w.finish()
+	restoreGateway()
+	w.poll("s")
+	w.countUnowned(1)
+	w.poll("s")
+	if !slices.ContainsFunc(w.h.Events.All(), func(e event.Event) bool { return strings.Contains(e.Message, "that this Subscription has replaced") }) {
+		t.Errorf("the events are %v", w.h.Events.All())
 	}
 }
 

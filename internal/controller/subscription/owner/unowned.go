@@ -181,7 +181,7 @@ func (j *Judge) ReportUnownedOfMissing(ctx context.Context, in spec.Inputs) {
 func (j *Judge) setUnowned(ids []string, application string) (isNew bool) {
 	isNew = slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(j.CR.Status.UnownedIDs, id) })
 	if j.CR.Status.UnownedIDs = ids; isNew {
-		j.Recorder.Event(j.CR, event.Warning("UnownedSubscription", errors.New(describeUnowned(application, ids))))
+		j.Recorder.Event(j.CR, event.Warning("UnownedSubscription", errors.New(j.describeUnowned(application, ids))))
 	}
 	return isNew
 }
@@ -190,7 +190,7 @@ func (j *Judge) setUnowned(ids []string, application string) (isNew bool) {
 func (j *Judge) ReportLeftBehind() {
 	of := consumerInStatus(j.CR)
 	if ids := unownedBeside(j.Gateway, j.CR, of, j.CR.Status.AtProvider.ID); len(ids) > 0 {
-		j.Recorder.Event(j.CR, events.LeftBehind(errors.New(events.BecauseDeleted+", but "+describeUnowned(of.ApplicationID, ids))))
+		j.Recorder.Event(j.CR, events.LeftBehind(errors.New(events.BecauseDeleted+", but "+j.describeUnowned(of.ApplicationID, ids))))
 	}
 }
 
@@ -202,7 +202,7 @@ func (j *Judge) WithUnowned(message string) string {
 	if len(j.CR.Status.UnownedIDs) == 0 || at.Status == "" || at.Status == gateway.SubscriptionActive && !j.Gateway.Exclusive() {
 		return message
 	}
-	warning := describeUnowned(strings.TrimSpace(at.ApplicationID), j.CR.Status.UnownedIDs)
+	warning := j.describeUnowned(strings.TrimSpace(at.ApplicationID), j.CR.Status.UnownedIDs)
 	if message == "" {
 		return warning
 	}
@@ -264,11 +264,16 @@ func (j *Judge) DescribeUnowned(unowned []gateway.Subscription) string {
 		ids = append(ids, shownID(j.Gateway, s.ID))
 	}
 	slices.Sort(ids)
-	return describeUnowned(spec.ApplicationOf(&unowned[0]), ids[:min(len(ids), maxNamedIDs)])
+	return j.describeUnowned(spec.ApplicationOf(&unowned[0]), ids[:min(len(ids), maxNamedIDs)])
 }
 
-func describeUnowned(application string, ids []string) string {
+func (j *Judge) describeUnowned(application string, ids []string) string {
 	listed := strings.Join(ids, ", ")
+	if !slices.ContainsFunc(ids, func(id string) bool { return !slices.Contains(j.CR.Status.FormerIDs, id) }) {
+		// No other Subscription may import it, and it may have the only copy of an imported token.
+		return fmt.Sprintf("the API stays open to %s through a subscription that this Subscription has replaced, and that is back at the gateway (%s); "+
+			"delete it at the gateway if nobody should use it, or return to it as docs/backup.md says", DescribeApplication(application), listed)
+	}
 	if strings.HasSuffix(listed, ellipsis) {
 		listed += "; the gateway lists whole IDs at /subscriptions?applicationId=" + url.QueryEscape(application)
 	}

@@ -1067,7 +1067,8 @@ spec:
               unownedIds:
                 description: IDs of up to five ACTIVE subscriptions of the same application
                   and API that no resource owns. Their tokens keep working when this
-                  Subscription is revoked or deleted.
+                  Subscription is deleted. A revocation reaches only those that are
+                  in formerIds.
                 items:
                   type: string
                 type: array
