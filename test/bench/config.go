@@ -96,14 +96,14 @@ func (c *config) shrink() {
 
 func parseFlags(f *flag.FlagSet, args []string) (config, error) {
 	c := defaults()
-	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, rename, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, problems and creates (both need -baseline); * matches a part")
+	f.StringVar(&c.only, "only", "", "scenarios to run, separated by commas: burst/{legacy,in-place}/{plain,bcrypt}, stream, rebuild, rename, lone, busy, backlog/{keys,subscriptions}, steady, router, hang, restapis, memory, growth, teardown, problems and creates (both need -baseline); * matches a part")
 	burst := f.Bool("burst", false, "run only the bursts, and save no figures")
 	quick := f.Bool("quick", false, "use small numbers, and save no figures")
 	f.IntVar(&c.runs, "runs", c.runs, "runs of each scenario; the median is reported")
 	f.IntVar(&c.n, "n", c.n, "number of subscriptions or keys")
 	f.IntVar(&c.nBcrypt, "n-bcrypt", c.nBcrypt, "number of subscriptions in the bursts with bcrypt")
 	f.IntVar(&c.nAPIs, "n-apis", c.nAPIs, "number of RestApis in restapis and memory")
-	f.IntVar(&c.nGrowth, "n-growth", c.nGrowth, "number of RestApis in growth")
+	f.IntVar(&c.nGrowth, "n-growth", c.nGrowth, "number of RestApis in growth and teardown")
 	f.BoolVar(&c.noFloor, "no-floor", false, "do not measure the floor")
 	f.Uint64Var(&c.seed, "seed", c.seed, "seed for the choice of subscriptions to edit")
 	f.DurationVar(&c.idle, "idle", c.idle, "time over which the idle cost is measured")

@@ -45,11 +45,11 @@ func fleetPhases() []fleetPhase {
 }
 
 func runGrowth(ctx context.Context, b *bench, sc scenario, r *result) error {
-	few, err := b.measureFleet(ctx, sc, sc.n/10, r)
+	few, err := b.measureFleet(ctx, sc, sc.n/10, fleetPhases(), r)
 	if err != nil {
 		return err
 	}
-	many, err := b.measureFleet(ctx, sc, sc.n, r)
+	many, err := b.measureFleet(ctx, sc, sc.n, fleetPhases(), r)
 	if err != nil {
 		return err
 	}
@@ -65,8 +65,22 @@ func runGrowth(ctx context.Context, b *bench, sc scenario, r *result) error {
 	return nil
 }
 
+// runTeardown lets only the deletion pay for the password's hash.
+func runTeardown(ctx context.Context, b *bench, sc scenario, r *result) error {
+	create := func(f *fleet, ctx context.Context) error {
+		f.tenant.spared.Store(true)
+		defer f.tenant.spared.Store(false)
+		return f.create(ctx)
+	}
+	costs, err := b.measureFleet(ctx, sc, sc.n, []fleetPhase{{"create", create}, {"delete", (*fleet).deleteAll}}, r)
+	if err == nil {
+		r.add("delete: time", "s", costs[1].elapsed.Seconds(), guard{})
+	}
+	return err
+}
+
 // measureFleet returns the cost of each phase for n APIs.
-func (b *bench) measureFleet(ctx context.Context, sc scenario, n int, r *result) (costs []cost, err error) {
+func (b *bench) measureFleet(ctx context.Context, sc scenario, n int, phases []fleetPhase, r *result) (costs []cost, err error) {
 	err = b.inEnvironment(ctx, sc.gateway, func(e *environment) (err error) {
 		f := newFleet(e, n)
 		defer func() {
@@ -80,7 +94,7 @@ func (b *bench) measureFleet(ctx context.Context, sc scenario, n int, r *result)
 		if err := f.prepare(ctx); err != nil {
 			return err
 		}
-		for _, p := range fleetPhases() {
+		for _, p := range phases {
 			name := fmt.Sprintf("%s, %d APIs", p.name, n)
 			c, err := f.measurePhase(ctx, p)
 			if err != nil {

@@ -64,6 +64,7 @@ limitations under the License.
 //     and then after a restart.
 //   - growth: the bytes and CPU time of RestApis with 20 operations and a backend Secret, at two
 //     sizes and without polls: create, edit, the Secret's rotation, recovery and delete.
+//   - teardown: the deletion of such RestApis, at a legacy gateway that checks a bcrypt hash.
 //   - problems: the requests for N resources with ten kinds of lasting problem, beside those of the
 //     binary in -baseline. It runs only with that flag, which make bench-problems sets. Both
 //     run side by side, each with its own API server and gateway. The problems settle for two

@@ -75,6 +75,7 @@ func allScenarios(c config) []scenario {
 		{"restapis", c.nAPIs, inPlace, runRestAPIs},
 		{"memory", c.n, inPlace, runMemory},
 		{"growth", c.nGrowth, inPlace, runGrowth},
+		{"teardown", c.nGrowth, legacyBcrypt, runTeardown},
 	}
 	if c.baseline != "" {
 		all = append(all, scenario{"problems", c.n, inPlace, runProblems}, scenario{"creates", c.n, inPlace, runCreates})

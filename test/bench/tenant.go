@@ -26,6 +26,7 @@ import (
 	"net/http/httputil"
 	"net/url"
 	"strings"
+	"sync/atomic"
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
@@ -68,6 +69,8 @@ type tenant struct {
 	emulator *emulator.Gateway
 	// apis are handles, and plans are IDs.
 	apis, plans []string
+	// spared requests reach the emulator with the login of set-up, which has no hash to check.
+	spared atomic.Bool
 
 	servers []*http.Server
 }
@@ -105,7 +108,13 @@ func (t *tenant) emulate(ctx context.Context, o gatewayOptions) error {
 		Generation: o.generation, GatewayID: t.namespace, Users: []emulator.User{user, admin}, JournalLimit: 100, RouterPoll: o.eventPoll,
 		MissingPolicies: []string{absent},
 	})
-	t.relay.next = t.emulator
+	t.relay.next = http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
+		if t.spared.Load() {
+			r = r.Clone(r.Context())
+			r.SetBasicAuth(admin.Name, admin.Password)
+		}
+		t.emulator.ServeHTTP(w, r)
+	})
 	direct, err := t.serve(ctx, t.emulator)
 	if err != nil {
 		return err
