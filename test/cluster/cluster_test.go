@@ -25,7 +25,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 )
 
-// The manual installs version and upgrades to nextVersion. oldVersion is the tag of OLD_PACKAGES.
+// The manual installs version and the test upgrades to nextVersion. oldVersion is the tag of OLD_PACKAGES.
 const oldVersion, version, nextVersion = "v0.1.0", "v0.15.0", "v0.15.1"
 
 // createdNamespaces are the namespaces that the test and the manual create.
@@ -56,7 +56,7 @@ func TestCluster(t *testing.T) {
 		})
 		w.then("TwoReplicas", func(w *world) {
 			w.sh(`helm upgrade provider-apiplatform cluster/charts/provider-apiplatform --namespace $1 --reuse-values --set replicas=2`, system)
-			w.play("docs/upgrade.md#upgrade-with-helm")
+			w.upgradeTo(version, "docs/upgrade.md#upgrade-with-helm")
 			w.runs(2, version)
 		})
 		w.then("KilledLeader", killLeader)
@@ -94,7 +94,7 @@ func TestCluster(t *testing.T) {
 			shop := w.webShop()
 			w.sh(`kubectl apply -f examples/subscription/generated-token.yaml; kubectl wait gwsub/reports --for=condition=Ready --timeout=5m`)
 			reports := w.caller("/books/books", "default", "reports-connection")
-			w.play("docs/uninstall.md#stop-the-provider", "docs/uninstall.md#save-tokens-and-resources", "docs/uninstall.md#remove-the-finalizers")
+			w.play("docs/operations.md#stop-the-provider", "docs/uninstall.md#save-tokens-and-resources", "docs/uninstall.md#remove-the-finalizers")
 			w.isUninstalled()
 			w.passes(shop)
 			w.passes(reports)
@@ -178,14 +178,21 @@ func mistypeFlag(w *world) {
 	}
 }
 
+func (w *world) upgradeTo(version, link string) {
+	w.t.Helper()
+	upgrading := *w
+	upgrading.reader.Env = slices.Concat(w.reader.Env, []string{"TO=" + version})
+	upgrading.play(link)
+}
+
 func upgrade(w *world) {
 	jukebox := w.caller("/music/v1.0/albums", "shop", "jukebox")
 	w.measure(w.webShop(), func() {
-		w.play("docs/upgrade.md#upgrade-with-crossplane")
+		w.upgradeTo(nextVersion, "docs/upgrade.md#upgrade-with-crossplane")
 		w.measureGapWithoutPods()
 		w.runs(2, nextVersion)
 	})
-	w.play("docs/upgrade.md#upgrade-self-service")
+	w.upgradeTo(nextVersion, "docs/upgrade.md#upgrade-self-service")
 	w.succeeds(`kubectl -n $1 get pods -l pkg.crossplane.io/function -o jsonpath='{.items[*].spec.containers[0].image}' | grep -x "[^ ]*:$2"`, system, nextVersion)
 	w.passes(jukebox)
 	w.sh(`kubectl -n shop patch apiaccess jukebox --type merge -p '{"spec":{"suspended":true}}'`)

@@ -79,6 +79,7 @@ func productsMove(old *world) {
 	w.play(installApps)
 
 	stopCalling := w.keepExpecting(calls)
+	old.play("docs/operations.md#stop-the-provider")
 	withContexts(old, w).play(moveProducts)
 	for _, r := range holders {
 		w.has(ready, r.access)

@@ -100,8 +100,8 @@ func (p *pages) unplayed() (left []string) {
 	return slices.Compact(left)
 }
 
-// play the commands of a page, or of one section of it.
-func (w *world) play(link string) {
+// play the commands of a page, or of one section of it, with more variables in env.
+func (w *world) play(link string, env ...string) {
 	w.t.Helper()
 	var blocks []page.Block
 	for _, b := range shared.pages.blocks {
@@ -120,7 +120,8 @@ func (w *world) play(link string) {
 		"KUBECONFIG=" + w.kubeconfig, "GATEWAY=" + w.gatewayURL() + emulator.BasePath, "ROUTER=" + router.URL,
 		// Core finds nothing in this organisation unless a page tells it of it.
 		"REGISTRY=" + w.core.Registry() + "/platform", "REGISTRY_USER=somebody", "REGISTRY_PASSWORD=secret",
-	})
+		"TO=" + upgradedVersion,
+	}, env)
 	reader.Play(w.t, blocks)
 	if w.t.Failed() {
 		w.t.FailNow()
@@ -152,7 +153,8 @@ func TestHelm(t *testing.T) {
 	sharedCluster.join(t)
 	w := in(t)
 	w.play("docs/install.md#install-with-helm")
-	w.play("docs/upgrade.md#upgrade-with-helm")
+	// A later version in the registry would reach the other tests' Configurations.
+	w.play("docs/upgrade.md#upgrade-with-helm", "TO=v0.15.0")
 	w.play("docs/uninstall.md#uninstall-with-helm")
 	w.play("cluster/charts/provider-apiplatform/README.md")
 	w.play("docs/uninstall.md#uninstall-with-helm")

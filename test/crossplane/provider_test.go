@@ -259,7 +259,7 @@ spec:
 	// the provider first leaves alone what is at the gateway.
 	w.then("Uninstall", func(w *world) {
 		writes := w.writes()
-		w.play("docs/uninstall.md#stop-the-provider")
+		w.play("docs/operations.md#stop-the-provider")
 		w.stopped()
 		w.play("docs/uninstall.md#save-tokens-and-resources")
 		for _, o := range of(append(managed, "ClusterProviderConfig")...) {

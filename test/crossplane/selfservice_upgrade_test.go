@@ -32,7 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox/crossplane"
 )
 
-// upgradedVersion is the version that the manual upgrades to.
+// upgradedVersion is the version that the tests upgrade to.
 const upgradedVersion = "v0.15.1"
 
 // TestUpgradeFromRelease upgrades self-service from the packages in the folder UPGRADE_FROM, which

@@ -1,6 +1,4 @@
-# Stops the provider, so that you can uninstall it without changing anything on a gateway.
-# If the Provider already has a DeploymentRuntimeConfig, set replicas to 0 there instead.
-# See docs/uninstall.md.
+# Stops the provider, for a restore, a move or an uninstallation. See docs/operations.md#stop-the-provider.
 #
 #   kubectl patch provider.pkg.crossplane.io NAME --type merge -p '{"spec":{"runtimeConfigRef":{"name":"stopped"}}}'
 apiVersion: pkg.crossplane.io/v1beta1
