@@ -76,7 +76,7 @@ func (e *external) keyMissing(id gateway.APIKeyID) *rules.Problem {
 
 func (e *external) nameTaken(id gateway.APIKeyID, keys []gateway.APIKey) *rules.Problem {
 	e.clearStatus()
-	return rules.Problemf(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; if you have renamed an ApiKey, delete the old one, which hands the key over. "+
+	return rules.Problemf(v1alpha1.ReasonConflict, "the %s already exists, perhaps with the suffix of a rotation, and this ApiKey does not own it%s; if you have renamed an ApiKey within its namespace, delete the old one, which hands the key over. "+
 		"Otherwise choose another name with the annotation crossplane.io/external-name, or delete that key. "+
 		"To import a key that no ApiKey owns, set the annotation to its name, and spec.forProvider.apiKeySecretRef to a Secret with its value", id, e.nameHolder(id, keys))
 }

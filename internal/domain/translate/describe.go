@@ -86,7 +86,7 @@ func describeChanges(changes []Change) (w writeplan.Write) {
 		switch c.Path {
 		case join("metadata.annotations", v1alpha1.AnnotationOwner):
 		case join("metadata.annotations", v1alpha1.AnnotationSoftDeleted):
-			w.Notes = append(w.Notes, "it was soft-deleted, and comes back with its subscriptions and keys")
+			w.Notes = append(w.Notes, "it was soft-deleted, and comes back with the subscriptions and keys that it still has")
 		case FieldsAnnotationPath:
 			if len(changes) == 1 {
 				w.Notes = append(w.Notes, "the provider records at the gateway which tls blocks, fault policies and price fields the spec sets")
