@@ -246,7 +246,7 @@ func TestTheGateAtASoftDeleteAndItsRevert(t *testing.T) {
 	want(base, pruned, "delete", 1, "it is soft-deleted")
 	w.checkCommits(base, gatedCommit{files: pruned, want: map[string]string{"RestApi/books": "delete soft"}})
 
-	want(pruned, base, "refused,conflict,delete,suspend,open", 0, "it was soft-deleted")
+	want(pruned, base, "refused,conflict,delete,suspend,open", 0, "it was soft-deleted, and comes back with the subscriptions and keys that it still has")
 	want(pruned, base, "resume", 1, "ACCESS RESUMES")
 	want(pruned, strings.Replace(base, ", "+check, "", 1), "open", 1, "OPEN TO EVERYBODY")
 }

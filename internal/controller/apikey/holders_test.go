@@ -30,5 +30,5 @@ func TestConflictNamesOnlyANeighbour(t *testing.T) {
 	w.ready(holder, 1)
 	w.refused(sameName, 0, v1alpha1.ReasonConflict, `ApiKey "holder" has the same external name`)
 	w.refused(sameValue, 1, v1alpha1.ReasonConflict, `ApiKey "holder" in the same namespace reads that Secret too`)
-	w.refused(stranger, 0, v1alpha1.ReasonConflict, "does not own it; if you")
+	w.refused(stranger, 0, v1alpha1.ReasonConflict, "does not own it; if you have renamed an ApiKey within its namespace,")
 }
