@@ -22,12 +22,12 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
@@ -75,9 +75,9 @@ func TestTokenKeptAroundRestart(t *testing.T) {
 		w.editSubscription(c, func(cr *v1alpha1.Subscription) { cr.Spec.ForProvider.SubscriptionPlanIDRef.Name = silver.Name })
 	}
 	w.wantPlan(published, silver)
-	w.awaitAdvice(unpublished, "spec.ownership to Exclusive")
-	framework.Edit(t, w.kube, &configs.ClusterProviderConfig{ObjectMeta: metav1.ObjectMeta{Name: "default"}}, func(c *configs.ClusterProviderConfig) {
-		c.Spec.Ownership = configs.OwnershipExclusive
+	w.awaitAdvice(unpublished, v1alpha1.AnnotationTokenBelongsTo)
+	w.editSubscription(unpublished, func(cr *v1alpha1.Subscription) {
+		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationTokenBelongsTo: cr.Status.AtProvider.ID})
 	})
 	w.wantPlan(unpublished, silver)
 	for _, c := range reverted {

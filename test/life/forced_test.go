@@ -24,8 +24,6 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	configv1alpha1 "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
 
 // A forcedDifference between twins is one that the provider cannot avoid without a guess.
@@ -66,15 +64,11 @@ var forcedDifferences = []forcedDifference{
 		// A restarted provider has no token to compare the edited Secret with. The 409 may be another subscription's.
 		twins:   `^(Change|Revert)Plan/Legacy-Downtime(Unpublished-Own|Unpublished-Imported|-Imported)/Label`,
 		example: "ChangePlan/Legacy-DowntimeUnpublished-Own/Label0",
-		advice:  "set the provider config's spec.ownership to Exclusive",
+		advice:  v1alpha1.AnnotationTokenBelongsTo,
 		follow: func(p played) {
-			p.EditConfig(func(c *configv1alpha1.ClusterProviderConfig) { c.Spec.Ownership = configv1alpha1.OwnershipExclusive })
-			if p.catchUp(); !strings.Contains(p.get(p.consumers[0]).GetCondition(v1alpha1.TypeApplied).Message, "put the token into a new Secret") {
-				return
-			}
-			s := p.newOwnSecret(p.first)
-			framework.Must(p.t, p.Kube.Delete(p.t.Context(), s))
-			p.Add(s)
+			c := p.consumers[0]
+			s, _ := p.holder(c, p.first)
+			p.commit(c, func(o object) { meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationTokenBelongsTo: s.ID}) })
 		},
 	},
 	{

@@ -881,6 +881,11 @@ var mutants = []mutant{
 		test: "TestAPastedTokenGetsNoSubscriptionDeleted", testPkg: subscription,
 	},
 	{
+		name: "plan-trusts-token-beside-import", promise: "S38",
+		pkg: subscription + "/secrets", fn: "Keeper.refuseBesideUnknown", edit: returns("nil"),
+		test: "TestAPastedTokenGetsNoSubscriptionDeleted", testPkg: subscription,
+	},
+	{
 		name: "diff-predicts-a-refused-plan", promise: "S38",
 		pkg: subscription + "/secrets", fn: "Keeper.IsEditedByCommit", edit: returns("true"),
 		test: "TestDiffPredictsThePlanOfAnImport", testPkg: "internal/cli/diff",

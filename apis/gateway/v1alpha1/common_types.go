@@ -50,6 +50,9 @@ const (
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
+	// AnnotationTokenBelongsTo has the ID of the subscription that a user has found to have the token in a
+	// Subscription's Secret. A change of plan needs it if a gateway before 2026.10.0 cannot show that.
+	AnnotationTokenBelongsTo = Group + "/token-belongs-to"
 	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a RestApi, or of another
 	// kind that has keys, destroy subscriptions and keys that nobody can create again. The only other
 	// value is "false". An APIProduct passes the annotation on to its RestApis.

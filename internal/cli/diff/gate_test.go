@@ -29,6 +29,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 	"sigs.k8s.io/yaml"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
@@ -201,8 +202,10 @@ func TestDiffPredictsThePlanOfAnImport(t *testing.T) {
 			w.apply(base)
 			w.settle()
 			s, _ := w.Gateway.AddSubscription(emulator.Subscription{APIHandle: "books", ApplicationID: "old"}, token)
+			w.Gateway.AddSubscription(emulator.Subscription{APIHandle: "books", ApplicationID: "other"}, "SECRET-of-another-customer")
+			confirmation := ""
 			imported := func(name, policy, plan string) string {
-				return base + documents([]string{`{kind: Subscription, metadata: {name: ` + name + `, annotations: {crossplane.io/external-name: ` + s.ID + `}}, spec: {` + policy +
+				return base + documents([]string{`{kind: Subscription, metadata: {name: ` + name + `, annotations: {` + confirmation + `crossplane.io/external-name: ` + s.ID + `}}, spec: {` + policy +
 					`forProvider: {apiIdRef: {name: books}, applicationId: old, subscriptionTokenSecretRef: {name: own}` + plan + `}}}`})
 			}
 			const allowed, silver = "replacementPolicy: AllowDowntime, ", ", subscriptionPlanIdRef: {name: silver}"
@@ -213,12 +216,18 @@ func TestDiffPredictsThePlanOfAnImport(t *testing.T) {
 			predicted := w.predictPruning(before, after)["Subscription/old"]
 			w.sync(before, after)
 			reason := string(w.get("Subscription", "old").GetCondition("Applied").Reason)
-			if want := map[bool]Action{false: Refused, true: Replace}[exclusive]; predicted.Action != want || !exclusive && (predicted.Reason != "LegacyGateway" || reason != predicted.Reason) {
+			if predicted.Action != Refused || predicted.Reason != "LegacyGateway" || reason != predicted.Reason {
 				t.Fatalf("the provider reports %s, and diff predicts %+v", reason, predicted)
 			}
 			if !exclusive {
 				return
 			}
+			confirmation = v1alpha1.AnnotationTokenBelongsTo + ": " + s.ID + ", "
+			before, after = after, imported("old", allowed, silver)
+			if predicted := w.predictPruning(before, after)["Subscription/old"]; predicted.Action != Replace {
+				t.Fatalf("with the annotation, diff predicts %+v", predicted)
+			}
+			w.sync(before, after)
 			// The manifest still has the ID from before the change of plan.
 			renamed := imported("next", allowed, silver)
 			if r := w.workflow(after, renamed); r.Code != 0 || !strings.Contains(r.Stdout, "the token is kept") {

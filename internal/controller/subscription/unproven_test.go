@@ -18,6 +18,7 @@ package subscription
 
 import (
 	"net/http"
+	"strings"
 	"testing"
 
 	corev1 "k8s.io/api/core/v1"
@@ -51,6 +52,43 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 		wantApplied(t, w.finish())
 		w.wantCalls(true, secretToken, otherToken)
 	})
+	for name, inImport := range sorted(map[string]bool{"InTheImport": true, "AfterTheImport": false}) {
+		t.Run("OfAnotherImport/"+name, func(t *testing.T) {
+			w, gold := exclusiveWorld(t, emulator.Legacy)
+			w.byHand(byHandLike(otherToken, "other", ""))
+			id := w.byHand(byHandLike(secretToken, "app", ""))
+			w.setToken("tok", otherToken)
+			first := map[bool]change{true: tokenIn("tok"), false: generated}[inImport]
+			w.add(subscription("s", externalName(id), application("app"), first, writesTo("conn")))
+			w.settle("s")
+			// A confirmation counts only for the subscription that it names.
+			w.edit("s", tokenIn("tok"), allowDowntime, planID(gold), annotated(v1alpha1.AnnotationTokenBelongsTo, "another"))
+			for range 2 {
+				w.reconcileThrice("s")
+				w.wantCalls(true, secretToken, otherToken)
+				cr := w.reconcileThrice("s")
+				if says := cr.GetCondition(v1alpha1.TypeApplied).Message; appliedReason(cr) != v1alpha1.ReasonLegacyGateway || !strings.Contains(says, v1alpha1.AnnotationTokenBelongsTo) {
+					t.Fatalf("the conditions are %+v", cr.Status.Conditions)
+				}
+				w.restart()
+			}
+
+			// The check that the message asks for shows the mistake.
+			w.edit("s", status(v1alpha1.SubscriptionInactive))
+			w.reconcileThrice("s")
+			w.wantCalls(false, secretToken)
+			w.wantCalls(true, otherToken)
+
+			w.setToken("tok", secretToken)
+			w.edit("s", status(v1alpha1.SubscriptionActive))
+			w.reconcileThrice("s")
+			w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, id))
+			if cr := w.finish(); cr.Status.AtProvider.SubscriptionPlanID != gold || w.published() != secretToken {
+				t.Errorf("the plan is %q, and the conditions are %+v", cr.Status.AtProvider.SubscriptionPlanID, cr.Status.Conditions)
+			}
+			w.wantCalls(true, secretToken, otherToken)
+		})
+	}
 	t.Run("WhileTheProviderIsDown", func(t *testing.T) {
 		w, gold := exclusiveWorld(t, emulator.Legacy)
 		w.byHand(byHandLike(otherToken, "other", ""))
@@ -99,4 +137,18 @@ func TestARebuildWithAnExternalNameKeepsRotating(t *testing.T) {
 	wantApplied(t, w.finish())
 	w.wantCalls(false, old)
 	w.wantCalls(true, w.published())
+}
+
+// contract: S38
+func TestAnImportChangesItsPlanIfEveryOtherTokenIsKnown(t *testing.T) {
+	w, gold := exclusiveWorld(t, emulator.Legacy)
+	theirs := w.byHand(byHandLike(otherToken, "other", ""))
+	w.add(tokenSecret("theirs", otherToken), subscription("other", externalName(theirs), application("other"), tokenIn("theirs")))
+	w.add(subscription("third", application("third"), generated, writesTo("third")))
+	w.settle("other")
+	w.settle("third")
+	w.add(subscription("s", externalName(w.byHand(byHandLike(secretToken, "app", ""))), application("app"), allowDowntime, planID(gold)))
+	w.reconcileThrice("s")
+	wantApplied(t, w.finish())
+	w.wantCalls(true, secretToken, otherToken)
 }

@@ -638,14 +638,16 @@ func TestLegacyPlan(t *testing.T) {
 func TestLegacyPlanOfAnImport(t *testing.T) {
 	steps := map[rune]func(*world){
 		'D': func(w *world) { w.edit("s", allowDowntime) },
-		'E': (*world).exclusive,
+		'C': func(w *world) {
+			w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, w.reconcileThrice("s").Status.AtProvider.ID))
+		},
 		'T': func(w *world) {
 			w.edit("s", func(cr *v1alpha1.Subscription) {
 				cr.Spec.ForProvider.SubscriptionTokenSecretRef = subscription("s").Spec.ForProvider.SubscriptionTokenSecretRef
 			})
 		},
 	}
-	for _, order := range []string{"TDE", "TED", "DTE", "DET", "ETD", "EDT"} {
+	for _, order := range []string{"TDC", "TCD", "DTC", "DCT", "CTD", "CDT"} {
 		t.Run(order, func(t *testing.T) {
 			w := newWorldWith(t, scenario.Options{Gateway: emulator.Options{Generation: emulator.Legacy}, Unrecorded: true}, tokenSecret("tok", secretToken))
 			gold := w.addPlan("Gold").ID
@@ -660,7 +662,7 @@ func TestLegacyPlanOfAnImport(t *testing.T) {
 				}
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
-				if i == 0 && !regexp.MustCompile(`subscriptionTokenSecretRef.*AllowDowntime.*Exclusive.*rotate the token, which ends`).MatchString(cr.GetCondition(v1alpha1.TypeApplied).Message) {
+				if i == 0 && !regexp.MustCompile(`subscriptionTokenSecretRef.*AllowDowntime.*token-belongs-to.*rotate the token, which ends`).MatchString(cr.GetCondition(v1alpha1.TypeApplied).Message) {
 					t.Errorf("want the safe way first, got %v", cr.GetCondition(v1alpha1.TypeApplied))
 				}
 				w.wantCalls(true, secretToken)

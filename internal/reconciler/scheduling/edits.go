@@ -45,7 +45,7 @@ func demandOf(mg client.Object, veto selfservice.Veto) demand {
 		veto.Cause, veto.PlanCause, veto.Leaked,
 		a[meta.AnnotationKeyExternalName], a[meta.AnnotationKeyReconciliationPaused], a[meta.AnnotationKeyReconcileRequestedAt], a[meta.AnnotationKeyPollInterval],
 		a[v1alpha1.AnnotationLeaked], a[v1alpha1.AnnotationRotateToken], a[v1alpha1.AnnotationFormerGateways], a[v1alpha1.AnnotationGatewayRestartedAt],
-		a[v1alpha1.AnnotationDeleteCredentials],
+		a[v1alpha1.AnnotationDeleteCredentials], a[v1alpha1.AnnotationTokenBelongsTo],
 	}))
 }
 

@@ -181,7 +181,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	if err != nil {
 		return cmp.Or(r.forgetCreate(ctx, step), err)
 	}
-	switch found := r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer); {
+	switch found := r.ownedHas(ctx, step, answer); {
 	case found == secrets.Absent:
 		r.tokens.NoteAbsent(step.Token)
 		if step.second != nil {
@@ -189,7 +189,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
 	case step.Token.State == token.Applied, found == secrets.Presumed && step.recreates:
-		if err := r.tokens.RefusePasted(ctx, step.Token, conflict); err != nil {
+		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline, conflict); err != nil {
 			step.Token.State = token.Unknown // It must not be published again.
 			return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), err))
 		}
@@ -201,6 +201,14 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	}
 	r.tokens.EndEditCheck()
 	return r.giveUpOnSecond(ctx, step)
+}
+
+// ownedHas says whether the owned subscription has the token that has got a 409.
+func (r *Replacer) ownedHas(ctx context.Context, step Step, answer verdict.Answer) secrets.Finding {
+	if step.recreates && r.tokens.IsConfirmed(step.Token, step.Baseline) {
+		return secrets.Presumed
+	}
+	return r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer)
 }
 
 // traceConflict says which subscription has caused the 409 for an unknown token. A legacy gateway shows that only

@@ -18,6 +18,7 @@ package replacement
 
 import (
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -77,6 +78,15 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 	r.oldPlanLasts = f.keepsOldPlan() && step.second.Status == gateway.SubscriptionActive
 	if in.Refusal = refusalOf(next); next == stepAwaitOverlap {
 		in.Refusal = r.awaitOverlap(ctx)
+	}
+	if r.Preview && next == stepCreate && r.expectsConflict(step) {
+		t, err := r.tokens.Load(ctx, step.Token)
+		if err == nil {
+			err = r.tokens.RefusePasted(ctx, t, step.Baseline, nil)
+		}
+		if err != nil && !errors.As(err, &in.Refusal) {
+			return in, nil, err
+		}
 	}
 	if in.Refusal != nil || next == stepNone {
 		return in, nil, nil //nolint:nilerr // Updater.Compare reports the refusal, and still sends the status.
@@ -265,21 +275,27 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
 
+// expectsConflict reports whether diff, which sends no create, counts on a 409 for the token in a change of plan.
+// A token that the commit does not replace is the customer's.
+func (r *Replacer) expectsConflict(step Step) bool {
+	unchanged := step.Token.State == token.Applied || step.Token.State == token.Unknown && !r.tokens.IsEditedByCommit(step.Token)
+	return step.recreates && unchanged && !r.leaks.State().PublishedLeaked
+}
+
 // isTokenUnverifiable reports whether a create with this version of the token's Secret was refused, and another
 // such create would lead no further.
 func (r *Replacer) isTokenUnverifiable(ctx context.Context, step Step) bool {
-	if r.Preview && step.recreates && step.Token.State == token.Unknown && !r.leaks.State().PublishedLeaked && !r.tokens.IsEditedByCommit(step.Token) {
-		// diff sends no create. A token that the commit does not replace is the customer's, and gets a 409.
+	if r.Preview && step.Token.State == token.Unknown && r.expectsConflict(step) {
 		answer, err := r.traceConflict(ctx, step.Token, step.Baseline.Fields[spec.FieldAPIID])
-		return err == nil && r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer) == secrets.Unproven
+		return err == nil && r.ownedHas(ctx, step, answer) == secrets.Unproven
 	}
 	a := step.Attempt
 	refused := a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == step.Baseline.ID && token.SameVersion(a.Replaces.Token, step.Token.Version)
 	if !refused || r.leaks.State().PublishedLeaked {
 		return false
 	}
-	// A new plan is worth the create if its 409 would count, as it does once the user has set ownership Exclusive.
-	return !step.recreates || r.tokens.OwnedHas(ctx, step.Token, &step.Live, verdict.Untraceable) == secrets.Unproven
+	// A new plan is worth the create if its 409 would count, as it does once the user has confirmed the token.
+	return !step.recreates || r.ownedHas(ctx, step, verdict.Untraceable) == secrets.Unproven
 }
 
 // refusalOf returns the problem of a step that refuses a replacement, and nil for other steps.
