@@ -882,7 +882,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "plan-trusts-token-beside-import", promise: "S38",
-		pkg: subscription + "/secrets", fn: "Keeper.refuseBesideUnknown", edit: returns("nil"),
+		pkg: subscription + "/secrets", fn: "Keeper.refuseIfOtherTokensUnknown", edit: returns("nil"),
 		test: "TestAPastedTokenGetsNoSubscriptionDeleted", testPkg: subscription,
 	},
 	{

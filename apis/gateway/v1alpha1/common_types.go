@@ -50,8 +50,8 @@ const (
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
-	// AnnotationTokenBelongsTo has the ID of the subscription that a user has found to have the token in a
-	// Subscription's Secret. A change of plan needs it if a gateway before 2026.10.0 cannot show that.
+	// AnnotationTokenBelongsTo names the subscription, by ID, that has the token in a Subscription's Secret. A user
+	// sets it for a change of plan, after a check that a gateway before 2026.10.0 cannot make.
 	AnnotationTokenBelongsTo = Group + "/token-belongs-to"
 	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a RestApi, or of another
 	// kind that has keys, destroy subscriptions and keys that nobody can create again. The only other

@@ -72,6 +72,11 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 				}
 				w.restart()
 			}
+			w.reconcileThrice("s")
+			w.ResetJournal()
+			if w.reconcileThrice("s"); w.count(http.MethodPost) > 0 {
+				t.Error("the provider keeps sending the token, which would come back once its subscription has ended")
+			}
 
 			// The check that the message asks for shows the mistake.
 			w.edit("s", status(v1alpha1.SubscriptionInactive))
@@ -82,13 +87,41 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 			w.setToken("tok", secretToken)
 			w.edit("s", status(v1alpha1.SubscriptionActive))
 			w.reconcileThrice("s")
+			if says := w.reconcileThrice("s").GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(says, v1alpha1.AnnotationTokenBelongsTo) {
+				t.Errorf("the advice for the corrected token is %q", says)
+			}
 			w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, id))
 			if cr := w.finish(); cr.Status.AtProvider.SubscriptionPlanID != gold || w.published() != secretToken {
 				t.Errorf("the plan is %q, and the conditions are %+v", cr.Status.AtProvider.SubscriptionPlanID, cr.Status.Conditions)
 			}
+			w.editSecret("tok", func(s *corev1.Secret) { s.Labels = map[string]string{"new": "label"} })
+			wantApplied(t, w.finish())
 			w.wantCalls(true, secretToken, otherToken)
 		})
 	}
+	t.Run("BesideAMistypedToken", func(t *testing.T) {
+		w, gold := exclusiveWorld(t, emulator.Legacy)
+		w.add(tokenSecret("theirs", otherToken+"x"), subscription("other", externalName(w.byHand(byHandLike(otherToken, "other", ""))), application("other"), tokenIn("theirs")))
+		w.reconcileThrice("other")
+		w.setToken("tok", otherToken)
+		w.add(subscription("s", externalName(w.byHand(byHandLike(secretToken, "app", ""))), application("app"), allowDowntime, planID(gold)))
+		w.reconcileThrice("s")
+		w.reconcileThrice("s")
+		w.wantCalls(true, secretToken, otherToken)
+	})
+	t.Run("AfterAConfirmation", func(t *testing.T) {
+		w, gold := exclusiveWorld(t, emulator.Legacy)
+		w.byHand(byHandLike(otherToken, "other", ""))
+		w.add(subscription("s", application("app"), allowDowntime, writesTo("conn")))
+		w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, w.settle("s").Status.AtProvider.ID))
+		w.setToken("tok", otherToken)
+		w.edit("s", planID(gold))
+		for range 2 {
+			w.restart()
+			w.reconcileThrice("s")
+			w.wantCalls(true, secretToken, otherToken)
+		}
+	})
 	t.Run("WhileTheProviderIsDown", func(t *testing.T) {
 		w, gold := exclusiveWorld(t, emulator.Legacy)
 		w.byHand(byHandLike(otherToken, "other", ""))

@@ -662,7 +662,7 @@ func TestLegacyPlanOfAnImport(t *testing.T) {
 				}
 				cr, err := w.reconcile("s")
 				wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)
-				if i == 0 && !regexp.MustCompile(`subscriptionTokenSecretRef.*AllowDowntime.*token-belongs-to.*rotate the token, which ends`).MatchString(cr.GetCondition(v1alpha1.TypeApplied).Message) {
+				if i == 0 && !regexp.MustCompile(`token-belongs-to.*subscriptionTokenSecretRef.*AllowDowntime.*rotate the token, which ends`).MatchString(cr.GetCondition(v1alpha1.TypeApplied).Message) {
 					t.Errorf("want the safe way first, got %v", cr.GetCondition(v1alpha1.TypeApplied))
 				}
 				w.wantCalls(true, secretToken)

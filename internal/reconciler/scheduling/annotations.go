@@ -71,7 +71,7 @@ func misprefixedAnnotations(annotations map[string]string) (notes []string) {
 		if prefix != "" && !strings.HasSuffix(prefix, "crossplane.io/") {
 			continue // The annotation may be meant for another tool.
 		}
-		for _, correct := range []string{v1alpha1.AnnotationLeaked, v1alpha1.AnnotationRotateToken} {
+		for _, correct := range []string{v1alpha1.AnnotationLeaked, v1alpha1.AnnotationRotateToken, v1alpha1.AnnotationTokenBelongsTo} {
 			if name == path.Base(correct) && value != "" && value != annotations[correct] {
 				notes = append(notes, fmt.Sprintf("the annotation %s is ignored; rename it to %s, or remove it", key, correct))
 			}

@@ -186,12 +186,19 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 		r.tokens.NoteAbsent(step.Token)
 		if step.second != nil {
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or, if it is the previous token of this Subscription, set spec.rotation.overlap to 0s")
+		} else if step.recreates && r.tokens.NeedsConfirmation() {
+			// The user may have corrected a wrong token, which the provider had recorded as applied.
+			conflict = cmp.Or(r.tokens.RefusePasted(ctx, step.Token, step.Baseline), error(r.tokens.Unconfirmed()))
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
-	case step.Token.State == token.Applied, found == secrets.Presumed && step.recreates:
-		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline, conflict); err != nil {
-			step.Token.State = token.Unknown // It must not be published again.
-			return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), err))
+	case step.Token.State == token.Applied:
+		return r.deleteAndCreate(ctx, step) // Observe has asked RefusePasted.
+	case found == secrets.Presumed && step.recreates:
+		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline); err != nil {
+			// With this record Observe asks before the next create, which would revive an ended customer's token.
+			r.endCreate()
+			kubestore.SetReplacementRefused(r.CR, step.Attempt.Replaces)
+			return r.sendStatusAlone(ctx, step, cmp.Or(r.storeEndOfCreate(ctx, step), err))
 		}
 		return r.deleteAndCreate(ctx, step)
 	case found == secrets.Proven:
@@ -205,7 +212,7 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 
 // ownedHas says whether the owned subscription has the token that has got a 409.
 func (r *Replacer) ownedHas(ctx context.Context, step Step, answer verdict.Answer) secrets.Finding {
-	if step.recreates && r.tokens.IsConfirmed(step.Token, step.Baseline) {
+	if step.recreates && r.tokens.IsConfirmed(ctx, step.Token, step.Baseline) {
 		return secrets.Presumed
 	}
 	return r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer)
@@ -325,6 +332,9 @@ func (r *Replacer) recordCreate(ctx context.Context, step Step, s *gateway.Subsc
 	r.StartReadLag()
 	if replaces.Token != nil {
 		r.tokens.Ledger.Replaced(replaces.Token)
+	}
+	if step.Token.Value != "" && token.SameVersion(step.Token.Version, replaces.Token) {
+		r.tokens.Ledger.Learnt(step.Token.Value) // A confirmed token may differ from the recorded one.
 	}
 	r.memory.sentToken = ""
 	r.Recorder.Event(r.CR, replacedEvent(replaces.ID, s.ID))

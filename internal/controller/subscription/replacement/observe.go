@@ -79,12 +79,8 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 	if in.Refusal = refusalOf(next); next == stepAwaitOverlap {
 		in.Refusal = r.awaitOverlap(ctx)
 	}
-	if r.Preview && next == stepCreate && r.expectsConflict(step) {
-		t, err := r.tokens.Load(ctx, step.Token)
-		if err == nil {
-			err = r.tokens.RefusePasted(ctx, t, step.Baseline, nil)
-		}
-		if err != nil && !errors.As(err, &in.Refusal) {
+	if next == stepCreate && r.expectsConflict(step) {
+		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline); err != nil && !errors.As(err, &in.Refusal) {
 			return in, nil, err
 		}
 	}
@@ -275,11 +271,17 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
 
-// expectsConflict reports whether diff, which sends no create, counts on a 409 for the token in a change of plan.
-// A token that the commit does not replace is the customer's.
+// expectsConflict reports whether the create of a change of plan is going to get a 409. diff sends no create, and
+// takes a token that the commit does not replace for the customer's.
 func (r *Replacer) expectsConflict(step Step) bool {
-	unchanged := step.Token.State == token.Applied || step.Token.State == token.Unknown && !r.tokens.IsEditedByCommit(step.Token)
-	return step.recreates && unchanged && !r.leaks.State().PublishedLeaked
+	taken := step.Token.State == token.Applied || step.wasRefused() || r.Preview && step.Token.State == token.Unknown && !r.tokens.IsEditedByCommit(step.Token)
+	return step.recreates && taken && !r.leaks.State().PublishedLeaked
+}
+
+// wasRefused reports whether a create with this version of the token's Secret was refused.
+func (s Step) wasRefused() bool {
+	a := s.Attempt
+	return a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == s.Baseline.ID && token.SameVersion(a.Replaces.Token, s.Token.Version)
 }
 
 // isTokenUnverifiable reports whether a create with this version of the token's Secret was refused, and another
@@ -289,9 +291,7 @@ func (r *Replacer) isTokenUnverifiable(ctx context.Context, step Step) bool {
 		answer, err := r.traceConflict(ctx, step.Token, step.Baseline.Fields[spec.FieldAPIID])
 		return err == nil && r.ownedHas(ctx, step, answer) == secrets.Unproven
 	}
-	a := step.Attempt
-	refused := a != nil && a.Outcome == record.Refused && a.Replaces != nil && a.Replaces.ID == step.Baseline.ID && token.SameVersion(a.Replaces.Token, step.Token.Version)
-	if !refused || r.leaks.State().PublishedLeaked {
+	if !step.wasRefused() || r.leaks.State().PublishedLeaked {
 		return false
 	}
 	// A new plan is worth the create if its 409 would count, as it does once the user has confirmed the token.

@@ -196,7 +196,7 @@ func (k *Keeper) recordOfSpec(in spec.Inputs, seen Seen, t token.Token, accepted
 // isPresumed reports whether the record of a user's token may rest on a 409 that was not traced. Check makes such
 // a record after a takeover.
 func (k *Keeper) isPresumed() bool {
-	return k.Gateway.Exclusive() && !spec.GeneratesToken(k.CR) && !k.Ledger.SentByProvider()
+	return k.Gateway.Exclusive() && k.NeedsConfirmation()
 }
 
 // needsProof reports whether a wrong verdict could leave a leaked token working.

@@ -63,7 +63,7 @@ import (
 //
 // A replacement's create, lost or not, is no event. Its token is Accepted when it is published. If the resource then owns
 // the new subscription, as on a legacy gateway, Replaced comes first, and all four stores have the new token. Otherwise
-// the annotation keeps the token of the first create. A new plan under the same token is only Replaced.
+// the annotation keeps the token of the first create. A new plan under the same token is Replaced and Learnt.
 //
 // A takeover starts with four empty stores, after NotSent and OtherSubscription. If a restored connection Secret names
 // the subscription, that Secret's token is Inherited if the spec has the same token, and otherwise Learnt. A generated

@@ -66,14 +66,14 @@ func decideOwned(f ownedFacts) Finding {
 	case withProof == verdict.Has:
 		return Proven
 	case withoutProof == verdict.Has && f.Exclusive && !f.OtherPublished && !f.Edited && !f.Overlaps:
-		// Another subscription to the API may have caused the 409. Exclusive accepts that risk, as after a takeover.
+		// Another subscription to the API may have caused the 409. RefusePasted looks for one.
 		return Presumed
 	}
 	return Unproven
 }
 
 // OwnedHas says whether the owned subscription of a legacy gateway has the spec's token, given the answer to a create
-// with that token. The check of an edit, a replacement and a change of plan all go by this finding.
+// with that token.
 func (k *Keeper) OwnedHas(ctx context.Context, t token.Token, owned *gateway.Subscription, answer verdict.Answer) Finding {
 	f := ownedFacts{State: t.State, Answer: answer, Exclusive: k.Gateway.Exclusive(), Overlaps: k.CR.Status.Replacement != nil}
 	// A Secret with another UID is from a restore.
