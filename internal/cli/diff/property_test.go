@@ -65,8 +65,9 @@ func TestPredictions(t *testing.T) {
 			checkReverts(t, firstRevert+i)
 		})
 	}
-	// In the last of these, a template changes while the deletion of its LLM provider waits for a proxy.
-	seeds := []uint64{0, 1, 2, 39}
+	// In 6, a plan changes under a token that only the provider remembers. In 39, a template changes while the
+	// deletion of its LLM provider waits for a proxy.
+	seeds := []uint64{0, 1, 2, 6, 39}
 	for seed := range nightly.Else[uint64](100, 0) {
 		if !slices.Contains(seeds, seed) {
 			seeds = append(seeds, seed)

@@ -271,11 +271,12 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
 
-// expectsConflict reports whether the create of a change of plan is going to get a 409. diff sends no create, and
-// takes a token that the commit does not replace for the customer's.
+// expectsConflict reports whether the create of a change of plan is going to get a 409.
 func (r *Replacer) expectsConflict(step Step) bool {
-	taken := step.Token.State == token.Applied || step.wasRefused() || r.Preview && step.Token.State == token.Unknown && !r.tokens.IsEditedByCommit(step.Token)
-	return step.recreates && taken && !r.leaks.State().PublishedLeaked
+	// diff sends no create, and takes a token that the commit does not replace for the customer's. It doubts no token
+	// that the provider has sent, because the running provider may remember that token.
+	previewed := r.Preview && step.Token.State == token.Unknown && !r.tokens.IsEditedByCommit(step.Token) && r.tokens.NeedsConfirmation()
+	return step.recreates && (step.Token.State == token.Applied || step.wasRefused() || previewed) && !r.leaks.State().PublishedLeaked
 }
 
 // wasRefused reports whether a create with this version of the token's Secret was refused.
