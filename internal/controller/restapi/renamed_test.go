@@ -23,9 +23,11 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
@@ -88,6 +90,24 @@ func TestARenameWithTheSameDisplayName(t *testing.T) {
 			}
 		})
 	}
+}
+
+// contract: A14
+func TestAFailedHandOverNamesAWayOut(t *testing.T) {
+	l, next := startLibrary(t, emulator.Legacy), renamedLibrary("Library")
+	meta.SetExternalName(next, "library")
+	l.Add(next)
+	l.RunOnePoll()
+	l.delete(l.api)
+	writes := 0
+	l.RefuseWrites(func() bool { writes++; return writes == 1 })
+	l.Around = func(_ string, key client.ObjectKey, reconcile func()) {
+		if key.Name == l.api.Name && writes == 0 {
+			reconcile()
+		}
+	}
+	l.Run(atOnce)
+	l.wantApplied(l.api, xpv2.ReasonDeleting, remedy.Retried)
 }
 
 // contract: A14, R18

@@ -28,6 +28,7 @@ import (
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -45,9 +46,9 @@ func (e *external[M, O, D]) Delete(ctx context.Context, mg M) (managed.ExternalD
 	case wait.offline:
 		// The spec is not applied, because it would deploy the artifact again. Withdraw follows.
 		e.offline = true
-		conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, err.Error()))
+		conditions.Set(mg, conditions.NotApplied(xpv2.ReasonDeleting, remedy.Complete(err).Error()))
 	default:
-		e.awaitUsers(ctx, mg, err)
+		e.awaitUsers(ctx, mg, remedy.Complete(err))
 	}
 	return managed.ExternalDelete{}, rules.Report(mg, err)
 }
