@@ -64,6 +64,7 @@ func TestWholeCommits(t *testing.T) {
 		"RenameWithAMistake":              {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, renameSameHandle, api, unknownPolicy, api)}},
 		"RenameOfAKeyWithAMistake":        {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, renameSameHandle, api, unknownPolicy, api)}},
 		"RenameWithItsSecret":             {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCallerAndSecret, first)}},
+		"RenameWithItsSecretAndPlan":      {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCallerAndSecret, first, "change the plan", first)}},
 		"RenameWithItsAPI":                {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCallerOnly, first, renameSameTitle, api)}},
 		"RenameOfAKeyWithItsAPI":          {withKeys(created), []fixedCommit{commitOf(revertedSettled, renameCallerOnly, first, renameSameTitle, api)}},
 		"RenameThatSuspends":              {withTokens(created), []fixedCommit{commitOf(revertedSettled, renameCaller, first, suspendCaller, first)}},

@@ -149,13 +149,15 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 		meta.AddAnnotations(after, map[string]string{v1alpha1.AnnotationLeaked: leak.Join(after.GetAnnotations()[v1alpha1.AnnotationLeaked], leaks.Annotation())})
 	}
 	// A resource without an object can still have its callers' value, as a suspended key has after its API was renamed.
-	onlyValue := link >= succession.BySecret && !c.Evidence(old).Owns && old.CredentialStatus().ConnectionSecretName != ""
+	// A revert names a former Secret, and needs the current value also if its object is created again.
+	namesFormer := !object && slices.Contains(old.CredentialStatus().FormerConnectionSecrets, connectionsecret.NameInSpec(next))
+	onlyValue := link >= succession.BySecret && (!c.Evidence(old).Owns || namesFormer) && old.CredentialStatus().ConnectionSecretName != ""
 	if onlyValue {
 		after.CredentialStatus().FormerConnectionSecrets = slices.Clone(old.CredentialStatus().FormerConnectionSecrets)
 		inheritSecretNames(after, old)
 	}
 	for _, name := range secretsOf(old) {
-		// If the object is created again, only the Secret that the successor names has a use. A former Secret may have a replaced value.
+		// Otherwise, if the object is created again, only the Secret that the successor names has a use.
 		wanted := object || onlyValue || link >= succession.BySecret && name == connectionsecret.Name(old) && name == connectionsecret.NameInSpec(next)
 		if !wanted || meta.WasDeleted(next) {
 			continue
