@@ -134,7 +134,10 @@ func (e *external) planAction(ctx context.Context, l location) (step, error) {
 	case e.hasOnlyStaleNames(l) && !e.Policies.ShouldCreate():
 		return e.planOnlyRepair(ctx, l), nil
 	case l.action == ignore, l.action == create && !e.Policies.ShouldCreate():
-		e.clearStatus()
+		parent := e.cr.Status.AtProvider.ParentID
+		if e.clearStatus(); e.cr.Status.APIAddress != "" {
+			e.cr.Status.AtProvider.ParentID = parent // The selector must know the API again after an edit of its context.
+		}
 		e.found.problem = e.keyMissing(l.id)
 		return step{}, nil
 	}

@@ -34,6 +34,10 @@ var selectorWords = selection.Words{Kind: v1alpha1.ApiKeyKind, Credential: "key"
 // chooseParent returns the resource that the spec names or selects, or nil, and what the key was issued for.
 func (e *external) chooseParent(ctx context.Context, l location) (v1alpha1.KeyParent, selection.Issued, error) {
 	issued := selection.Issued{Handle: l.id.Parent.Handle, Address: e.cr.Status.APIAddress}
+	if issued.Address != "" {
+		// A resource that has only observed its key has no other record of the handle.
+		issued.Handle = cmp.Or(issued.Handle, e.cr.Status.AtProvider.ParentID)
+	}
 	choose := func() (v1alpha1.KeyParent, error) {
 		return rules.ResolveAPI[apiKey, v1alpha1.KeyParent](ctx, e.Kube, parentReferences[e.cr.Spec.ForProvider.Parent.Kind], e.cr, issued)
 	}

@@ -25,6 +25,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -38,11 +39,17 @@ type formerWithdrawal struct {
 	status string
 }
 
-// observeFormer is the phase that finds the active former subscriptions of a resource whose access has ended. It
-// returns nil if there are none. live is the owned subscription, or nil if the gateway lacks that.
+// observeFormer is the phase that finds the active former subscriptions of a resource whose access has ended, or
+// that has a leak. It returns nil if there are none. live is the owned subscription, or nil if the gateway lacks that.
 func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gateway.Subscription) *observation {
 	mayBeBack := len(in.Baseline.FormerIDs) > 0 && (live == nil || len(e.CR.Status.UnownedIDs) > 0)
-	if !mayBeBack || !in.Desired.Revokes() || !e.Policies.ShouldUpdate() {
+	w := formerWithdrawal{status: in.Desired.Status}
+	// Without the policy Delete, only a suspension ends a leaked token that a former subscription may have.
+	leaked := live == nil && !in.Desired.Revokes() && len(leak.Record(e.CR.Status.Leaks).Open()) > 0
+	if leaked {
+		w.status = gateway.SubscriptionInactive
+	}
+	if !mayBeBack || !in.Desired.Revokes() && !leaked || !e.Policies.ShouldUpdate() {
 		return nil
 	}
 	if live != nil && live.Status == gateway.SubscriptionActive {
@@ -54,7 +61,6 @@ func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gate
 	if err != nil {
 		scheduling.KeepPolling(ctx)
 	}
-	w := formerWithdrawal{status: in.Desired.Status}
 	for _, s := range former {
 		if s.Status == gateway.SubscriptionActive {
 			w.ids = append(w.ids, s.ID)
