@@ -78,6 +78,9 @@ func (w *world) isValid(c *consumer) bool {
 		return false
 	}
 	switch o.GetCondition(v1alpha1.TypeApplied).Reason { //nolint:exhaustive // No other reason excuses a resource.
+	case v1alpha1.ReasonTokenSecretMissing:
+		// Only a user may end the old token of an overlap early, to get a token in place of a lost one.
+		return w.Own || len(v.ids) < 2 || w.published(c) != "" || !strings.Contains(o.GetCondition(v1alpha1.TypeApplied).Message, "it comes when the overlap ends")
 	case v1alpha1.ReasonLegacyGateway:
 		return !w.Legacy
 	case v1alpha1.ReasonConflict, v1alpha1.ReasonAdoptionRefused, v1alpha1.ReasonAmbiguousAttempt:
