@@ -161,6 +161,7 @@ var sample = []string{
 	"RebuildInOverlap/InPlace-Default-Generated/ExternalRefID",
 	"ReplaceAndRotate/InPlace-ID-Generated/Upgrade0",
 	"ChangePlan/Legacy-Downtime-Own/Label0",
+	"ChangePlan/Legacy-Downtime-Own/Replace0",
 	"ChangePlan/Legacy-DowntimeExclusive-Imported/Label0",
 	"RevertAndAllow/Legacy-Never-Own/Restart1",
 	"RevertAndAllow/Legacy-NeverUnpublished-Own/Restart1",

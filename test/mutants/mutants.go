@@ -887,7 +887,7 @@ var mutants = []mutant{
 	},
 	{
 		name: "diff-predicts-a-refused-plan", promise: "S38",
-		pkg: subscription + "/secrets", fn: "Keeper.IsEditedByCommit", edit: returns("true"),
+		pkg: subscription + "/replacement", fn: "Replacer.expectsConflict", edit: returns("false"),
 		test: "TestDiffPredictsThePlanOfAnImport", testPkg: "internal/cli/diff",
 	},
 	{

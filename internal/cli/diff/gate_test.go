@@ -216,11 +216,15 @@ func TestDiffPredictsThePlanOfAnImport(t *testing.T) {
 			predicted := w.predictPruning(before, after)["Subscription/old"]
 			w.sync(before, after)
 			reason := string(w.get("Subscription", "old").GetCondition("Applied").Reason)
+			if !exclusive {
+				// Nobody has asked the gateway about this token. If it is mistyped, it replaces the customer's.
+				if predicted.Action != Replace || !strings.Contains(strings.Join(predicted.Notes, " "), "would then fail") {
+					t.Errorf("diff predicts %+v", predicted)
+				}
+				return
+			}
 			if predicted.Action != Refused || predicted.Reason != "LegacyGateway" || reason != predicted.Reason {
 				t.Fatalf("the provider reports %s, and diff predicts %+v", reason, predicted)
-			}
-			if !exclusive {
-				return
 			}
 			confirmation = v1alpha1.AnnotationTokenBelongsTo + ": " + s.ID + ", "
 			before, after = after, imported("old", allowed, silver)

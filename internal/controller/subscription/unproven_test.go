@@ -99,6 +99,23 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 			w.wantCalls(true, secretToken, otherToken)
 		})
 	}
+	t.Run("CorrectedWithoutAPlan", func(t *testing.T) {
+		w, _ := exclusiveWorld(t, emulator.Legacy)
+		w.byHand(byHandLike(otherToken, "other", ""))
+		id := w.byHand(byHandLike(secretToken, "app", ""))
+		w.setToken("tok", otherToken)
+		w.add(subscription("s", externalName(id), application("app"), allowDowntime, writesTo("conn")))
+		w.settle("s")
+		w.setToken("tok", secretToken)
+		if says := w.reconcileThrice("s").GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(says, v1alpha1.AnnotationTokenBelongsTo) {
+			t.Errorf("the advice for the corrected token is %q", says)
+		}
+		w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, id))
+		if wantApplied(t, w.finish()); w.published() != secretToken {
+			t.Error("the connection Secret lacks the corrected token")
+		}
+		w.wantCalls(true, secretToken, otherToken)
+	})
 	t.Run("BesideAMistypedToken", func(t *testing.T) {
 		w, gold := exclusiveWorld(t, emulator.Legacy)
 		w.add(tokenSecret("theirs", otherToken+"x"), subscription("other", externalName(w.byHand(byHandLike(otherToken, "other", ""))), application("other"), tokenIn("theirs")))

@@ -184,11 +184,14 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 	switch found := r.ownedHas(ctx, step, answer); {
 	case found == secrets.Absent:
 		r.tokens.NoteAbsent(step.Token)
-		if step.second != nil {
+		switch {
+		case step.second != nil:
 			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because another subscription to the API has it; choose another token, or, if it is the previous token of this Subscription, set spec.rotation.overlap to 0s")
-		} else if step.recreates && r.tokens.NeedsConfirmation() {
+		case step.recreates && r.tokens.NeedsConfirmation():
 			// The user may have corrected a wrong token, which the provider had recorded as applied.
 			conflict = cmp.Or(r.tokens.RefusePasted(ctx, step.Token, step.Baseline), error(r.tokens.Unconfirmed()))
+		case r.tokens.IsPresumed():
+			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because a subscription to the API has it; choose another token, or, if you have corrected a wrong token, %s", secrets.AdviseConfirmation)
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
 	case step.Token.State == token.Applied:
@@ -212,8 +215,11 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 
 // ownedHas says whether the owned subscription has the token that has got a 409.
 func (r *Replacer) ownedHas(ctx context.Context, step Step, answer verdict.Answer) secrets.Finding {
-	if step.recreates && r.tokens.IsConfirmed(ctx, step.Token, step.Baseline) {
+	switch confirmed := r.tokens.IsConfirmed(ctx, step.Token, step.Baseline); {
+	case confirmed && step.recreates:
 		return secrets.Presumed
+	case confirmed && r.tokens.IsPresumed():
+		return secrets.Proven // It takes the place of a record that is no better.
 	}
 	return r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer)
 }

@@ -271,12 +271,10 @@ func (r *Replacer) publishedToken(ctx context.Context) (t token.Token, published
 	return token.Token{Value: gateway.Secret(value), Uncleaned: gateway.Secret(strings.TrimSpace(value)), Version: state.Token}, true, nil
 }
 
-// expectsConflict reports whether the create of a change of plan is going to get a 409.
+// expectsConflict reports whether the create of a change of plan is going to get a 409. Any other token may be new
+// to the gateway, so diff has to predict a replacement for it.
 func (r *Replacer) expectsConflict(step Step) bool {
-	// diff sends no create, and takes a token that the commit does not replace for the customer's. It doubts no token
-	// that the provider has sent, because the running provider may remember that token.
-	previewed := r.Preview && step.Token.State == token.Unknown && !r.tokens.IsEditedByCommit(step.Token) && r.tokens.NeedsConfirmation()
-	return step.recreates && (step.Token.State == token.Applied || step.wasRefused() || previewed) && !r.leaks.State().PublishedLeaked
+	return step.recreates && (step.Token.State == token.Applied || step.wasRefused()) && !r.leaks.State().PublishedLeaked
 }
 
 // wasRefused reports whether a create with this version of the token's Secret was refused.
@@ -288,10 +286,6 @@ func (s Step) wasRefused() bool {
 // isTokenUnverifiable reports whether a create with this version of the token's Secret was refused, and another
 // such create would lead no further.
 func (r *Replacer) isTokenUnverifiable(ctx context.Context, step Step) bool {
-	if r.Preview && step.Token.State == token.Unknown && r.expectsConflict(step) {
-		answer, err := r.traceConflict(ctx, step.Token, step.Baseline.Fields[spec.FieldAPIID])
-		return err == nil && r.ownedHas(ctx, step, answer) == secrets.Unproven
-	}
 	if !step.wasRefused() || r.leaks.State().PublishedLeaked {
 		return false
 	}

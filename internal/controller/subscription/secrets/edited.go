@@ -135,11 +135,6 @@ func (k *Keeper) needsEditCheck(ctx context.Context, t token.Token, live *gatewa
 	return false
 }
 
-// IsEditedByCommit reports whether diff compares a token that takes the place of another in the cluster's Secret.
-func (k *Keeper) IsEditedByCommit(t token.Token) bool {
-	return k.memory.recalled != nil && !k.isRecalled(t) && !k.isRecalled(token.Token{})
-}
-
 func (k *Keeper) isRecalled(t token.Token) bool {
 	return hmac.Equal(k.memory.recalled, k.key.MAC(t.Value))
 }

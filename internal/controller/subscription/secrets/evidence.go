@@ -84,7 +84,7 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 
 	// committed is true if a crash kept status from recording that the replacement has published its token.
 	committed := kubestore.Commits(secret, k.CR.Status.Replacement)
-	specAccepted := !committed && k.IsLastApplied(in, seen.Owned, v.Spec.Token) && !k.isPresumed()
+	specAccepted := !committed && k.IsLastApplied(in, seen.Owned, v.Spec.Token) && !k.IsPresumed()
 	extra, secretIsProof := k.extraToken(v, committed, specAccepted), k.isProof(secret, seen.Owned)
 
 	// The records describe the published token and a replacement's extra token. The phase says which
@@ -193,9 +193,9 @@ func (k *Keeper) recordOfSpec(in spec.Inputs, seen Seen, t token.Token, accepted
 	return verdict.NoRecord
 }
 
-// isPresumed reports whether the record of a user's token may rest on a 409 that was not traced. Check makes such
+// IsPresumed reports whether the record of a user's token may rest on a 409 that was not traced. Check makes such
 // a record after a takeover.
-func (k *Keeper) isPresumed() bool {
+func (k *Keeper) IsPresumed() bool {
 	return k.Gateway.Exclusive() && k.NeedsConfirmation()
 }
 

@@ -63,7 +63,9 @@ func (k *Keeper) IsConfirmed(ctx context.Context, t token.Token, owned *record.B
 // RefusePasted returns a problem if the owned subscription must not be deleted for a change of plan, because a token
 // that the gateway has may be another subscription's. Such a token would not bring the subscription back.
 func (k *Keeper) RefusePasted(ctx context.Context, t token.Token, owned *record.Baseline) error {
-	if spec.GeneratesToken(k.CR) || t.State == token.Applied && k.Ledger.SentByProvider() {
+	// kubectl replace drops the annotation that SentByProvider reads, and leaves status.
+	sent := k.Ledger.SentByProvider() || k.CR.Status.AtProvider.Origin == v1alpha1.OriginCreated
+	if spec.GeneratesToken(k.CR) || t.State == token.Applied && sent {
 		return nil
 	}
 	t, err := k.Load(ctx, t)

@@ -200,7 +200,7 @@ func (k *Keeper) ChecksumBefore(ctx context.Context, t token.Token) string {
 		}
 	}
 	// A presumed token may be a stranger's. A crash after the publication leaves the new token in the Secret.
-	if spec.GeneratesToken(k.CR) || k.isPresumed() || checksum == translate.Checksum(t.Value) {
+	if spec.GeneratesToken(k.CR) || k.IsPresumed() || checksum == translate.Checksum(t.Value) {
 		return ""
 	}
 	return checksum
