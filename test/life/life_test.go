@@ -161,8 +161,6 @@ func TestShortLives(t *testing.T) {
 		"ImportAfterDataLoss":                 {setup{Legacy: true, Imported: true}, []string{"manage all", "wipe the gateway", sync, "wipe the gateway", sync, suspend}},
 		"FormerIDComesBack":                   {setup{Legacy: true, Imported: true}, []string{"manage all", "delete at the gateway", sync, "restore the gateway", suspend}},
 		"FormerIDComesBackWithALeak":          {setup{Legacy: true, Own: true, Imported: true}, []string{"delete at the gateway", report, "restore the gateway"}},
-		"ObservedKeyLosesItsEditedAPI":        {setup{Keys: true, API: byLabels, Customers: true}, []string{"import", "only observe", "edit the API in vain", "wipe the gateway", "manage all"}},
-		"IgnoredTokenWithAForeignSecret":      {setup{Legacy: true, Own: true, Replacement: v1alpha1.ReplaceNever}, []string{"rotate", "restore the Secrets", "upgrade the gateway"}},
 		"FormerIDComesBackToAnObserver":       {setup{Legacy: true, Own: true, Imported: true}, []string{"manage all", "delete at the gateway", "only observe", sync, "restore the gateway while the provider is down", suspend}},
 		"ReportDuringAnIgnoredRotation":       {setup{Legacy: true, Own: true, Imported: true}, []string{"manage all", "add a rival", "rotate", unrelated}},
 		"LeakedTokenBackInItsSecret":          {setup{Own: true, Shared: true}, []string{report, "rotate", "revert the Secret", "delete at the gateway"}},

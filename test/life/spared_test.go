@@ -22,6 +22,7 @@ import (
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	"pgregory.net/rapid"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
@@ -177,5 +178,16 @@ func TestSuspensionBesideARefusedSuccessor(t *testing.T) {
 		const suspend = "suspend or resume"
 		w.answer = new(true)
 		w.take(c, suspend, "back up", suspend, "delete at the gateway", "rename", "restore")
+	})
+}
+
+// contract: S25
+func TestObservedKeyKnowsItsEditedAPI(t *testing.T) {
+	spectest.Runs(t, 8) // The obstacle of the edit is drawn.
+	rapid.Check(t, func(t *rapid.T) {
+		w := newWorld(t, setup{Keys: true, API: byLabels, Customers: true})
+		w.importWith(w.consumers[0], func() xpv2.ManagementPolicies { return onlyObserve })
+		w.judge()
+		w.take(w.consumers[0], "edit the API in vain", "wipe the gateway", "manage all")
 	})
 }

@@ -259,8 +259,9 @@ func (w *world) switchPolicies(policies xpv2.ManagementPolicies) bool {
 }
 
 // importAgain orphans a resource, and imports its subscription or key, as after kubectl apiplatform export.
-func (w *world) importAgain() bool {
-	c := w.drawConsumer()
+func (w *world) importAgain() bool { return w.importWith(w.drawConsumer(), w.drawPolicies) }
+
+func (w *world) importWith(c *consumer, policies func() xpv2.ManagementPolicies) bool {
 	was := w.get(c)
 	if w.down || !w.kind.view(was).active {
 		return false
@@ -268,7 +269,7 @@ func (w *world) importAgain() bool {
 	w.lose(c)
 	w.collectGarbage(was)
 	meta.SetExternalName(c.git, meta.GetExternalName(was))
-	c.git.SetManagementPolicies(w.drawPolicies())
+	c.git.SetManagementPolicies(policies())
 	w.Add(clone(c.git))
 	w.restart()
 	c.giveCause() // The connection Secret is gone.

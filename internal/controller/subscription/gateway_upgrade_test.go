@@ -20,6 +20,8 @@ import (
 	"testing"
 	"time"
 
+	corev1 "k8s.io/api/core/v1"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
@@ -112,4 +114,19 @@ func TestGatewayUpgradeAppliesRefusedPlan(t *testing.T) {
 	if at := cr.Status.AtProvider; w.only().ID != id || at.SubscriptionPlanID != gold.ID {
 		t.Errorf("want subscription %s on the plan %s, got %+v", id, gold.ID, at)
 	}
+}
+
+// contract: S52
+func TestGatewayUpgradeSendsAnIgnoredTokenOnce(t *testing.T) {
+	w, _ := settled(t, emulator.Legacy, writesTo("conn"), func(cr *v1alpha1.Subscription) { cr.Spec.ReplacementPolicy = v1alpha1.ReplaceNever })
+	w.setToken("tok", otherToken)
+	w.reconcileThrice("s")
+	w.editSecret("conn", func(s *corev1.Secret) {
+		s.OwnerReferences, s.Data = nil, map[string][]byte{"password": []byte("foreign")}
+	})
+	w.upgradeGateway()
+	w.wait(time.Minute)
+	w.reconcileThrice("s")
+	w.wantCalls(true, otherToken)
+	w.wantUnchanged(func() { w.reconcileThrice("s") })
 }
