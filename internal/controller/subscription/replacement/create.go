@@ -191,14 +191,14 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 			// The user may have corrected a wrong token, which the provider had recorded as applied.
 			conflict = cmp.Or(r.tokens.RefusePasted(ctx, step.Token, step.Baseline), error(r.tokens.Unconfirmed()))
 		case r.tokens.IsPresumed():
-			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because a subscription to the API has it; choose another token, or, if you have corrected a wrong token, %s", secrets.AdviseConfirmation)
+			conflict = rules.Problemf(v1alpha1.ReasonConflict, "the gateway refuses the token, because a subscription to the API has it; choose another token, or, if the Secret now has the customer's own token, %s", secrets.AdviseConfirmation)
 		}
 		return r.sendStatusAlone(ctx, step, cmp.Or(r.forgetCreate(ctx, step), conflict))
 	case step.Token.State == token.Applied:
-		return r.deleteAndCreate(ctx, step) // Observe has asked RefusePasted.
+		return r.deleteAndCreate(ctx, step) // Observe has ruled out a pasted token.
 	case found == secrets.Presumed && step.recreates:
 		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline); err != nil {
-			// With this record Observe asks before the next create, which would revive an ended customer's token.
+			// Record the refusal, or a retry would bring the token back once the other customer's subscription is deleted.
 			r.endCreate()
 			kubestore.SetReplacementRefused(r.CR, step.Attempt.Replaces)
 			return r.sendStatusAlone(ctx, step, cmp.Or(r.storeEndOfCreate(ctx, step), err))
@@ -219,7 +219,7 @@ func (r *Replacer) ownedHas(ctx context.Context, step Step, answer verdict.Answe
 	case confirmed && step.recreates:
 		return secrets.Presumed
 	case confirmed && r.tokens.IsPresumed():
-		return secrets.Proven // It takes the place of a record that is no better.
+		return secrets.Proven // The user has corrected a token that was recorded only for its 409.
 	}
 	return r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer)
 }

@@ -31,8 +31,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
-// AdviseConfirmation says how to show that a subscription has a token.
-const AdviseConfirmation = "check that a call with the customer's token fails only while spec.forProvider.status is INACTIVE, make the status ACTIVE again, " +
+// AdviseConfirmation says how to show that a subscription has a token, which the message must have named before.
+const AdviseConfirmation = "check that a call with that token passes, and fails while spec.forProvider.status is INACTIVE, restore the status, " +
 	"and then set the annotation " + v1alpha1.AnnotationTokenBelongsTo + " to the value of status.atProvider.id"
 
 // Unconfirmed is the problem of a change of plan, if the gateway has the token, but maybe for another subscription.
