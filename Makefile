@@ -148,9 +148,10 @@ RACE ?= $(if $(and $(filter 1,$(shell go env CGO_ENABLED)),$(shell command -v $$
 .PHONY: test
 test: $(if $(PKG),test-packages,$(if $(filter -run% --run% -test.run%,$(TESTFLAGS)),test-all,test-unit)) ## Run the tests that need only Go. PKG=./… runs any packages instead, and TESTFLAGS='-run …' searches all tiers
 
+# test/life takes longest and uses one core, so it starts first.
 .PHONY: test-unit
 test-unit:
-	@packages=$$($(call needing,go,./...)); $(RUN) $(UNCACHED) $(TESTFLAGS) $$packages
+	@packages=$$($(call needing,go,./test/life ./...)); $(RUN) $(UNCACHED) $(TESTFLAGS) $$packages
 
 # Go's test cache does not see the programs that tests build and run, hence -count=1 here and below.
 # TESTFLAGS comes last, because go test reads no packages after a flag of the tests, such as -update.
