@@ -203,6 +203,24 @@ func TestARevocationReachesAFormerSubscription(t *testing.T) {
 	}
 }
 
+// contract: S53
+func TestALeakSuspendsAFormerSubscriptionWithoutDelete(t *testing.T) {
+	w := surveyed(t, emulator.Legacy)
+	restoreGateway := w.BackUpCredentials()
+	w.setToken("tok", otherToken)
+	w.finish()
+	w.report(secretToken)
+	w.edit("s", policies("Observe", "Create", "Update"))
+	w.reconcileThrice("s")
+	restoreGateway()
+	w.poll("s")
+	w.reconcileThrice("s")
+	w.wantCalls(false, secretToken)
+	if !slices.ContainsFunc(w.h.Events.All(), func(e event.Event) bool { return strings.Contains(e.Message, "may have a leaked token") }) {
+		t.Errorf("the events are %v", w.h.Events.All())
+	}
+}
+
 // contract: S44
 func TestAFormerSubscriptionGetsNoAdviceToImportIt(t *testing.T) {
 	w := surveyed(t, emulator.Legacy)

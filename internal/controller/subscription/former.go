@@ -37,6 +37,8 @@ import (
 type formerWithdrawal struct {
 	ids    []string
 	status string
+	// leaked is true if the cause is a leak, and not the spec's status.
+	leaked bool
 }
 
 // observeFormer is the phase that finds the active former subscriptions of a resource whose access has ended, or
@@ -44,12 +46,12 @@ type formerWithdrawal struct {
 func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gateway.Subscription) *observation {
 	mayBeBack := len(in.Baseline.FormerIDs) > 0 && (live == nil || len(e.CR.Status.UnownedIDs) > 0)
 	w := formerWithdrawal{status: in.Desired.Status}
-	// Without the policy Delete, only a suspension ends a leaked token that a former subscription may have.
-	leaked := live == nil && !in.Desired.Revokes() && len(leak.Record(e.CR.Status.Leaks).Open()) > 0
-	if leaked {
-		w.status = gateway.SubscriptionInactive
+	if live == nil && !in.Desired.Revokes() && len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
+		// A former subscription may have the leaked token. With the policy Delete, observeStrays has deleted it.
+		w.status, w.leaked = gateway.SubscriptionInactive, true
 	}
-	if !mayBeBack || !in.Desired.Revokes() && !leaked || !e.Policies.ShouldUpdate() {
+	withdraws := in.Desired.Revokes() || w.leaked
+	if !mayBeBack || !withdraws || !e.Policies.ShouldUpdate() {
 		return nil
 	}
 	if live != nil && live.Status == gateway.SubscriptionActive {
@@ -73,12 +75,16 @@ func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gate
 }
 
 func (e *external) withdrawFormer(ctx context.Context, w formerWithdrawal) error {
+	why := "stays closed after a resumption"
+	if w.leaked {
+		why = "may have a leaked token"
+	}
 	for _, id := range w.ids {
 		_, err := e.Gateway.UpdateSubscription(connection.ForRevocation(ctx), id, gateway.SubscriptionUpdate{Status: w.status})
 		if e.records.NoteWrite(ctx, err); err != nil {
 			return err
 		}
-		e.Recorder.Event(e.CR, event.Warning("Replaced", fmt.Errorf("set the replaced subscription %q to %s: it was back at the gateway, as after a restore, and stays closed after a resumption; delete it there, unless it has the only copy of an imported customer's token", id, w.status)))
+		e.Recorder.Event(e.CR, event.Warning("Replaced", fmt.Errorf("set the replaced subscription %q to %s: it was back at the gateway, as after a restore, and %s; delete it there, unless it has the only copy of an imported customer's token", id, w.status, why)))
 	}
 	return nil
 }

@@ -148,9 +148,9 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 	if len(leaks) > 0 {
 		meta.AddAnnotations(after, map[string]string{v1alpha1.AnnotationLeaked: leak.Join(after.GetAnnotations()[v1alpha1.AnnotationLeaked], leaks.Annotation())})
 	}
-	// A resource without an object can still have its callers' value, as a suspended key has after its API was renamed.
 	// A revert names a former Secret, and needs the current value also if its object is created again.
 	namesFormer := !object && slices.Contains(old.CredentialStatus().FormerConnectionSecrets, connectionsecret.NameInSpec(next))
+	// A resource without an object can still have its callers' value, as a suspended key has after its API was renamed.
 	onlyValue := link >= succession.BySecret && (!c.Evidence(old).Owns || namesFormer) && old.CredentialStatus().ConnectionSecretName != ""
 	if onlyValue {
 		after.CredentialStatus().FormerConnectionSecrets = slices.Clone(old.CredentialStatus().FormerConnectionSecrets)

@@ -102,7 +102,7 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	u.records.ReportMutable(ctx, c.Desired, after)
 
 	if !u.Gateway.UpdatesOnlyStatus() && t.State != token.Unmanaged {
-		// A token that was ignored before the gateway's upgrade would be sent at each retry of a failing publication.
+		// A token that was ignored before the gateway's upgrade would otherwise be sent at each retry of a failing publication.
 		u.ForgetIgnored()
 		if err := u.tokens.PublishAfterUpdate(ctx, c.Baseline, t); err != nil {
 			return err
@@ -115,7 +115,7 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 		}
 		return p
 	}
-	u.CR.Status.AtProvider.IgnoredUpdate = nil
+	u.ForgetIgnored()
 	u.Found.Outcome = spec.Applied
 	return nil
 }
