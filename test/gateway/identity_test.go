@@ -28,6 +28,7 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/nightly"
@@ -77,7 +78,7 @@ func TestTokenKeptAroundRestart(t *testing.T) {
 	w.wantPlan(published, silver)
 	w.awaitAdvice(unpublished, v1alpha1.AnnotationTokenBelongsTo)
 	w.editSubscription(unpublished, func(cr *v1alpha1.Subscription) {
-		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationTokenBelongsTo: cr.Status.AtProvider.ID})
+		meta.AddAnnotations(cr, map[string]string{v1alpha1.AnnotationTokenBelongsTo: cr.Status.AtProvider.ID + "/" + leak.Fingerprint(unpublished.own)[:4]})
 	})
 	w.wantPlan(unpublished, silver)
 	for _, c := range reverted {

@@ -24,6 +24,7 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 )
 
 // A forcedDifference between twins is one that the provider cannot avoid without a guess.
@@ -68,7 +69,8 @@ var forcedDifferences = []forcedDifference{
 		follow: func(p played) {
 			c := p.consumers[0]
 			s, _ := p.holder(c, p.first)
-			p.commit(c, func(o object) { meta.AddAnnotations(o, map[string]string{v1alpha1.AnnotationTokenBelongsTo: s.ID}) })
+			confirmation := map[string]string{v1alpha1.AnnotationTokenBelongsTo: s.ID + "/" + leak.Fingerprint(p.first)[:4]}
+			p.commit(c, func(o object) { meta.AddAnnotations(o, confirmation) })
 		},
 	},
 	{

@@ -50,8 +50,8 @@ const (
 	// AnnotationRotateToken asks for a new generated token. Any new value rotates
 	// once.
 	AnnotationRotateToken = Group + "/rotate-token"
-	// AnnotationTokenBelongsTo names the subscription, by ID, that has the token in a Subscription's Secret. A user
-	// sets it for a change of plan, after a check that a gateway before 2026.10.0 cannot make.
+	// AnnotationTokenBelongsTo confirms that a subscription has the token in a Subscription's Secret, which a gateway
+	// before 2026.10.0 cannot show. Its value is the ID, a slash, and the first four characters of the token's SHA-256.
 	AnnotationTokenBelongsTo = Group + "/token-belongs-to"
 	// AnnotationDeleteCredentials, with the value "true", lets the deletion of a RestApi, or of another
 	// kind that has keys, destroy subscriptions and keys that nobody can create again. The only other

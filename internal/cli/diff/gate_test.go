@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	configs "github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 )
@@ -226,7 +227,7 @@ func TestDiffPredictsThePlanOfAnImport(t *testing.T) {
 			if predicted.Action != Refused || predicted.Reason != "LegacyGateway" || reason != predicted.Reason {
 				t.Fatalf("the provider reports %s, and diff predicts %+v", reason, predicted)
 			}
-			confirmation = v1alpha1.AnnotationTokenBelongsTo + ": " + s.ID + ", "
+			confirmation = v1alpha1.AnnotationTokenBelongsTo + ": " + s.ID + "/" + leak.Fingerprint(token)[:4] + ", "
 			before, after = after, imported("old", allowed, silver)
 			if predicted := w.predictPruning(before, after)["Subscription/old"]; predicted.Action != Replace {
 				t.Fatalf("with the annotation, diff predicts %+v", predicted)

@@ -21,12 +21,18 @@ import (
 	"strings"
 	"testing"
 
+	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
+
+func confirmed(id, token string) change {
+	return annotated(v1alpha1.AnnotationTokenBelongsTo, id+"/"+leak.Fingerprint(token)[:4])
+}
 
 // contract: S38
 func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
@@ -62,7 +68,7 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 			w.add(subscription("s", externalName(id), application("app"), first, writesTo("conn")))
 			w.settle("s")
 			// A confirmation counts only for the subscription that it names.
-			w.edit("s", tokenIn("tok"), allowDowntime, planID(gold), annotated(v1alpha1.AnnotationTokenBelongsTo, "another"))
+			w.edit("s", tokenIn("tok"), allowDowntime, planID(gold), confirmed("another", otherToken))
 			for range 2 {
 				w.reconcileThrice("s")
 				w.wantCalls(true, secretToken, otherToken)
@@ -90,7 +96,7 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 			if says := w.reconcileThrice("s").GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(says, v1alpha1.AnnotationTokenBelongsTo) {
 				t.Errorf("the advice for the corrected token is %q", says)
 			}
-			w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, id))
+			w.edit("s", confirmed(id, secretToken))
 			if cr := w.finish(); cr.Status.AtProvider.SubscriptionPlanID != gold || w.published() != secretToken {
 				t.Errorf("the plan is %q, and the conditions are %+v", cr.Status.AtProvider.SubscriptionPlanID, cr.Status.Conditions)
 			}
@@ -99,7 +105,50 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 			w.wantCalls(true, secretToken, otherToken)
 		})
 	}
-	t.Run("CorrectedWithoutAPlan", func(t *testing.T) {
+	for name, restarts := range sorted(map[string]bool{"Running": false, "AfterARestart": true}) {
+		t.Run("CorrectedWithoutAPlan/"+name, func(t *testing.T) {
+			w, _ := exclusiveWorld(t, emulator.Legacy)
+			w.byHand(byHandLike(otherToken, "other", ""))
+			id := w.byHand(byHandLike(secretToken, "app", ""))
+			w.setToken("tok", otherToken)
+			w.add(subscription("s", externalName(id), application("app"), allowDowntime, writesTo("conn")))
+			w.settle("s")
+			if w.setToken("tok", secretToken); restarts {
+				w.restart()
+			}
+			if says := w.reconcileThrice("s").GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(says, v1alpha1.AnnotationTokenBelongsTo) {
+				t.Errorf("the advice for the corrected token is %q", says)
+			}
+			w.edit("s", confirmed(id, secretToken))
+			if wantApplied(t, w.finish()); w.published() != secretToken {
+				t.Error("the connection Secret lacks the corrected token")
+			}
+			w.wantCalls(true, secretToken, otherToken)
+		})
+		t.Run("BesideAnEarlierConfirmation/"+name, func(t *testing.T) {
+			w, gold := exclusiveWorld(t, emulator.Legacy)
+			w.byHand(byHandLike(otherToken, "other", ""))
+			id := w.byHand(byHandLike(secretToken, "app", ""))
+			w.add(subscription("s", externalName(id), application("app"), allowDowntime, writesTo("conn"), confirmed(id, secretToken)))
+			w.settle("s")
+			if w.setToken("tok", otherToken); restarts {
+				w.restart()
+			}
+			if w.reconcileThrice("s"); w.published() != secretToken {
+				t.Error("the connection Secret has lost the customer's token")
+			}
+			w.edit("s", planID(gold))
+			w.reconcileThrice("s")
+			w.wantCalls(true, secretToken, otherToken)
+
+			w.setToken("tok", secretToken)
+			if cr := w.finish(); cr.Status.AtProvider.SubscriptionPlanID != gold {
+				t.Errorf("the plan is %q, and the conditions are %+v", cr.Status.AtProvider.SubscriptionPlanID, cr.Status.Conditions)
+			}
+			w.wantCalls(true, secretToken, otherToken)
+		})
+	}
+	t.Run("CorrectedOnAClosedPlan", func(t *testing.T) {
 		w, _ := exclusiveWorld(t, emulator.Legacy)
 		w.byHand(byHandLike(otherToken, "other", ""))
 		id := w.byHand(byHandLike(secretToken, "app", ""))
@@ -107,12 +156,14 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 		w.add(subscription("s", externalName(id), application("app"), allowDowntime, writesTo("conn")))
 		w.settle("s")
 		w.setToken("tok", secretToken)
-		if says := w.reconcileThrice("s").GetCondition(v1alpha1.TypeApplied).Message; !strings.Contains(says, v1alpha1.AnnotationTokenBelongsTo) {
-			t.Errorf("the advice for the corrected token is %q", says)
-		}
-		w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, id))
-		if wantApplied(t, w.finish()); w.published() != secretToken {
-			t.Error("the connection Secret lacks the corrected token")
+		w.restart()
+		w.Inject(emulator.Always(emulator.Match{Method: http.MethodPost}, emulator.Status(http.StatusBadRequest, "Subscription plan is not active").Before()))
+		w.edit("s", confirmed(id, secretToken))
+		// Each reconcile sends the create again, so only an error's back-off keeps that from becoming a loop.
+		for range 4 {
+			if cr, _ := w.reconcile("s"); cr.GetCondition(xpv2.TypeSynced).Status != corev1.ConditionFalse {
+				t.Fatalf("the conditions are %+v", cr.Status.Conditions)
+			}
 		}
 		w.wantCalls(true, secretToken, otherToken)
 	})
@@ -130,7 +181,7 @@ func TestAPastedTokenGetsNoSubscriptionDeleted(t *testing.T) {
 		w, gold := exclusiveWorld(t, emulator.Legacy)
 		w.byHand(byHandLike(otherToken, "other", ""))
 		w.add(subscription("s", application("app"), allowDowntime, writesTo("conn")))
-		w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, w.settle("s").Status.AtProvider.ID))
+		w.edit("s", confirmed(w.settle("s").Status.AtProvider.ID, otherToken))
 		w.setToken("tok", otherToken)
 		w.edit("s", planID(gold))
 		for range 2 {

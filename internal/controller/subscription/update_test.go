@@ -639,7 +639,7 @@ func TestLegacyPlanOfAnImport(t *testing.T) {
 	steps := map[rune]func(*world){
 		'D': func(w *world) { w.edit("s", allowDowntime) },
 		'C': func(w *world) {
-			w.edit("s", annotated(v1alpha1.AnnotationTokenBelongsTo, w.reconcileThrice("s").Status.AtProvider.ID))
+			w.edit("s", confirmed(w.reconcileThrice("s").Status.AtProvider.ID, secretToken))
 		},
 		'T': func(w *world) {
 			w.edit("s", func(cr *v1alpha1.Subscription) {

@@ -61,8 +61,9 @@ func (r *Replacer) createSecond(ctx context.Context, step Step) error {
 		return r.revert(ctx, step)
 	case gateway.IsConflict(err):
 		return r.handleTakenToken(ctx, step, err)
-	case remote.Rejected(err) && mayBeNeedless:
-		// Probably only the Secret was restored, and the plan takes no new subscriptions.
+	case remote.Rejected(err) && mayBeNeedless && !r.tokens.IsCorrected(ctx, step.Token, step.Baseline):
+		// Probably only the Secret was restored, and the plan takes no new subscriptions. A corrected token is sent again
+		// despite a recorded refusal, so it needs the back-off of an error.
 		return r.giveUpOnSecond(ctx, step)
 	case !gateway.MayHaveBeenApplied(err):
 		err = cmp.Or(r.forgetCreate(ctx, step), err)
@@ -215,11 +216,11 @@ func (r *Replacer) handleTakenToken(ctx context.Context, step Step, conflict err
 
 // ownedHas says whether the owned subscription has the token that has got a 409.
 func (r *Replacer) ownedHas(ctx context.Context, step Step, answer verdict.Answer) secrets.Finding {
-	switch confirmed := r.tokens.IsConfirmed(ctx, step.Token, step.Baseline); {
-	case confirmed && step.recreates:
+	switch {
+	case step.recreates && r.tokens.IsConfirmed(ctx, step.Token, step.Baseline):
 		return secrets.Presumed
-	case confirmed && r.tokens.IsPresumed():
-		return secrets.Proven // The user has corrected a token that was recorded only for its 409.
+	case r.tokens.IsCorrected(ctx, step.Token, step.Baseline):
+		return secrets.Proven
 	}
 	return r.tokens.OwnedHas(ctx, step.Token, &step.Live, answer)
 }

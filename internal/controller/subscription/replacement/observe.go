@@ -286,7 +286,7 @@ func (s Step) wasRefused() bool {
 // isTokenUnverifiable reports whether a create with this version of the token's Secret was refused, and another
 // such create would lead no further.
 func (r *Replacer) isTokenUnverifiable(ctx context.Context, step Step) bool {
-	if !step.wasRefused() || r.leaks.State().PublishedLeaked {
+	if !step.wasRefused() || r.leaks.State().PublishedLeaked || r.tokens.IsCorrected(ctx, step.Token, step.Baseline) {
 		return false
 	}
 	// A new plan is worth the create if its 409 would count, as it does once the user has confirmed the token.

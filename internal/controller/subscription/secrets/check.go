@@ -175,6 +175,8 @@ func (k *Keeper) CheckPublished(ctx context.Context, in spec.Inputs, live *gatew
 	advice := fmt.Sprintf("put a new token into Secret %q", source)
 	if !replaceable.OnRequest(k.CR) {
 		advice = replaceable.Advice(k.CR) + ", and " + advice
+	} else if k.IsPresumed() {
+		advice += ", which ends the callers' token, or, if that Secret now has the customer's own token, " + AdviseConfirmation
 	}
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "connection Secret %q has another token than Secret %q, and this legacy gateway cannot show which token subscription %q has; %s",
 		connectionsecret.Name(k.CR), source, live.ID, advice), nil

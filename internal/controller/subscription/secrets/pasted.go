@@ -26,14 +26,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // AdviseConfirmation says how to show that a subscription has a token, which the message must have named before.
-const AdviseConfirmation = "check that a call with that token passes, and fails while spec.forProvider.status is INACTIVE, restore the status, " +
-	"and then set the annotation " + v1alpha1.AnnotationTokenBelongsTo + " to the value of status.atProvider.id"
+const AdviseConfirmation = "check that a call with that token passes, and that it fails once you set spec.forProvider.status to INACTIVE; undo that edit, " +
+	"and set the annotation " + v1alpha1.AnnotationTokenBelongsTo + ` to status.atProvider.id, a slash, and the output of: printf %s "$TOKEN" | sha256sum | cut -c1-4`
 
 // Unconfirmed is the problem of a change of plan, if the gateway has the token, but maybe for another subscription.
 func (k *Keeper) Unconfirmed() *rules.Problem {
@@ -50,7 +51,9 @@ func (k *Keeper) NeedsConfirmation() bool {
 // IsConfirmed reports whether the user has confirmed that the owned subscription has a token. That overrules the
 // provider's records, unless they show that the provider has sent another token itself.
 func (k *Keeper) IsConfirmed(ctx context.Context, t token.Token, owned *record.Baseline) bool {
-	if k.CR.GetAnnotations()[v1alpha1.AnnotationTokenBelongsTo] != owned.ID || k.CR.Status.Replacement != nil {
+	// The annotation may stay in Git, so its checksum keeps it from confirming a token that is pasted later.
+	confirmation := owned.ID + "/" + leak.Fingerprint(t.Value.Reveal())[:4]
+	if k.CR.GetAnnotations()[v1alpha1.AnnotationTokenBelongsTo] != confirmation || k.CR.Status.Replacement != nil {
 		return false
 	}
 	if k.NeedsConfirmation() {
@@ -58,6 +61,11 @@ func (k *Keeper) IsConfirmed(ctx context.Context, t token.Token, owned *record.B
 	}
 	published, err := k.readCopy(ctx)
 	return err == nil && t.State != token.Changed && (published == "" || published == t.Value)
+}
+
+// IsCorrected reports whether a confirmed token takes the place of a token that was recorded only for its 409.
+func (k *Keeper) IsCorrected(ctx context.Context, t token.Token, owned *record.Baseline) bool {
+	return k.IsPresumed() && k.IsConfirmed(ctx, t, owned)
 }
 
 // RefusePasted returns a problem if the owned subscription must not be deleted for a change of plan, because a token

@@ -41,7 +41,7 @@ func CheckIgnored(updatesOnlyStatus, planKept bool, t token.State, allowToken st
 // keeps the token comes first, because an imported subscription's callers do not read the connection Secret.
 func PlanNeedsToken() *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change the plan of a subscription, and the provider cannot recreate the subscription without knowing its token for certain; "+
-		"to keep the token, %s, name a Secret with exactly that token in spec.forProvider.subscriptionTokenSecretRef, and set spec.replacementPolicy to AllowDowntime. "+
+		"to keep the token, %s; then name a Secret with exactly that token in spec.forProvider.subscriptionTokenSecretRef, and set spec.replacementPolicy to AllowDowntime. "+
 		"Otherwise restore the plan in the spec, or allow a replacement and rotate the token, which ends the callers' current token", secrets.AdviseConfirmation)
 }
 
