@@ -41,8 +41,8 @@ type builtPackage struct {
 	DepOnly                 bool
 }
 
-// compile reports each mutant that does not compile. A build for each mutant would take minutes, so it only
-// checks the types of the mutated package, and takes the imports from Go's build cache.
+// compile reports each mutant that does not compile. A build would take minutes, so it only checks the types of the
+// mutated package, and takes the imports from Go's build cache.
 func compile(ctx context.Context, root string, all []mutant) error {
 	packages, module, err := build(ctx, root, all)
 	if err != nil {
@@ -66,7 +66,7 @@ func compile(ctx context.Context, root string, all []mutant) error {
 
 // build compiles the mutants' packages as they are, and returns them and their dependencies by import path.
 func build(ctx context.Context, root string, all []mutant) (packages map[string]builtPackage, module string, _ error) {
-	cmd := exec.CommandContext(ctx, "go", "list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles,Module,DepOnly")
+	cmd := exec.CommandContext(ctx, "go", "list", "-export", "-deps", "-json=ImportPath,Dir,Export,GoFiles,Module,DepOnly", "os")
 	for _, m := range all {
 		cmd.Args = append(cmd.Args, "./"+m.pkg)
 	}
@@ -81,7 +81,7 @@ func build(ctx context.Context, root string, all []mutant) (packages map[string]
 		if err := list.Decode(&p); err != nil {
 			return nil, "", fmt.Errorf("cannot read the output of go list: %w", err)
 		}
-		if packages[p.ImportPath] = p; !p.DepOnly {
+		if packages[p.ImportPath] = p; !p.DepOnly && p.Module.Path != "" {
 			module = p.Module.Path
 		}
 	}
@@ -90,14 +90,14 @@ func build(ctx context.Context, root string, all []mutant) (packages map[string]
 
 // parse returns the files of the mutated package.
 func (m mutant) parse(root string, pkg builtPackage, positions *token.FileSet) ([]*ast.File, error) {
-	mutated, source, err := m.apply(os.DirFS(root))
+	mutated, err := mutate(os.DirFS(root), m)
 	if err != nil {
 		return nil, err
 	}
 	files := make([]*ast.File, len(pkg.GoFiles))
 	for i, name := range pkg.GoFiles {
-		if name == filepath.Base(mutated) {
-			files[i], err = parser.ParseFile(positions, mutated, source, parser.SkipObjectResolution)
+		if source, ok := mutated[m.pkg+"/"+name]; ok {
+			files[i], err = parser.ParseFile(positions, m.pkg+"/"+name, source, parser.SkipObjectResolution)
 		} else {
 			files[i], err = parser.ParseFile(positions, filepath.Join(pkg.Dir, name), nil, parser.SkipObjectResolution)
 		}

@@ -21,22 +21,16 @@ limitations under the License.
 //
 // It first checks that the functions and tests in mutants.go exist, and that each mutant compiles;
 // --check stops there. The working tree stays unchanged, because the compiler reads the mutated
-// file from an overlay.
+// files from an overlay. Each package's tests are built once, with a switch for each mutant.
 package main
 
 import (
-	"bytes"
 	"context"
-	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
-	"maps"
 	"os"
-	"os/exec"
 	"os/signal"
-	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -71,13 +65,19 @@ func run(ctx context.Context, names []string, checkOnly bool) error {
 		fmt.Printf("%d mutants apply and compile\n", len(chosen))
 		return nil
 	}
-	if err := passUnmutated(ctx, chosen); err != nil {
+	dir, err := os.MkdirTemp("", "mutants-")
+	if err != nil {
+		return err
+	}
+	defer func() { _ = os.RemoveAll(dir) }()
+	tests := suite(dir)
+	if err := tests.prepare(ctx, chosen); err != nil {
 		return err
 	}
 	noticed := 0
 	for _, m := range chosen {
 		start := time.Now()
-		test, err := m.try(ctx)
+		test, err := tests.try(ctx, m)
 		if ctx.Err() != nil {
 			return ctx.Err()
 		}
@@ -121,7 +121,7 @@ func check(root string, all []mutant) error {
 	}
 	var errs []error
 	for _, m := range all {
-		if _, _, err := m.apply(os.DirFS(root)); err != nil {
+		if _, err := mutate(os.DirFS(root), m); err != nil {
 			errs = append(errs, fmt.Errorf("mutant %s: %w", m.name, err))
 		}
 		test, _, _ := strings.Cut(m.test, "/")
@@ -130,68 +130,4 @@ func check(root string, all []mutant) error {
 		}
 	}
 	return errors.Join(errs...)
-}
-
-// passUnmutated runs the mutants' tests on the real code. A test that always fails would seem to
-// notice every mutant.
-func passUnmutated(ctx context.Context, all []mutant) error {
-	patterns := map[string][]string{}
-	for _, m := range all {
-		patterns[m.testPackage()] = append(patterns[m.testPackage()], m.pattern())
-	}
-	for _, pkg := range slices.Sorted(maps.Keys(patterns)) {
-		if out, err := goTest(ctx, pkg, strings.Join(patterns[pkg], "|")); err != nil {
-			return fmt.Errorf("the tests of %s fail without a mutant: %w\n%s", pkg, err, out)
-		}
-	}
-	return nil
-}
-
-// try runs the mutant's test on the mutated code, and returns the test or subtest that failed.
-func (m mutant) try(ctx context.Context) (string, error) {
-	file, source, err := m.apply(os.DirFS("."))
-	if err != nil {
-		return "", err
-	}
-	dir, err := os.MkdirTemp("", "mutant-")
-	if err != nil {
-		return "", err
-	}
-	defer func() { _ = os.RemoveAll(dir) }()
-	mutated, overlay := filepath.Join(dir, "mutated.go"), filepath.Join(dir, "overlay.json")
-	replace, err := json.Marshal(map[string]map[string]string{"Replace": {file: mutated}})
-	if err != nil {
-		return "", err
-	}
-	if err := errors.Join(os.WriteFile(mutated, source, 0o600), os.WriteFile(overlay, replace, 0o600)); err != nil {
-		return "", err
-	}
-	out, err := goTest(ctx, m.testPackage(), m.pattern(), "-overlay="+overlay)
-	if err == nil {
-		return "", fmt.Errorf("%s does not fail: %s", m.test, bytes.TrimSpace(out))
-	}
-	return failedTest(out)
-}
-
-var (
-	failure = regexp.MustCompile(`(?m)^\s*--- FAIL: (\S+)`)
-	crash   = regexp.MustCompile(`(?m)^(panic|fatal error): `)
-)
-
-// failedTest returns the last failed test in the output of go test. A build error, a panic or a
-// timeout does not count, because it does not show that an assertion covers the guard.
-func failedTest(out []byte) (string, error) {
-	failures := failure.FindAllSubmatch(out, -1)
-	if len(failures) == 0 || crash.Match(out) {
-		return "", fmt.Errorf("the mutant does not build, or crashes the test:\n%s", out)
-	}
-	return string(failures[len(failures)-1][1]), nil
-}
-
-func goTest(ctx context.Context, pkg, pattern string, flags ...string) ([]byte, error) {
-	args := append([]string{"test", "-vet=off", "-failfast", "-count=1", "-timeout=5m", "-run=" + pattern}, flags...)
-	cmd := exec.CommandContext(ctx, "go", append(args, "./"+pkg)...) //nolint:gosec // The arguments come from mutants.go.
-	// A property test must try the same cases in each run, and need not shrink or save a failure.
-	cmd.Env = append(os.Environ(), "RAPID_SEED=1", "RAPID_SHRINKTIME=1s", "RAPID_NOFAILFILE=true")
-	return cmd.CombinedOutput()
 }

@@ -58,9 +58,9 @@ func (m mutant) pattern() string {
 	return "^" + m.test + "$"
 }
 
-// An edit disables a guard in a function. Edits only insert text, so that all variables and
-// imports stay in use.
-type edit func(*ast.FuncDecl) ([]insertion, error)
+// An edit disables a guard in a function while the expression on is true. Edits only insert text, so that all
+// variables and imports stay in use.
+type edit func(fn *ast.FuncDecl, on string) ([]insertion, error)
 
 type insertion struct {
 	at   token.Pos
@@ -69,7 +69,7 @@ type insertion struct {
 
 // returns makes the function return the values at once. In a value, $1 is the first parameter.
 func returns(values ...string) edit {
-	return func(fn *ast.FuncDecl) ([]insertion, error) {
+	return func(fn *ast.FuncDecl, on string) ([]insertion, error) {
 		if n := fn.Type.Results.NumFields(); n != len(values) {
 			return nil, fmt.Errorf("has %d results, not %d", n, len(values))
 		}
@@ -86,18 +86,18 @@ func returns(values ...string) edit {
 			}
 			return params[i-1].Name
 		})
-		return []insertion{{fn.Body.Lbrace + 1, " if true { return " + list + " };"}}, err
+		return []insertion{{fn.Body.Lbrace + 1, " if " + on + " { return " + list + " };"}}, err
 	}
 }
 
 // forces gives a fixed value to each call of the named boolean function, or each read of the named
 // boolean field, within the function.
 func forces(name string, value bool) edit {
-	prefix := "(false && "
-	if value {
-		prefix = "(true || "
-	}
-	return func(fn *ast.FuncDecl) ([]insertion, error) {
+	return func(fn *ast.FuncDecl, on string) ([]insertion, error) {
+		prefix := "(!(" + on + ") && "
+		if value {
+			prefix = "(" + on + " || "
+		}
 		var all []insertion
 		ast.Inspect(fn.Body, func(n ast.Node) bool {
 			if !uses(n, name) {
@@ -148,11 +148,52 @@ func funcName(fn *ast.FuncDecl) string {
 	return baseName(fn.Recv.List[0].Type) + "." + fn.Name.Name
 }
 
-// apply returns the path and the mutated source of the file that declares the mutant's function.
-func (m mutant) apply(module fs.FS) (string, []byte, error) {
+// activeMutant is the environment variable with the name of the mutant that is switched on. So one build serves all mutants.
+const activeMutant = "MUTANT"
+
+// mutate returns, by path, the files that declare the mutants' functions, with a switch for each mutant.
+func mutate(module fs.FS, all ...mutant) (map[string][]byte, error) {
+	sources, insertions := map[string][]byte{}, map[string][]insertion{}
+	for _, m := range all {
+		d, err := m.find(module)
+		if err != nil {
+			return nil, err
+		}
+		edits, err := m.edit(d.fn, fmt.Sprintf("mutantos.Getenv(%q) == %q", activeMutant, m.name))
+		if err != nil {
+			return nil, fmt.Errorf("%s in %s %w", m.fn, d.path, err)
+		}
+		if sources[d.path] == nil {
+			sources[d.path] = d.source
+			edits = append(edits, insertion{d.file.Name.End(), `; import mutantos "os"`})
+		}
+		for _, in := range edits {
+			in.at -= d.file.FileStart
+			insertions[d.path] = append(insertions[d.path], in)
+		}
+	}
+	for path, edits := range insertions {
+		// Insert from the end, so that the earlier offsets stay valid.
+		slices.SortStableFunc(edits, func(a, b insertion) int { return cmp.Compare(b.at, a.at) })
+		for _, in := range edits {
+			sources[path] = slices.Insert(sources[path], int(in.at), []byte(in.text)...)
+		}
+	}
+	return sources, nil
+}
+
+// A declaration is a function with its file.
+type declaration struct {
+	path   string
+	source []byte
+	file   *ast.File
+	fn     *ast.FuncDecl
+}
+
+func (m mutant) find(module fs.FS) (declaration, error) {
 	paths, err := fs.Glob(module, m.pkg+"/*.go")
 	if err != nil {
-		return "", nil, err
+		return declaration{}, err
 	}
 	for _, path := range paths {
 		if strings.HasSuffix(path, "_test.go") {
@@ -160,27 +201,17 @@ func (m mutant) apply(module fs.FS) (string, []byte, error) {
 		}
 		source, err := fs.ReadFile(module, path)
 		if err != nil {
-			return "", nil, err
+			return declaration{}, err
 		}
 		file, err := parser.ParseFile(token.NewFileSet(), path, source, parser.SkipObjectResolution)
 		if err != nil {
-			return "", nil, err
+			return declaration{}, err
 		}
 		for _, decl := range file.Decls {
-			fn, ok := decl.(*ast.FuncDecl)
-			if !ok || funcName(fn) != m.fn {
-				continue
+			if fn, ok := decl.(*ast.FuncDecl); ok && funcName(fn) == m.fn {
+				return declaration{path, source, file, fn}, nil
 			}
-			insertions, err := m.edit(fn)
-			if err != nil {
-				return "", nil, fmt.Errorf("%s in %s %w", m.fn, path, err)
-			}
-			// Insert from the end, so that the earlier offsets stay valid.
-			for _, in := range slices.Backward(insertions) {
-				source = slices.Insert(source, int(in.at-file.FileStart), []byte(in.text)...)
-			}
-			return path, source, nil
 		}
 	}
-	return "", nil, fmt.Errorf("%s has no function %s; if it was renamed, edit test/mutants/mutants.go", m.pkg, m.fn)
+	return declaration{}, fmt.Errorf("%s has no function %s; if it was renamed, edit test/mutants/mutants.go", m.pkg, m.fn)
 }

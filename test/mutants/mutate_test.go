@@ -67,8 +67,25 @@ func TestCheckNeedsTestThatNamesPromise(t *testing.T) {
 	}
 }
 
-func TestApply(t *testing.T) {
-	const header = "// Licence.\npackage p\n"
+const header = "// Licence.\npackage p\n"
+
+// shorten leaves a mutated file's functions, with ON before a mutant's name.
+var shorten = strings.NewReplacer("// Licence.\npackage p; import mutantos \"os\"\n", "", `mutantos.Getenv("MUTANT") == `, "ON")
+
+func TestMutantsShareAFile(t *testing.T) {
+	module := fstest.MapFS{"p/a.go": {Data: []byte(header + "func f() bool { return g() }; func g() bool { return h() }")}}
+	mutated, err := mutate(module,
+		mutant{name: "a", pkg: "p", fn: "f", edit: returns("true")},
+		mutant{name: "b", pkg: "p", fn: "g", edit: forces("h", false)},
+		mutant{name: "c", pkg: "p", fn: "f", edit: forces("g", true)},
+	)
+	const want = `func f() bool { if ON"a" { return true }; return (ON"c" || g()) }; func g() bool { return (!(ON"b") && h()) }`
+	if got := shorten.Replace(string(mutated["p/a.go"])); err != nil || got != want {
+		t.Errorf("mutate(...): want %s, got %s and error %v", want, got, err)
+	}
+}
+
+func TestMutate(t *testing.T) {
 	module := fstest.MapFS{
 		"p/a_test.go": {Data: []byte(header + "func owns() {}")},
 		"p/b.go":      {Data: []byte(header + "func owns(a, b int) (int, error) { return 0, nil }")},
@@ -87,17 +104,17 @@ func TestApply(t *testing.T) {
 		"Returns": {
 			reason: "A function is found outside the test files, and can return a parameter.",
 			args:   args{"owns", returns("$2", "nil")},
-			want:   want{Path: "p/b.go", Source: "func owns(a, b int) (int, error) { if true { return b, nil }; return 0, nil }"},
+			want:   want{Path: "p/b.go", Source: `func owns(a, b int) (int, error) { if ON"m" { return b, nil }; return 0, nil }`},
 		},
 		"ForcesCalls": {
 			reason: "A method is found by its receiver's type, and each call is forced.",
 			args:   args{"set.owns", forces("has", true)},
-			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { return !(true || s.has(1)) || (true || has(2)) && s.open }"},
+			want:   want{Path: "p/c.go", Source: `func (s *set[K, V]) owns() bool { return !(ON"m" || s.has(1)) || (ON"m" || has(2)) && s.open }`},
 		},
 		"ForcesField": {
 			reason: "A field is forced like a call.",
 			args:   args{"set.owns", forces("open", false)},
-			want:   want{Path: "p/c.go", Source: "func (s *set[K, V]) owns() bool { return !s.has(1) || has(2) && (false && s.open) }"},
+			want:   want{Path: "p/c.go", Source: `func (s *set[K, V]) owns() bool { return !s.has(1) || has(2) && (!(ON"m") && s.open) }`},
 		},
 		"FunctionRenamed": {
 			reason: "A missing function is an error that says what to do.",
@@ -122,13 +139,16 @@ func TestApply(t *testing.T) {
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
-			path, source, err := mutant{pkg: "p", fn: tc.args.fn, edit: tc.args.edit}.apply(module)
-			got := want{Path: path, Source: strings.TrimPrefix(string(source), header)}
+			mutated, err := mutate(module, mutant{name: "m", pkg: "p", fn: tc.args.fn, edit: tc.args.edit})
+			var got want
+			for path, source := range mutated {
+				got = want{Path: path, Source: shorten.Replace(string(source))}
+			}
 			if err != nil {
 				got.Err = err.Error()
 			}
 			if diff := cmp.Diff(tc.want, got); diff != "" {
-				t.Errorf("%s\napply(...): -want, +got:\n%s", tc.reason, diff)
+				t.Errorf("%s\nmutate(...): -want, +got:\n%s", tc.reason, diff)
 			}
 		})
 	}
@@ -141,8 +161,8 @@ func TestFailedTest(t *testing.T) {
 			out:    "--- FAIL: TestA (0.01s)\n    --- FAIL: TestA/Case (0.00s)\n        a_test.go:1: wrong\nFAIL\n",
 			want:   "TestA/Case",
 		},
-		"BuildError": {reason: "A mutant that does not compile is not noticed.", out: "FAIL\tp [build failed]\n"},
-		"Panic":      {reason: "A panic is no assertion.", out: "--- FAIL: TestA (0.00s)\npanic: runtime error\n"},
+		"Exit":  {reason: "An exit without a failed test is no assertion.", out: "cannot start etcd\n"},
+		"Panic": {reason: "A panic is no assertion.", out: "--- FAIL: TestA (0.00s)\npanic: runtime error\n"},
 	}
 	for name, tc := range cases {
 		t.Run(name, func(t *testing.T) {
