@@ -560,8 +560,9 @@ func (w *world) rebuildWith(withSecrets bool) bool {
 func (w *world) deleteKeysOfOtherNames() {
 	for _, k := range w.Gateway.APIKeys() {
 		owned := slices.ContainsFunc(w.consumers, func(c *consumer) bool {
-			name := cmp.Or(meta.GetExternalName(c.git), c.git.GetName())
-			return k.Parent == "/rest-apis/"+c.api && gateway.APIKeyFamily(k.Name) == name
+			// A successor inherits its key's name, which Git may lack.
+			names := []string{cmp.Or(meta.GetExternalName(c.git), c.git.GetName()), meta.GetExternalName(w.get(c))}
+			return k.Parent == "/rest-apis/"+c.api && slices.Contains(names, gateway.APIKeyFamily(k.Name))
 		})
 		if !owned && !strings.HasPrefix(k.Name, rival) {
 			w.Gateway.Do(http.MethodDelete, k.Parent+"/api-keys/"+k.Name, nil)
