@@ -36,8 +36,8 @@ type CredentialStatus struct {
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 
-	// Earlier connection Secrets that may still have the token or key. The provider removes
-	// a value from them once it has replaced that value.
+	// Earlier connection Secrets, which a revert may name again. The provider removes a token
+	// or key from them once it has replaced that value.
 	// +optional
 	// +listType=atomic
 	FormerConnectionSecrets []string `json:"formerConnectionSecrets,omitempty"`

@@ -31,6 +31,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
@@ -159,7 +160,7 @@ func (m Mover) copy(ctx context.Context, from, over *corev1.Secret) (*corev1.Sec
 }
 
 // ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and forgets
-// the Secrets that have no value left, unless the resource has none either. It sends no request for a resource without such Secrets.
+// the Secrets that are gone. It sends no request for a resource without former Secrets.
 func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	status := m.Resource.CredentialStatus()
 	if len(status.FormerConnectionSecrets) == 0 || Name(m.Resource) == "" {
@@ -198,7 +199,10 @@ func (m Mover) clear(ctx context.Context, name string, current *corev1.Secret, l
 	if len(s.Data) < len(was.Data) {
 		err = m.Kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{}))
 	}
-	return m.hasValue(s) || !m.hasValue(current), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
+	// Even an empty Secret links the resource to the manifest of a revert. An APIAccess renames no resource, and takes a
+	// listed Secret to mean that its token has only moved.
+	_, _, ofAccess := grant.AccessOf(m.Resource)
+	return !ofAccess || m.hasValue(s) || !m.hasValue(current), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
 }
 
 func (m Mover) isWithdrawn(value string, current *corev1.Secret, leaks leak.Record) bool {

@@ -685,8 +685,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               formerConnectionSecrets:
-                description: Earlier connection Secrets that may still have the token
-                  or key. The provider removes a value from them once it has replaced
+                description: Earlier connection Secrets, which a revert may name again.
+                  The provider removes a token or key from them once it has replaced
                   that value.
                 items:
                   type: string

@@ -1,0 +1,68 @@
+/*
+Copyright 2026 The Crossplane Authors.
+
+Licensed under the Apache License, Version 2.0 (the "License");
+you may not use this file except in compliance with the License.
+You may obtain a copy of the License at
+
+    http://www.apache.org/licenses/LICENSE-2.0
+
+Unless required by applicable law or agreed to in writing, software
+distributed under the License is distributed on an "AS IS" BASIS,
+WITHOUT WARRANTIES OR CONDITIONS OF ANY KIND, either express or implied.
+See the License for the specific language governing permissions and
+limitations under the License.
+*/
+
+package subscription
+
+import (
+	"testing"
+	"time"
+
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+)
+
+// The old manifest has no external name, so only its Secret links it to the renamed resource.
+//
+// contract: A14
+func TestARenameIsRevertedAfterARotation(t *testing.T) {
+	for gname, g := range sorted(generations()) {
+		for name, tc := range sorted(map[string]struct{ changesPlan, revokes bool }{
+			"SamePlan": {}, "OtherPlan": {changesPlan: true}, "Revoked": {revokes: true}, "OtherPlanAndRevoked": {true, true},
+		}) {
+			t.Run(gname+"/"+name, func(t *testing.T) {
+				w, m := scheduledWorld(t, g)
+				bronze, gold := w.addPlan("Bronze").ID, w.addPlan("Gold").ID
+				original := func() *v1alpha1.Subscription {
+					return subscription("s", generated, application("app"), allowDowntime, planID(bronze))
+				}
+				w.add(original())
+				m.RunOnePoll()
+				first := w.published()
+				w.renameUnder(m, "s", "renamed", 0, writesTo("new"), externalName(w.only().ID))
+				if tc.changesPlan {
+					w.edit("renamed", planID(gold))
+				}
+				m.Run(time.Minute)
+				w.edit("renamed", annotated(v1alpha1.AnnotationRotateToken, "1"))
+				m.Run(5 * time.Minute)
+				current := string(w.secret("new").Data["token"])
+				if tc.revokes {
+					w.edit("renamed", status(v1alpha1.SubscriptionRevoked))
+					m.Run(time.Second)
+				}
+
+				w.add(original())
+				m.Run(time.Minute)
+				w.prune(m, "renamed")
+				m.Run(time.Minute)
+				if w.published() != current {
+					t.Errorf("the revert has not kept the token: %+v", w.stored("s").Status.Conditions)
+				}
+				w.wantCalls(!tc.revokes, w.published())
+				w.wantCalls(false, first)
+			})
+		}
+	}
+}
