@@ -221,6 +221,38 @@ func TestALeakSuspendsAFormerSubscriptionWithoutDelete(t *testing.T) {
 	}
 }
 
+// The gateway has the only copy of the customer's token, and the leak may be of another token.
+//
+// contract: S53
+func TestALeakSuspendsARestoredImport(t *testing.T) {
+	for name, beside := range sorted(map[string]bool{"InPlaceOfTheCurrent": false, "BesideTheCurrent": true}) {
+		t.Run(name, func(t *testing.T) {
+			w, m, _ := importedCustomer(t, emulator.Legacy)
+			original, restoreGateway := w.only().ID, w.BackUpCredentials()
+			w.DeleteSubscription(original)
+			m.Run(5 * time.Minute)
+			leaked := w.published()
+			w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(leaked)))
+			m.Run(5 * time.Minute)
+			current, token := w.only(), w.published()
+			if restoreGateway(); beside {
+				w.AddSubscription(current, token)
+			}
+			m.Run(5 * time.Minute)
+
+			if !w.HoldsToken(original, otherToken) {
+				t.Error("the imported subscription is deleted")
+			}
+			w.wantCalls(false, leaked, otherToken)
+			w.wantCalls(true, w.published())
+			w.ResetJournal()
+			if m.Run(5 * time.Minute); w.Writes() > 0 {
+				t.Errorf("the provider goes on writing: %+v", w.stored("s").Status)
+			}
+		})
+	}
+}
+
 // contract: S44
 func TestAFormerSubscriptionGetsNoAdviceToImportIt(t *testing.T) {
 	w := surveyed(t, emulator.Legacy)

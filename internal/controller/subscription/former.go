@@ -25,7 +25,6 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/leakguard"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -41,17 +40,11 @@ type formerWithdrawal struct {
 	leaked bool
 }
 
-// observeFormer is the phase that finds the active former subscriptions of a resource whose access has ended, or
-// that has a leak. It returns nil if there are none. live is the owned subscription, or nil if the gateway lacks that.
+// observeFormer is the phase that finds the active former subscriptions of a resource whose access has ended. It
+// returns nil if there are none. live is the owned subscription, or nil if the gateway lacks that.
 func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gateway.Subscription) *observation {
 	mayBeBack := len(in.Baseline.FormerIDs) > 0 && (live == nil || len(e.CR.Status.UnownedIDs) > 0)
-	w := formerWithdrawal{status: in.Desired.Status}
-	if live == nil && !in.Desired.Revokes() && len(leak.Record(e.CR.Status.Leaks).Open()) > 0 {
-		// A former subscription may have the leaked token. With the policy Delete, observeStrays has deleted it.
-		w.status, w.leaked = gateway.SubscriptionInactive, true
-	}
-	withdraws := in.Desired.Revokes() || w.leaked
-	if !mayBeBack || !withdraws || !e.Policies.ShouldUpdate() {
+	if !mayBeBack || !in.Desired.Revokes() || !e.Policies.ShouldUpdate() {
 		return nil
 	}
 	if live != nil && live.Status == gateway.SubscriptionActive {
@@ -63,6 +56,7 @@ func (e *external) observeFormer(ctx context.Context, in spec.Inputs, live *gate
 	if err != nil {
 		scheduling.KeepPolling(ctx)
 	}
+	w := formerWithdrawal{status: in.Desired.Status}
 	for _, s := range former {
 		if s.Status == gateway.SubscriptionActive {
 			w.ids = append(w.ids, s.ID)

@@ -181,14 +181,15 @@ func (e *external) observeLeakInOverlap(ctx context.Context, in spec.Inputs) (sp
 	return in, nil
 }
 
-// observeStrays is the phase that finds subscriptions to delete before a token is checked or sent. It returns nil
-// if there are none.
+// observeStrays is the phase that finds subscriptions to delete or suspend before a token is checked or sent. It
+// returns nil if there are none.
 func (e *external) observeStrays(ctx context.Context) *observation {
 	if !e.Policies.ShouldUpdate() {
 		return nil
 	}
 	s := strays{leftovers: e.tokens.FindLeftovers(ctx), revived: len(e.leaks.State().Revived) > 0}
-	if len(s.leftovers) == 0 && !s.revived {
+	s.former = formerWithdrawal{ids: e.leaks.State().ToSuspend, status: gateway.SubscriptionInactive, leaked: true}
+	if len(s.leftovers) == 0 && !s.revived && len(s.former.ids) == 0 {
 		return nil
 	}
 	return &observation{exists: true, strays: &s}

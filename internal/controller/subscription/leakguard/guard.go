@@ -100,8 +100,9 @@ type State struct {
 	Closing bool
 	// Status is the desired status of a subscription that no leak closes.
 	Status string
-	// Revived are the IDs of replaced subscriptions that are back at the gateway, and are to be deleted.
-	Revived []string
+	// Revived are the IDs of replaced subscriptions that are back at the gateway, and are to be deleted. ToSuspend
+	// are the active ones that must not be deleted, unless the resource's own revocation reaches them.
+	Revived, ToSuspend []string
 }
 
 // State returns the result of Observe.

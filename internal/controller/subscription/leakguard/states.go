@@ -59,7 +59,7 @@ func (g *Guard) setStates(ctx context.Context, in spec.Inputs, f facts) {
 	s, m := g.found, g.memory
 	closes, state := s.ClosesOwned || s.ClosesSecond, v1alpha1.LeakRemoved
 	switch {
-	case s.Undecided, s.Closing, len(s.Revived) > 0, closes && !g.Policies.ShouldUpdate():
+	case s.Undecided, s.Closing, len(s.Revived)+len(s.ToSuspend) > 0, closes && !g.Policies.ShouldUpdate():
 		// Without Update, nothing would keep a suspended subscription from being activated.
 		state = v1alpha1.LeakReported
 	case closes:
@@ -191,13 +191,17 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 	mayDelete, known := g.Policies.ShouldUpdate() && g.Policies.ShouldDelete(), g.memory.inactiveFormer
 	g.memory.inactiveFormer = nil
 	for _, s := range former {
-		if mayDelete {
+		// The gateway has the only copy of an imported customer's token, so its subscription is suspended instead.
+		imported := in.Baseline.TokenLostAt != nil && s.ID == in.Baseline.FormerIDs[0]
+		if mayDelete && !imported {
 			g.found.Revived = append(g.found.Revived, s.ID)
 		} else if !isActive(&s) {
 			// The subscription stays and lets nobody in. Reopening the leaks each time would cost a token check at each poll.
 			if g.memory.inactiveFormer = append(g.memory.inactiveFormer, s.ID); slices.Contains(known, s.ID) {
 				continue
 			}
+		} else if !in.Desired.Revokes() {
+			g.found.ToSuspend = append(g.found.ToSuspend, s.ID)
 		}
 		leak.Record(g.CR.Status.Leaks).Revive()
 	}
