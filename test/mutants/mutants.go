@@ -758,8 +758,13 @@ var mutants = []mutant{
 	},
 	{
 		name: "rename-imports-a-former-id", promise: "A14",
+		pkg: subscription, fn: "external.refuseReplacedID", edit: returns("nil"),
+		test: "TestAReplacedIDBringsNoTokenBack",
+	},
+	{
+		name: "successor-does-not-wait", promise: "A14",
 		pkg: subscription, fn: "external.awaitPredecessor", edit: returns("nil"),
-		test: "TestRenameByAFormerID", testPkg: life,
+		test: "TestARenameOfResourceAndSecretKeepsTheToken",
 	},
 	{
 		name: "delete-outruns-a-late-create", promise: "S33",

@@ -54,6 +54,24 @@ func TestAManifestKeepsAnIDThatNeverExisted(t *testing.T) {
 	w.wantRevocable(secretToken)
 }
 
+// An old copy of the manifest has the ID and the token from before a rotation.
+//
+// contract: A14
+func TestAReplacedIDBringsNoTokenBack(t *testing.T) {
+	w := unrecorded(t, emulator.Legacy)
+	w.add(subscription("s", application("app")))
+	former := w.settle("s").Status.AtProvider.ID
+	w.setToken("tok", otherToken)
+	w.finish()
+
+	w.add(tokenSecret("old", secretToken), subscription("copy", application("app"), tokenIn("old"), externalName(former)))
+	if cr := w.reconcileThrice("copy"); appliedReason(cr) != v1alpha1.ReasonConflict {
+		t.Errorf("the conditions are %+v", cr.Status.Conditions)
+	}
+	w.wantCalls(false, secretToken)
+	w.wantCalls(true, otherToken)
+}
+
 // An earlier release has recreated the subscription, and kept no former ID.
 //
 // contract: S1
