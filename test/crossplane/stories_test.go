@@ -74,7 +74,8 @@ func TestStories(t *testing.T) {
 // accesses, because Crossplane throttles an access after about fifty events.
 func (f form) teamManagesAccess(w *world) {
 	name := "team-" + string(f)
-	product := w.newTeam(name)
+	// A legacy gateway changes a plan only if the product's owner allows it.
+	product := w.renamed(w.newTeam(name), `"spec":{`, `"spec":{"replacementPolicy":"AllowDowntime",`)
 	w.apply(product)
 	w.has(ready, product)
 
