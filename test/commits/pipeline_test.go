@@ -157,6 +157,7 @@ func (p *pipeline) play(c commit) outcome {
 			got["call of "+o.GetName()] = cred.call()
 		}
 	}
+	p.awaitReplacements()
 	for name, cred := range former {
 		got["former call of "+name] = cred.call()
 		if c.keepsCredentials && cred.call() == refused {
@@ -170,7 +171,6 @@ func (p *pipeline) play(c commit) outcome {
 	maps.Copy(got, secrets)
 	maps.Copy(got, p.callArtifacts(c))
 	maps.Copy(got, p.otherCommands())
-	p.awaitReplacements()
 	got["doctor"] = strconv.Itoa(p.doctor(c))
 	return got
 }
@@ -240,14 +240,15 @@ func (p *pipeline) awaitReconciled(m manifests) {
 	}
 }
 
-// awaitReplacements keeps the end of a replacement from falling between doctor's reads of the gateway and the cluster.
+// awaitReplacements waits until the router has the end of each replacement. A Subscription is Ready before that,
+// while its former token still works, and doctor could read the gateway before that end and the cluster after it.
 func (p *pipeline) awaitReplacements() {
 	for _, o := range p.applied.only(isManaged) {
 		p.expect(p.await(p.t.Context(), func() error {
 			if _, found, _ := unstructured.NestedMap(p.seen(o).Object, "status", "replacement"); found {
 				return fmt.Errorf("%s is replacing its subscription", idOf(o))
 			}
-			return nil
+			return p.checkRouters()
 		}))
 	}
 }
@@ -311,11 +312,18 @@ func (p *pipeline) checkGone(pruned manifests) error {
 	return nil
 }
 
-func (p *pipeline) checkCalls(c commit) error {
+func (p *pipeline) checkRouters() error {
 	for _, gw := range p.gateways {
 		if gw.RouterBehind() {
 			return errors.New("the gateway keeps getting writes")
 		}
+	}
+	return nil
+}
+
+func (p *pipeline) checkCalls(c commit) error {
+	if err := p.checkRouters(); err != nil {
+		return err
 	}
 	for _, o := range p.applied {
 		cred, ok := p.credentialOf(o)

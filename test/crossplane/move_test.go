@@ -137,7 +137,10 @@ func namespaceNeedsGuard(w *world, call emulator.Call) {
 	w.eventually("the namespace can be deleted", remove)
 	w.eventually("the team's access ends", func() error {
 		if status := w.call(call).Status; status != http.StatusNotFound {
-			return fmt.Errorf("its call gets %d", status)
+			// The namespace's conditions name the resources that are left.
+			ns := w.namespace("platform")
+			err := w.kube.Get(w.t.Context(), client.ObjectKeyFromObject(ns), ns)
+			return errors.Join(fmt.Errorf("its call gets %d, and the namespace has the status %v", status, ns.Object["status"]), err)
 		}
 		return nil
 	})
