@@ -128,15 +128,8 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		update.Change{Inputs: o.check.in, Live: *o.check.Owned, Token: *o.check.ofSpec}.Describe(&p, writeplan.Step{Action: writeplan.Update}, true)
 	case o.check != nil:
 		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Unverified, Notes: []string{"the provider first asks the gateway which token it has, and may then replace the token"}})
-	case o.strays != nil && len(o.strays.former.ids) > 0:
-		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{"a replaced subscription is back at the gateway, and gets the status " + o.strays.former.status + " too"}})
-	case o.strays != nil && len(o.strays.onFormerAPI) > 0:
-		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Update, Reason: writeplan.Differs, Notes: []string{writeplan.FollowsNote}})
-		p.Leaves = o.strays.onFormerAPI
-	case o.strays != nil && !o.strays.revived:
-		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.InProgress, Notes: []string{"a token check has left its subscription at the gateway"}})
 	case o.strays != nil:
-		p.Steps = append(p.Steps, writeplan.Step{Action: writeplan.Delete, Reason: writeplan.Leaked, Notes: []string{"a replaced subscription is back at the gateway, and may have a leaked token"}})
+		p.Steps, p.Leaves = append(p.Steps, o.strays.steps()...), o.strays.onFormerAPI
 	case o.replace != nil && !o.replace.Waits():
 		e.replacer.Describe(&p, *o.replace)
 	case o.resend != nil:
@@ -147,6 +140,31 @@ func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 		e.describeLeaks(&p, cr)
 	}
 	return p
+}
+
+// steps describes the writes of deleteStrays.
+func (s strays) steps() (steps []writeplan.Step) {
+	add := func(action writeplan.Action, reason writeplan.Reason, note string) {
+		steps = append(steps, writeplan.Step{Action: action, Reason: reason, Notes: []string{note}})
+	}
+	const isBack = "a replaced subscription is back at the gateway, and "
+	switch {
+	case len(s.former.ids) == 0:
+	case s.former.leaked:
+		add(writeplan.Update, writeplan.Leaked, isBack+"is suspended, because it may have a leaked token")
+	default:
+		add(writeplan.Update, writeplan.Differs, isBack+"gets the status "+s.former.status+" too")
+	}
+	if s.revived {
+		add(writeplan.Delete, writeplan.Leaked, isBack+"may have a leaked token")
+	}
+	if len(s.leftovers) > 0 {
+		add(writeplan.Delete, writeplan.InProgress, "a token check has left its subscription at the gateway")
+	}
+	if len(s.onFormerAPI) > 0 {
+		add(writeplan.Update, writeplan.Differs, writeplan.FollowsNote)
+	}
+	return steps
 }
 
 func activates(s writeplan.Step) bool {
