@@ -160,7 +160,8 @@ func (m Mover) copy(ctx context.Context, from, over *corev1.Secret) (*corev1.Sec
 }
 
 // ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and forgets
-// the Secrets that are gone. It sends no request for a resource without former Secrets.
+// the Secrets that are gone. A resource of an APIAccess also forgets those that it has emptied. It sends no request
+// for a resource without former Secrets.
 func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	status := m.Resource.CredentialStatus()
 	if len(status.FormerConnectionSecrets) == 0 || Name(m.Resource) == "" {
