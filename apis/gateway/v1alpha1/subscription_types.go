@@ -493,6 +493,11 @@ type SubscriptionStatus struct {
 	// +listType=atomic
 	FormerIDs []string `json:"formerIds,omitempty"`
 
+	// When the provider generated a token because the imported subscription was gone. If a restore
+	// of the gateway brings that subscription back, the provider never deletes it.
+	// +optional
+	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
+
 	// IDs of up to five ACTIVE subscriptions of the same application and API that no
 	// resource owns. Their tokens keep working when this Subscription is deleted. A
 	// revocation reaches only those that are in formerIds.

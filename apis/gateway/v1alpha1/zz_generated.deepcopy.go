@@ -3761,6 +3761,10 @@ func (in *SubscriptionStatus) DeepCopyInto(out *SubscriptionStatus) {
 		*out = make([]string, len(*in))
 		copy(*out, *in)
 	}
+	if in.TokenLostAt != nil {
+		in, out := &in.TokenLostAt, &out.TokenLostAt
+		*out = (*in).DeepCopy()
+	}
 	if in.UnownedIDs != nil {
 		in, out := &in.UnownedIDs, &out.UnownedIDs
 		*out = make([]string, len(*in))

@@ -225,7 +225,9 @@ func TestALeakSuspendsAFormerSubscriptionWithoutDelete(t *testing.T) {
 //
 // contract: S53
 func TestALeakSuspendsARestoredImport(t *testing.T) {
-	for name, beside := range sorted(map[string]bool{"InPlaceOfTheCurrent": false, "BesideTheCurrent": true}) {
+	for name, tc := range sorted(map[string]struct{ beside, losesBaseline bool }{
+		"InPlaceOfTheCurrent": {}, "BesideTheCurrent": {beside: true}, "AfterKubectlReplace": {losesBaseline: true},
+	}) {
 		t.Run(name, func(t *testing.T) {
 			w, m, _ := importedCustomer(t, emulator.Legacy)
 			original, restoreGateway := w.only().ID, w.BackUpCredentials()
@@ -234,8 +236,12 @@ func TestALeakSuspendsARestoredImport(t *testing.T) {
 			leaked := w.published()
 			w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(leaked)))
 			m.Run(5 * time.Minute)
+			if tc.losesBaseline {
+				w.edit("s", func(cr *v1alpha1.Subscription) { delete(cr.Annotations, v1alpha1.AnnotationBaseline) })
+				m.Run(5 * time.Minute)
+			}
 			current, token := w.only(), w.published()
-			if restoreGateway(); beside {
+			if restoreGateway(); tc.beside {
 				w.AddSubscription(current, token)
 			}
 			m.Run(5 * time.Minute)

@@ -95,7 +95,7 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 	}
 	b := &record.Baseline{
 		ID: at.ID, Endpoint: at.Endpoint, GatewayID: at.GatewayID, APIInternalID: at.APIInternalID, FormerIDs: cr.Status.FormerIDs,
-		ManagesStatus: cr.Status.ManagesStatus,
+		ManagesStatus: cr.Status.ManagesStatus, TokenLostAt: cr.Status.TokenLostAt,
 		Fields: spec.Desired{
 			ExternalRefID:         requested,
 			APIID:                 at.APIID,

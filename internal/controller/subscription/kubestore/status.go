@@ -119,6 +119,7 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 		// The spec may have a refused edit.
 		at.APIID = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], at.APIID)
 		w.CR.Status.FormerIDs, w.CR.Status.ManagesStatus = in.Baseline.FormerIDs, in.Baseline.ManagesStatus
+		w.CR.Status.TokenLostAt = in.Baseline.TokenLostAt
 	}
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint, at.Missing = s.GatewayID, w.Target.Endpoint, false

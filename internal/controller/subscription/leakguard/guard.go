@@ -101,7 +101,7 @@ type State struct {
 	// Status is the desired status of a subscription that no leak closes.
 	Status string
 	// Revived are the IDs of replaced subscriptions that are back at the gateway, and are to be deleted. ToSuspend
-	// are the active ones that must not be deleted, unless the resource's own revocation reaches them.
+	// are those that are active and may not be deleted. It is empty if the spec revokes, which reaches them too.
 	Revived, ToSuspend []string
 }
 

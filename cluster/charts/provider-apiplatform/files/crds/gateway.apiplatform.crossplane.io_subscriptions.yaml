@@ -1059,6 +1059,12 @@ spec:
                 description: True once the provider has seen that your own token is
                   no placeholder, so that a restart need not read its Secret.
                 type: boolean
+              tokenLostAt:
+                description: When the provider generated a token because the imported
+                  subscription was gone. If a restore of the gateway brings that subscription
+                  back, the provider never deletes it.
+                format: date-time
+                type: string
               unansweredWrite:
                 description: True after an update or deletion that got no response,
                   until the gateway has answered another write. Meanwhile its routers
