@@ -819,8 +819,8 @@ spec:
                 type: array
                 x-kubernetes-list-type: atomic
               formerConnectionSecrets:
-                description: Earlier connection Secrets, which a revert may name again.
-                  The provider removes a token or key from them once it has replaced
+                description: Earlier connection Secrets that may still have the token
+                  or key. The provider removes a value from them once it has replaced
                   that value.
                 items:
                   type: string
@@ -969,6 +969,26 @@ spec:
                 description: Why access should have ended, while the gateway may still
                   allow it. Absent otherwise.
                 type: string
+              predecessors:
+                description: Renamed resources from which this one has its token or
+                  key, and whose connection Secret still exists under its old name.
+                  A revert to both names gets the token or key, also after a rotation.
+                items:
+                  description: Predecessor is a resource that was renamed together
+                    with its connection Secret.
+                  properties:
+                    connectionSecretName:
+                      description: Name of its connection Secret.
+                      type: string
+                    name:
+                      description: Name of the resource.
+                      type: string
+                  required:
+                  - connectionSecretName
+                  - name
+                  type: object
+                type: array
+                x-kubernetes-list-type: atomic
               refusedId:
                 description: ID of a subscription that this resource's annotations
                   name but another Subscription owns.

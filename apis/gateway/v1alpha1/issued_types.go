@@ -36,11 +36,27 @@ type CredentialStatus struct {
 	// +optional
 	ConnectionSecretName string `json:"connectionSecretName,omitempty"`
 
-	// Earlier connection Secrets, which a revert may name again. The provider removes a token
-	// or key from them once it has replaced that value.
+	// Earlier connection Secrets that may still have the token or key. The provider removes a
+	// value from them once it has replaced that value.
 	// +optional
 	// +listType=atomic
 	FormerConnectionSecrets []string `json:"formerConnectionSecrets,omitempty"`
+
+	// Renamed resources from which this one has its token or key, and whose connection Secret
+	// still exists under its old name. A revert to both names gets the token or key, also
+	// after a rotation.
+	// +optional
+	// +listType=atomic
+	Predecessors []Predecessor `json:"predecessors,omitempty"`
+}
+
+// Predecessor is a resource that was renamed together with its connection Secret.
+type Predecessor struct {
+	// Name of the resource.
+	Name string `json:"name"`
+
+	// Name of its connection Secret.
+	ConnectionSecretName string `json:"connectionSecretName"`
 }
 
 // FormerAPI is an API that a token or key has lost.

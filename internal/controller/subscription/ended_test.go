@@ -225,8 +225,8 @@ func TestALeakSuspendsAFormerSubscriptionWithoutDelete(t *testing.T) {
 //
 // contract: S53
 func TestALeakSuspendsARestoredImport(t *testing.T) {
-	for name, tc := range sorted(map[string]struct{ beside, losesBaseline bool }{
-		"InPlaceOfTheCurrent": {}, "BesideTheCurrent": {beside: true}, "AfterKubectlReplace": {losesBaseline: true},
+	for name, tc := range sorted(map[string]struct{ beside, losesBaseline, renames bool }{
+		"InPlaceOfTheCurrent": {}, "BesideTheCurrent": {beside: true}, "AfterKubectlReplace": {losesBaseline: true}, "AfterARename": {renames: true},
 	}) {
 		t.Run(name, func(t *testing.T) {
 			w, m, _ := importedCustomer(t, emulator.Legacy)
@@ -238,6 +238,10 @@ func TestALeakSuspendsARestoredImport(t *testing.T) {
 			m.Run(5 * time.Minute)
 			if tc.losesBaseline {
 				w.edit("s", func(cr *v1alpha1.Subscription) { delete(cr.Annotations, v1alpha1.AnnotationBaseline) })
+				m.Run(5 * time.Minute)
+			}
+			if tc.renames {
+				w.renameUnder(m, "s", "renamed", 0)
 				m.Run(5 * time.Minute)
 			}
 			current, token := w.only(), w.published()
@@ -253,7 +257,7 @@ func TestALeakSuspendsARestoredImport(t *testing.T) {
 			w.wantCalls(true, w.published())
 			w.ResetJournal()
 			if m.Run(5 * time.Minute); w.Writes() > 0 {
-				t.Errorf("the provider goes on writing: %+v", w.stored("s").Status)
+				t.Errorf("the provider goes on writing: %d writes", w.Writes())
 			}
 		})
 	}

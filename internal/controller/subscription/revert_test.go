@@ -21,6 +21,8 @@ import (
 	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
 // The old manifest has no external name, so only its Secret links it to the renamed resource.
@@ -64,5 +66,79 @@ func TestARenameIsRevertedAfterARotation(t *testing.T) {
 				w.wantCalls(false, first)
 			})
 		}
+	}
+}
+
+// moveSecret gives the Subscription s the connection Secret "new", and returns the resource's name afterwards.
+func (w *world) moveSecret(m *scenario.Manager, renames bool) string {
+	w.t.Helper()
+	defer m.Run(time.Minute)
+	if renames {
+		w.renameUnder(m, "s", "successor", 0, writesTo("new"), externalName(w.only().ID))
+		return "successor"
+	}
+	w.edit("s", writesTo("new"))
+	return "s"
+}
+
+// No application tells these two customers apart.
+//
+// contract: A14
+func TestAnEmptiedSecretPassesNoTokenToAnotherCustomer(t *testing.T) {
+	for name, renames := range sorted(map[string]bool{"AfterAnEdit": false, "AfterARename": true}) {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, emulator.InPlace)
+			w.add(subscription("s", generated))
+			m.RunOnePoll()
+			first := w.moveSecret(m, renames)
+			w.edit(first, annotated(v1alpha1.AnnotationRotateToken, "1"))
+			m.Run(5 * time.Minute)
+			withdrawn := string(w.secret("new").Data[keyToken])
+
+			w.add(subscription("other", generated))
+			m.Run(time.Minute)
+			w.prune(m, first)
+			m.Run(time.Minute)
+			w.wantCalls(false, withdrawn)
+			w.wantCalls(true, w.published())
+		})
+	}
+}
+
+// contract: A14
+func TestTheCurrentSecretOutranksAFormerOne(t *testing.T) {
+	w, m := scheduledWorld(t, emulator.InPlace)
+	w.add(subscription("s", generated))
+	m.RunOnePoll()
+	id := w.only().ID
+	w.moveSecret(m, false)
+	w.add(subscription("other", generated))
+	w.renameUnder(m, "s", "renamed", time.Minute)
+	if m.Run(time.Minute); w.stored("renamed").Status.AtProvider.ID != id {
+		t.Errorf("the renamed resource has not got its subscription: %+v", w.stored("renamed").Status.Conditions)
+	}
+}
+
+// contract: A14
+func TestDeletingAFormerSecretFreesItsNameAtOnce(t *testing.T) {
+	for name, rotates := range sorted(map[string]bool{"WithTheToken": false, "Emptied": true}) {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, emulator.InPlace)
+			w.add(subscription("s", generated))
+			m.RunOnePoll()
+			if w.moveSecret(m, true); rotates {
+				w.edit("successor", annotated(v1alpha1.AnnotationRotateToken, "1"))
+			}
+			w.add(subscription("s", generated, func(cr *v1alpha1.Subscription) { cr.UID = "another" }))
+			m.Run(10 * time.Minute)
+			w.deleteSecret("conn")
+			if m.Run(5 * time.Second); w.secret("conn") == nil {
+				t.Fatalf("the new Subscription still waits: %+v", w.stored("s").Status.Conditions)
+			}
+			kept := string(w.secret("new").Data[keyToken])
+			if w.wantCalls(true, kept, w.published()); kept == w.published() {
+				t.Error("both Subscriptions have one token")
+			}
+		})
 	}
 }

@@ -42,8 +42,11 @@ type Resource struct {
 
 	// IDs has the external name or handle that a new resource asks for, or all IDs of an old resource's object.
 	IDs []string
-	// Secrets has the connection Secret that a new resource names, or all that an old resource has written.
-	Secrets []string
+	// Secrets has the connection Secret that a resource names or writes. FormerSecrets are an old resource's earlier
+	// ones that may still have its token or key.
+	Secrets, FormerSecrets []string
+	// Predecessors are the manifests to which a revert of an old resource may return.
+	Predecessors []Predecessor
 	// Source identifies the entry of a Secret with the user's own token or key. Value is the token or key, if it is known.
 	Source, Value string
 
@@ -56,6 +59,10 @@ type Resource struct {
 	// key must not work again under a resource that Revives it.
 	KeepsStatus, Revoked, Revives bool
 }
+
+// A Predecessor is a resource that was renamed together with its connection Secret. Once a rotation has emptied that
+// Secret, another customer may get its name, so only both names together are a link.
+type Predecessor struct{ Name, Secret string }
 
 // An API is what a token or key opens. Each field is empty while it is unknown.
 type API struct {
@@ -76,6 +83,7 @@ const (
 	// withdrawal, so that a rename does not bring back a revoked token.
 	ByApplication
 	ByValue
+	ByFormerSecret
 	BySecret
 	ByName
 )
@@ -100,6 +108,7 @@ func Judge(old, next Resource) Verdict {
 	// Deleting an access is how a team ends its token, also if the team applies the same manifest again.
 	otherAccess := old.OfAccess && (old.Controller == "" || old.Controller != next.Controller)
 	bothOwn := old.Source != "" && next.Source != ""
+	reverts := slices.ContainsFunc(old.Predecessors, func(p Predecessor) bool { return p.Name == next.Name && slices.Contains(next.Secrets, p.Secret) })
 	switch {
 	case old.DeletesCredentials, old.Application != next.Application, otherAPI, otherAccess, old.Revoked && next.Revives,
 		bothKnown && !sameSource && old.Value != next.Value:
@@ -108,6 +117,8 @@ func Judge(old, next Resource) Verdict {
 		return Verdict{ByName, sameAPI}
 	case shareOne(old.Secrets, next.Secrets):
 		return Verdict{BySecret, sameAPI}
+	case shareOne(old.FormerSecrets, next.Secrets), reverts:
+		return Verdict{ByFormerSecret, sameAPI}
 	case sameSource, bothOwn && bothKnown:
 		return Verdict{ByValue, sameAPI}
 	case bothOwn && old.KeepsStatus && sameAPI:

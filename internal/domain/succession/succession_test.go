@@ -22,7 +22,8 @@ import (
 
 func oldAndNext() (old, next Resource) {
 	old = Resource{
-		Namespace: "team", Name: "old", Config: "default", IDs: []string{"id", "former-id"}, Secrets: []string{"conn", "former-conn"},
+		Namespace: "team", Name: "old", Config: "default", IDs: []string{"id", "former-id"},
+		Secrets: []string{"conn"}, FormerSecrets: []string{"former-conn"}, Predecessors: []Predecessor{{"first", "emptied"}},
 		Application: "app", API: API{Kind: "RestApi", Handle: "books", Hosts: "*", Context: "/books", Referenced: true, Deployed: true},
 	}
 	next = old
@@ -42,7 +43,10 @@ func TestJudge(t *testing.T) {
 		want   Link
 	}{
 		"Secret":            {func(_, _ *Resource) {}, BySecret},
-		"FormerSecret":      {func(_, next *Resource) { next.Secrets = []string{"former-conn"} }, BySecret},
+		"FormerSecret":      {func(_, next *Resource) { next.Secrets = []string{"former-conn"} }, ByFormerSecret},
+		"Predecessor":       {func(_, next *Resource) { next.Name, next.Secrets = "first", []string{"emptied"} }, ByFormerSecret},
+		"OnlyItsSecret":     {func(_, next *Resource) { next.Secrets = []string{"emptied"} }, None},
+		"OnlyItsName":       {func(_, next *Resource) { next.Name, next.Secrets = "first", nil }, None},
 		"FormerID":          {func(_, next *Resource) { next.IDs = []string{"former-id"} }, ByName},
 		"Value":             {ownValues("x", "x"), ByValue},
 		"UnreadValue":       {ownValues("", "x"), None},

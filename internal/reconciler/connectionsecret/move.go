@@ -31,7 +31,6 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/client"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
 )
@@ -44,6 +43,16 @@ import (
 // refused copy loses no value, and holds up no rotation and no withdrawal. Afterwards, the old Secret keeps its
 // values for the Pods that still mount it, until ClearFormer finds them replaced. It gets no new value, because the
 // new name may be meant to shut its readers out.
+
+// Earlier returns the names of a resource's former connection Secrets, and of its predecessors'.
+func Earlier(cr v1alpha1.Credential) []string {
+	status := cr.CredentialStatus()
+	names := slices.Clone(status.FormerConnectionSecrets)
+	for _, p := range status.Predecessors {
+		names = append(names, p.ConnectionSecretName)
+	}
+	return names
+}
 
 // A Mover moves the values of one resource between its connection Secrets.
 type Mover struct {
@@ -160,10 +169,14 @@ func (m Mover) copy(ctx context.Context, from, over *corev1.Secret) (*corev1.Sec
 }
 
 // ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and forgets
-// the Secrets that are gone. A resource of an APIAccess also forgets those that it has emptied. It sends no request
-// for a resource without former Secrets.
+// the Secrets that have no value left, unless the resource has none either. It also forgets the predecessors whose
+// Secrets are gone. It sends no request for a resource without former Secrets or predecessors.
 func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	status := m.Resource.CredentialStatus()
+	status.Predecessors = slices.DeleteFunc(status.Predecessors, func(p v1alpha1.Predecessor) bool {
+		s, err := m.read(ctx, p.ConnectionSecretName)
+		return err == nil && (s == nil || !m.Belongs(s)) // After an error, the next reconcile reads again.
+	})
 	if len(status.FormerConnectionSecrets) == 0 || Name(m.Resource) == "" {
 		return nil
 	}
@@ -200,10 +213,7 @@ func (m Mover) clear(ctx context.Context, name string, current *corev1.Secret, l
 	if len(s.Data) < len(was.Data) {
 		err = m.Kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{}))
 	}
-	// Even an empty Secret links the resource to the manifest of a revert. An APIAccess renames no resource, and takes a
-	// listed Secret to mean that its token has only moved.
-	_, _, ofAccess := grant.AccessOf(m.Resource)
-	return !ofAccess || m.hasValue(s) || !m.hasValue(current), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
+	return m.hasValue(s) || !m.hasValue(current), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
 }
 
 func (m Mover) isWithdrawn(value string, current *corev1.Secret, leaks leak.Record) bool {

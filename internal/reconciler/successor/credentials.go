@@ -149,16 +149,16 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 		meta.AddAnnotations(after, map[string]string{v1alpha1.AnnotationLeaked: leak.Join(after.GetAnnotations()[v1alpha1.AnnotationLeaked], leaks.Annotation())})
 	}
 	// A revert names a former Secret, and needs the current value also if its object is created again.
-	namesFormer := !object && slices.Contains(old.CredentialStatus().FormerConnectionSecrets, connectionsecret.NameInSpec(next))
+	namesFormer := !object && slices.Contains(connectionsecret.Earlier(old), connectionsecret.NameInSpec(next))
 	// A resource without an object can still have its callers' value, as a suspended key has after its API was renamed.
-	onlyValue := link >= succession.BySecret && (!c.Evidence(old).Owns || namesFormer) && old.CredentialStatus().ConnectionSecretName != ""
+	onlyValue := link >= succession.ByFormerSecret && (!c.Evidence(old).Owns || namesFormer) && old.CredentialStatus().ConnectionSecretName != ""
 	if onlyValue {
 		after.CredentialStatus().FormerConnectionSecrets = slices.Clone(old.CredentialStatus().FormerConnectionSecrets)
 		inheritSecretNames(after, old)
 	}
 	for _, name := range secretsOf(old) {
 		// Otherwise, if the object is created again, only the Secret that the successor names has a use.
-		wanted := object || onlyValue || link >= succession.BySecret && name == connectionsecret.Name(old) && name == connectionsecret.NameInSpec(next)
+		wanted := object || onlyValue || link >= succession.ByFormerSecret && name == connectionsecret.Name(old) && name == connectionsecret.NameInSpec(next)
 		if !wanted || meta.WasDeleted(next) {
 			continue
 		}
@@ -177,8 +177,14 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 // inheritSecretNames has a successor begin with the old resource's connection Secret. If the successor names another
 // Secret, the values then move as after an edit.
 func inheritSecretNames[T v1alpha1.Credential](next, old T) {
-	status := next.CredentialStatus()
-	if status.ConnectionSecretName = connectionsecret.Name(old); connectionsecret.NameInSpec(next) == "" {
+	status, was, is := next.CredentialStatus(), connectionsecret.NameInSpec(old), connectionsecret.NameInSpec(next)
+	status.Predecessors = slices.DeleteFunc(slices.Clone(old.CredentialStatus().Predecessors), func(p v1alpha1.Predecessor) bool {
+		return p.ConnectionSecretName == was || p.ConnectionSecretName == is
+	})
+	if was != "" && was != is {
+		status.Predecessors = append(status.Predecessors, v1alpha1.Predecessor{Name: old.GetName(), ConnectionSecretName: was})
+	}
+	if status.ConnectionSecretName = connectionsecret.Name(old); is == "" {
 		// The Secret stays a link for the revert.
 		status.FormerConnectionSecrets = slices.DeleteFunc(append(status.FormerConnectionSecrets, status.ConnectionSecretName), func(name string) bool { return name == "" })
 	}

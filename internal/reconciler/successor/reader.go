@@ -59,8 +59,13 @@ func (r *reader[T]) choose(ctx context.Context, candidates []T) (next T, v succe
 	if len(candidates) == 0 {
 		return next, v, nil
 	}
-	if r.was, err = r.describe(ctx, r.old, secretsOf(r.old)); err != nil {
+	if r.was, err = r.describe(ctx, r.old, []string{connectionsecret.Name(r.old), connectionsecret.NameInSpec(r.old)}); err != nil {
 		return next, v, err
+	}
+	status := r.old.CredentialStatus()
+	r.was.FormerSecrets = status.FormerConnectionSecrets
+	for _, p := range status.Predecessors {
+		r.was.Predecessors = append(r.was.Predecessors, succession.Predecessor{Name: p.Name, Secret: p.ConnectionSecretName})
 	}
 	described := make([]succession.Resource, len(candidates))
 	for i, o := range candidates {
