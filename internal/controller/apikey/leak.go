@@ -207,14 +207,20 @@ func (e *external) describeOtherKeys(ctx context.Context, l location, known []ga
 	mayBeLeaked := func(k gateway.APIKey) bool {
 		return slices.ContainsFunc(leaked, func(v gateway.Secret) bool { return mayHave(k, v, known) })
 	}
-	if e.cr.Spec.ForProvider.APIKeySecretRef == nil || len(leaked) == 0 || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
+	hasOwnLeak := e.cr.Spec.ForProvider.APIKeySecretRef != nil && len(leaked) > 0
+	// After a rebuild, the resource may not have found the key that has kept another name in a rename.
+	mayHaveInherited := !e.cr.Status.Deployed && len(open) > 0
+	isInherited := func(k gateway.APIKey) bool {
+		return mayHaveInherited && recordOf(k).Owner == e.owner() && !recordOf(k).IsPlaceholder()
+	}
+	if !hasOwnLeak && !mayHaveInherited || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
 		return ""
 	}
 	all, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
 	switch {
 	case err != nil:
 		return "the gateway did not list its keys, so another key may have the leaked value"
-	case slices.ContainsFunc(all, func(k gateway.APIKey) bool { return isOthers(k) && mayBeLeaked(k) }):
+	case slices.ContainsFunc(all, func(k gateway.APIKey) bool { return isOthers(k) && (mayBeLeaked(k) || isInherited(k)) }):
 		return note
 	}
 	return ""

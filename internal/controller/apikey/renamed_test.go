@@ -61,3 +61,37 @@ func TestALeakedValueLeavesTheSecretOfADeletedKey(t *testing.T) {
 	w.wantEnded(value)
 	w.wantCalls(true, w.published())
 }
+
+// Git lacks the name that a key has kept in a rename, and an ApiKey that only observes does not look for that name.
+//
+// contract: Y13
+func TestALeakStaysOpenForAnInheritedKeyAfterARebuild(t *testing.T) {
+	for name, withSecret := range map[string]bool{"WithTheSecret": true, "WithoutTheSecret": false} {
+		t.Run(name, func(t *testing.T) {
+			isRenamed := func(k key) { k.Name = "renamed" }
+			old, renamed := newKey(), newKey(isRenamed)
+			w := startWith(t, scenario.Options{Unrecorded: true}, old)
+			value := w.ready(old, 1)
+			w.Add(renamed)
+			w.DeleteAndWait(old)
+			for range 4 {
+				w.Settle(renamed)
+				w.Advance(routerWait)
+			}
+			rebuilt := newKey(isRenamed, policies(xpv2.ManagementActionObserve), leaked(value))
+			w.rebuild(rebuilt, withSecret)
+			w.Settle(rebuilt)
+			w.wantCalls(true, value)
+			w.wantLeaks(rebuilt, v1alpha1.LeakReported)
+
+			w.Edit(rebuilt, policies(xpv2.ManagementActionAll))
+			for range 4 {
+				w.Settle(rebuilt)
+				w.Advance(routerWait)
+			}
+			w.wantEnded(value)
+			w.wantLeaks(rebuilt, v1alpha1.LeakRemoved)
+			w.wantCalls(true, w.published())
+		})
+	}
+}
