@@ -156,6 +156,9 @@ func (w *world) deleteUnowned(c *consumer) (deleted bool) {
 		if s.APIHandle != c.api || slices.Contains(v.ids, s.ID) {
 			continue
 		}
+		if v.lostImport && s.ID == v.formerIDs[0] && s.Status != gateway.SubscriptionActive {
+			continue // The manual says to keep it, because it has the only copy of the customer's token.
+		}
 		if slices.Contains(v.formerIDs, s.ID) && mayDelete(o) {
 			w.fail(c, "the user has to delete a subscription that the resource has replaced")
 		}

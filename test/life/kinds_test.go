@@ -61,6 +61,8 @@ type view struct {
 	keepsStatus bool
 	// ids are the subscriptions that the resource has, and formerIDs those that it has replaced.
 	ids, formerIDs []string
+	// lostImport is true if the first of formerIDs is an import that the gateway had lost.
+	lostImport bool
 }
 
 func isVetoed(g *v1alpha1.ProductGrant) bool { return g != nil && g.Withdrawn != "" }
@@ -87,8 +89,9 @@ func (subscriptions) view(o object) view {
 	status := cr.Spec.ForProvider.Status
 	v := view{
 		deployed: cr.Status.Deployed, leaks: cr.Status.Leaks, ids: []string{cr.Status.AtProvider.ID}, formerIDs: cr.Status.FormerIDs,
-		closed: status != nil && *status != v1alpha1.SubscriptionActive || cr.Spec.ExpiresAt != nil || isVetoed(cr.Status.Grant),
-		active: cr.Status.AtProvider.Status == string(v1alpha1.SubscriptionActive),
+		lostImport: cr.Status.TokenLostAt != nil && len(cr.Status.FormerIDs) > 0,
+		closed:     status != nil && *status != v1alpha1.SubscriptionActive || cr.Spec.ExpiresAt != nil || isVetoed(cr.Status.Grant),
+		active:     cr.Status.AtProvider.Status == string(v1alpha1.SubscriptionActive),
 	}
 	v.omitsStatus, v.showsInactive = status == nil, cr.Status.AtProvider.Status != "" && !v.active
 	v.keepsStatus = status == nil && (cr.Status.AtProvider.Origin == v1alpha1.OriginImported || cr.Status.KeptStatus != "")
