@@ -157,12 +157,14 @@ func (p *pipeline) play(c commit) outcome {
 			got["call of "+o.GetName()] = cred.call()
 		}
 	}
-	p.awaitReplacements()
 	for name, cred := range former {
-		got["former call of "+name] = cred.call()
 		if c.keepsCredentials && cred.call() == refused {
 			p.expect(fmt.Errorf("the former credential of %s is refused", name))
 		}
+	}
+	p.awaitReplacements()
+	for name, cred := range former {
+		got["former call of "+name] = cred.call()
 	}
 	secrets := p.secrets()
 	if c.offline && !maps.Equal(secrets, formerSecrets) {
