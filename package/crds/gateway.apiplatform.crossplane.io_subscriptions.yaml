@@ -1082,7 +1082,7 @@ spec:
               tokenLostAt:
                 description: When the provider generated a token because the imported
                   subscription was gone. If a restore of the gateway brings that subscription
-                  back, the provider never deletes it.
+                  back, a leak suspends it, and does not delete it.
                 format: date-time
                 type: string
               unansweredWrite:

@@ -494,7 +494,7 @@ type SubscriptionStatus struct {
 	FormerIDs []string `json:"formerIds,omitempty"`
 
 	// When the provider generated a token because the imported subscription was gone. If a restore
-	// of the gateway brings that subscription back, the provider never deletes it.
+	// of the gateway brings that subscription back, a leak suspends it, and does not delete it.
 	// +optional
 	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
 
