@@ -46,6 +46,9 @@ const Decisions = 5000
 // Runs sets the number of runs of a property, unless -rapid.checks does.
 func Runs(t *testing.T, n int) {
 	t.Helper()
+	if testing.Short() {
+		n = max(n, 5) // rapid then runs a fifth, and would round that down to none.
+	}
 	checks := flag.Lookup("rapid.checks")
 	if was := checks.Value.String(); was == checks.DefValue {
 		if err := checks.Value.Set(strconv.Itoa(n)); err != nil {
