@@ -20,6 +20,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -43,9 +44,10 @@ const manageOrDelete = "Unless another cluster or tool manages them, manage them
 
 func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.APIKeyParent]bool) {
 	var (
-		objects                 []Object
+		objects, restored       []Object
 		forUnknown, forObserved string
 	)
+	replacedBy := lostImports(f.cluster)
 	for _, s := range f.Subscriptions {
 		if softDeleted[s.Parent()] || f.cluster.Owner(gateway.KindSubscription, s.ID, s.CreatedAt) != nil {
 			continue
@@ -54,16 +56,36 @@ func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.
 		if s.ApplicationID != "" {
 			about = append(about, "application "+s.ApplicationID)
 		}
-		if observers := f.cluster.Observers(gateway.KindSubscription, s.ID, s.CreatedAt); len(observers) > 0 {
+		group, observers := &objects, f.cluster.Observers(gateway.KindSubscription, s.ID, s.CreatedAt)
+		switch {
+		case replacedBy[s.ID] != nil:
+			group, about = &restored, append(about, "replaced by "+replacedBy[s.ID].String())
+		case len(observers) > 0:
 			// export skips a subscription whose resource has another name than export would choose.
 			about = append(about, observedBy(observers))
 			forObserved = " Where a Subscription only observes, give it a spec.writeConnectionSecretToRef, and set spec.managementPolicies to ['*']."
-		} else {
+		default:
 			forUnknown = " For those without a Subscription, kubectl apiplatform export --manage --take-over prints manifests."
 		}
-		objects = append(objects, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: s.Parent().Path(), Detail: strings.Join(about, ", ")})
+		*group = append(*group, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: s.Parent().Path(), Detail: strings.Join(about, ", ")})
 	}
 	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", manageOrDelete+forUnknown+forObserved, objects)
+	out.group(Warning, "imported subscriptions that are back after a restore of the gateway, and have the only copy of their customer's token",
+		"To keep that token, return to the imported subscription as docs/backup.md says. Delete it at the gateway only once its customer has the new token, or if its own token has leaked.", restored)
+}
+
+// lostImports returns the Subscriptions that have recreated an import with a new token, by the ID of that import.
+func lostImports(c *inventory.Cluster) map[string]*inventory.Resource {
+	byID := map[string]*inventory.Resource{}
+	for _, r := range c.Resources {
+		if r.Kind != gateway.KindSubscription {
+			continue
+		}
+		if b, _ := record.ReadBaseline(r.Managed); b.LostImport() != "" {
+			byID[b.LostImport()] = r
+		}
+	}
+	return byID
 }
 
 func reportUnownedKeys(out findings, f *facts, softDeleted map[gateway.APIKeyParent]bool) {

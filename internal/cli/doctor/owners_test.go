@@ -28,8 +28,34 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
+
+// contract: S53
+func TestRemedyForARestoredImport(t *testing.T) {
+	for name, tc := range map[string]struct {
+		baseline record.Baseline
+		spared   bool
+	}{
+		"LostImport":       {record.Baseline{ID: "new", FormerIDs: []string{"back", "later"}, TokenLostAt: new(metav1.Now())}, true},
+		"LaterReplacement": {record.Baseline{ID: "new", FormerIDs: []string{"original", "back"}, TokenLostAt: new(metav1.Now())}, false},
+		"RotatedToken":     {record.Baseline{ID: "new", FormerIDs: []string{"back"}}, false},
+	} {
+		f := newFixture(t, emulator.Options{Generation: emulator.InPlace})
+		f.addAPI("books", "/books", validated)
+		f.do(http.MethodPost, "/subscriptions", fields{"externalRefId": "back", "apiId": "books", "subscriptionToken": "SECRET"})
+		s := &v1alpha1.Subscription{ObjectMeta: metav1.ObjectMeta{Namespace: "shop", Name: "app"}}
+		record.WriteBaseline(s, tc.baseline)
+		f.Cluster = fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(s).Build()
+		got := clitest.Run[Command](t, f.Options, "--endpoint", f.gw.URL(), "--skip", "resources,policies,permissions,approvals")
+		for text, want := range map[string]bool{"only copy": tc.spared, "Subscription shop/app": tc.spared, "no Subscription in this cluster owns": !tc.spared} {
+			if got.Code != 1 || strings.Contains(strings.Join(strings.Fields(got.Stdout), " "), text) != want {
+				t.Errorf("%s: want %q: %t, got %+v", name, text, want, got)
+			}
+		}
+	}
+}
 
 func TestRemediesForUnownedObjects(t *testing.T) {
 	const written = "crossplane:1700000000:0123456789abcdef:blue/shop/app"

@@ -34,6 +34,15 @@ func (b *Baseline) HasID(id string) bool {
 	return b != nil && (id == b.ID || slices.Contains(b.FormerIDs, id))
 }
 
+// LostImport returns the ID of an imported subscription that was recreated because no Secret had its token, or "". If a
+// restore brings it back, the gateway has the only copy of its customer's token. b may be nil.
+func (b *Baseline) LostImport() string {
+	if b == nil || b.TokenLostAt == nil || len(b.FormerIDs) == 0 {
+		return ""
+	}
+	return b.FormerIDs[0]
+}
+
 // FormerIDsFor returns the former IDs of a resource whose object now has the given ID. b may be nil.
 func (b *Baseline) FormerIDsFor(id, externalName string) []string {
 	if b == nil {

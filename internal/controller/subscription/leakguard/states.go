@@ -192,9 +192,7 @@ func (g *Guard) FindRevived(ctx context.Context, in spec.Inputs) {
 	g.memory.inactiveFormer = nil
 	for _, s := range former {
 		// The gateway has the only copy of an imported customer's token, so its subscription is suspended instead.
-		// The first former ID is the import's.
-		imported := in.Baseline.TokenLostAt != nil && s.ID == in.Baseline.FormerIDs[0]
-		if mayDelete && !imported {
+		if mayDelete && s.ID != in.Baseline.LostImport() {
 			g.found.Revived = append(g.found.Revived, s.ID)
 		} else if !isActive(&s) {
 			// The subscription stays and lets nobody in. Reopening the leaks each time would cost a token check at each poll.
