@@ -157,14 +157,12 @@ func (p *pipeline) play(c commit) outcome {
 			got["call of "+o.GetName()] = cred.call()
 		}
 	}
-	for name, cred := range former {
-		if c.keepsCredentials && cred.call() == refused {
-			p.expect(fmt.Errorf("the former credential of %s is refused", name))
-		}
-	}
 	p.awaitReplacements()
 	for name, cred := range former {
-		got["former call of "+name] = cred.call()
+		call := cred.call()
+		if got["former call of "+name] = call; c.keepsCredentials && call == refused {
+			p.expect(fmt.Errorf("the former credential of %s is refused", name))
+		}
 	}
 	secrets := p.secrets()
 	if c.offline && !maps.Equal(secrets, formerSecrets) {
