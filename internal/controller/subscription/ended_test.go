@@ -263,6 +263,48 @@ func TestALeakSuspendsARestoredImport(t *testing.T) {
 	}
 }
 
+// Git still names the imported subscription, which a restore has brought back beside the one that callers use.
+//
+// contract: S53
+func TestARebuildPassesOverARestoredImport(t *testing.T) {
+	for name, tc := range sorted(map[string]struct{ leaks, withSecret bool }{
+		"WithTheSecret": {withSecret: true}, "WithTheSecretAndALeak": {true, true}, "WithALeak": {leaks: true},
+	}) {
+		t.Run(name, func(t *testing.T) {
+			w, m, manifest := importedCustomer(t, emulator.Legacy)
+			w.exclusive()
+			original, restoreGateway := w.only().ID, w.BackUpCredentials()
+			w.DeleteSubscription(original)
+			m.Run(5 * time.Minute)
+			inGit := []change{manifest}
+			if tc.leaks {
+				inGit = append(inGit, annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(w.published())))
+				w.edit("s", inGit[1])
+				m.Run(5 * time.Minute)
+			}
+			current, token := w.only(), w.published()
+			restoreGateway()
+			w.AddSubscription(current, token)
+			m.Run(5 * time.Minute)
+
+			w.rebuild(tc.withSecret, inGit...)
+			m.Restart()
+			m.Run(5 * time.Minute)
+			w.wantCalls(tc.withSecret, token)
+			w.wantCalls(true, w.published())
+			if !w.HoldsToken(original, otherToken) {
+				t.Error("the imported subscription is deleted")
+			}
+			if !tc.leaks {
+				w.countUnowned(1)
+			}
+			w.edit("s", status(v1alpha1.SubscriptionRevoked))
+			m.Run(5 * time.Minute)
+			w.wantCalls(false, token, otherToken, w.published())
+		})
+	}
+}
+
 // contract: S44
 func TestAFormerSubscriptionGetsNoAdviceToImportIt(t *testing.T) {
 	w := surveyed(t, emulator.Legacy)

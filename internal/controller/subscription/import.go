@@ -143,7 +143,7 @@ func (e *external) importSubscription(ctx context.Context, in spec.Inputs, id st
 	in.Baseline.CreatedByPredecessor = createdByPredecessor
 	if name := meta.GetExternalName(e.CR); name != "" && name != id {
 		// A takeover found the replacement of the subscription that the manifest names.
-		in.Baseline.FormerIDs = []string{name}
+		in.Baseline.FormerIDs, in.Baseline.TokenLostAt = []string{name}, e.CR.Status.TokenLostAt
 	}
 
 	if e.mayManageStatus(in.Baseline, live) {

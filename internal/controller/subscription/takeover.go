@@ -35,6 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -65,12 +66,19 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	if err != nil {
 		return in, nil, err
 	}
+	later, err := e.findLaterThanNamed(ctx, in, unowned, secret)
+	if err != nil {
+		return in, nil, err
+	}
+	if later.Ours != nil {
+		v = later
+	}
 	if v.Ours == nil {
 		e.noteCandidates(in, unowned)
 	}
 	named, only := meta.GetExternalName(e.CR), spec.OnlyTakesOver(e.CR, e.Policies)
 	bySecret := v.Ours != nil && v.Ours.ID == secret.ID
-	namesExisting := in.Baseline == nil && slices.ContainsFunc(listed, spec.HasID(named))
+	namesExisting := in.Baseline == nil && later.Ours == nil && slices.ContainsFunc(listed, spec.HasID(named))
 	switch {
 	case namesExisting && (!bySecret || !v.Has(named)):
 		// The external-name overrules the Secret, which may be from an older backup. observeImport runs next.
@@ -98,6 +106,29 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	}
 	in, err = e.claimForCreate(ctx, in, secret, unowned)
 	return in, nil, err
+}
+
+// findLaterThanNamed looks for the subscription that had replaced the named one, before a restore of the gateway brought
+// that back. Git still has the old ID, and its import would leave the callers' token where no revocation reaches it.
+func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, unowned []gateway.Subscription, secret kubestore.RestoredSecret) (owner.Verdict, error) {
+	i := slices.IndexFunc(unowned, spec.HasID(meta.GetExternalName(e.CR)))
+	if i < 0 || len(unowned) < 2 || in.Baseline != nil || !spec.GeneratesToken(e.CR) || !e.owners.MayReattach() {
+		return owner.Verdict{}, nil
+	}
+	named := unowned[i]
+	bySecret := secret.ID != "" && secret.ID != named.ID && secret.SecondID != named.ID && secret.Token() != ""
+	// Without the Secret, the only sign is the suspension that a leak gives a restored import.
+	byLeak := secret.ID == "" && len(e.CR.Status.Leaks) > 0 && named.Status != gateway.SubscriptionActive
+	if !bySecret && !byLeak {
+		return owner.Verdict{}, nil
+	}
+	v, _, err := e.owners.FindPredecessor(ctx, in, slices.Delete(slices.Clone(unowned), i, i+1), secret)
+	if v.Ours == nil || !v.Ours.CreatedAt.After(named.CreatedAt) || bySecret && v.Ours.ID != secret.ID {
+		return owner.Verdict{}, err
+	}
+	// The named subscription may have the only copy of an imported token, so a leak must not delete it.
+	e.CR.Status.TokenLostAt = conditions.Seconds(v.Ours.CreatedAt)
+	return v, nil
 }
 
 // noteCandidates records that a leaked or withdrawn token may work in an unowned subscription, also if the takeover is refused.
