@@ -42,21 +42,16 @@ type CredentialStatus struct {
 	// +listType=atomic
 	FormerConnectionSecrets []string `json:"formerConnectionSecrets,omitempty"`
 
-	// Renamed resources from which this one has its token or key, and whose connection Secret
-	// still exists under its old name. A revert to both names gets the token or key, also
-	// after a rotation.
+	// Earlier connection Secrets that are deleted, or do not have the token or key. Only a
+	// resource with one of the formerNames gets the token or key by naming such a Secret.
 	// +optional
 	// +listType=atomic
-	Predecessors []Predecessor `json:"predecessors,omitempty"`
-}
+	EmptyConnectionSecrets []string `json:"emptyConnectionSecrets,omitempty"`
 
-// Predecessor is a resource that was renamed together with its connection Secret.
-type Predecessor struct {
-	// Name of the resource.
-	Name string `json:"name"`
-
-	// Name of its connection Secret.
-	ConnectionSecretName string `json:"connectionSecretName"`
+	// Names that the resource had before it was renamed.
+	// +optional
+	// +listType=atomic
+	FormerNames []string `json:"formerNames,omitempty"`
 }
 
 // FormerAPI is an API that a token or key has lost.

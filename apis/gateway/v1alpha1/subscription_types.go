@@ -493,8 +493,8 @@ type SubscriptionStatus struct {
 	// +listType=atomic
 	FormerIDs []string `json:"formerIds,omitempty"`
 
-	// When the provider generated a token because the imported subscription was gone. If a restore
-	// of the gateway brings that subscription back, a leak suspends it, and does not delete it.
+	// When the provider generated a token because the imported or named subscription was gone. If a
+	// restore of the gateway brings that subscription back, a leak suspends it, and does not delete it.
 	// +optional
 	TokenLostAt *metav1.Time `json:"tokenLostAt,omitempty"`
 

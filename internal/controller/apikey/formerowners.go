@@ -114,10 +114,12 @@ func (e *external) findInheritedName(ctx context.Context, l location, keys []gat
 	if key == nil || meta.GetExternalName(e.cr) != "" || e.cr.Status.Deployed || e.Preview {
 		return nil
 	}
-	e.setBaseline(gateway.APIKeyID{Parent: l.id.Parent, Name: gateway.APIKeyFirstName(key.Name)}, key.Name, issueOf(*key))
+	name := gateway.APIKeyFirstName(key.Name)
+	e.setBaseline(gateway.APIKeyID{Parent: l.id.Parent, Name: name}, key.Name, issueOf(*key))
 	if err := persist.RecordOwnership(ctx, e.Kube, e.cr); err != nil {
 		return err
 	}
+	e.cr.Status.FormerNames = []string{name}
 	return scheduling.RetryAfter(errors.Errorf("found the key %q, which this ApiKey has received in a rename; reading it", key.Name), 0)
 }
 

@@ -207,20 +207,22 @@ func (e *external) describeOtherKeys(ctx context.Context, l location, known []ga
 	mayBeLeaked := func(k gateway.APIKey) bool {
 		return slices.ContainsFunc(leaked, func(v gateway.Secret) bool { return mayHave(k, v, known) })
 	}
-	hasOwnLeak := e.cr.Spec.ForProvider.APIKeySecretRef != nil && len(leaked) > 0
-	// After a rebuild, the resource may not have found the key that has kept another name in a rename.
+	suppliedValueLeaked := e.cr.Spec.ForProvider.APIKeySecretRef != nil && len(leaked) > 0
+	// A renamed ApiKey's key keeps its old name at the gateway. After a rebuild, only the key's record links the two.
 	mayHaveInherited := !e.cr.Status.Deployed && len(open) > 0
 	isInherited := func(k gateway.APIKey) bool {
-		return mayHaveInherited && recordOf(k).Owner == e.owner() && !recordOf(k).IsPlaceholder()
+		return isOthers(k) && recordOf(k).Owner == e.owner() && !recordOf(k).IsPlaceholder()
 	}
-	if !hasOwnLeak && !mayHaveInherited || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
+	if mayBeElsewhere := suppliedValueLeaked || mayHaveInherited; !mayBeElsewhere || l.parentMissing || slices.ContainsFunc(l.keys, mayBeLeaked) {
 		return ""
 	}
 	all, err := e.Gateway.ListAPIKeys(ctx, l.id.Parent)
 	switch {
 	case err != nil:
 		return "the gateway did not list its keys, so another key may have the leaked value"
-	case slices.ContainsFunc(all, func(k gateway.APIKey) bool { return isOthers(k) && (mayBeLeaked(k) || isInherited(k)) }):
+	case mayHaveInherited && slices.ContainsFunc(all, isInherited):
+		return "a key that this ApiKey has received in a rename may have the leaked value; to have the provider replace that key, allow all spec.managementPolicies, and leave out the annotation crossplane.io/external-name"
+	case slices.ContainsFunc(all, func(k gateway.APIKey) bool { return isOthers(k) && mayBeLeaked(k) }):
 		return note
 	}
 	return ""

@@ -56,7 +56,7 @@ func evidenceOf(cr apiKey) successor.Evidence {
 	p := cr.Spec.ForProvider
 	e := successor.Evidence{
 		IDs: []string{cmp.Or(meta.GetExternalName(cr), cr.Name)}, APIKind: p.Parent.Kind, APIHandle: ptr.Deref(p.Parent.ID, ""), Referenced: p.Parent.ID == nil,
-		Revoked: keepsSuspension(cr),
+		DefaultID: meta.GetExternalName(cr) == "", Revoked: keepsSuspension(cr),
 		// A composite would not undo a suspension that it has not asked for.
 		Revives: !cr.Spec.Suspended && metav1.GetControllerOfNoCopy(cr) != nil,
 	}

@@ -17,12 +17,14 @@ limitations under the License.
 package apikey_test
 
 import (
+	"strings"
 	"testing"
 
 	xpv2 "github.com/crossplane/crossplane/apis/v2/core/v2"
 	corev1 "k8s.io/api/core/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
@@ -83,6 +85,9 @@ func TestALeakStaysOpenForAnInheritedKeyAfterARebuild(t *testing.T) {
 			w.Settle(rebuilt)
 			w.wantCalls(true, value)
 			w.wantLeaks(rebuilt, v1alpha1.LeakReported)
+			if c := w.Get(rebuilt).GetCondition(v1alpha1.TypeApplied); !strings.Contains(c.Message, "received in a rename") {
+				t.Errorf("Applied names no way out: %+v", c)
+			}
 
 			w.Edit(rebuilt, policies(xpv2.ManagementActionAll))
 			for range 4 {
@@ -92,6 +97,54 @@ func TestALeakStaysOpenForAnInheritedKeyAfterARebuild(t *testing.T) {
 			w.wantEnded(value)
 			w.wantLeaks(rebuilt, v1alpha1.LeakRemoved)
 			w.wantCalls(true, w.published())
+		})
+	}
+}
+
+// A renamed ApiKey's key keeps its name at the gateway, and that is the default name of a new ApiKey.
+//
+// contract: A14
+func TestAFormerNameLinksOnlyWithAFormerSecret(t *testing.T) {
+	writesTo := func(name string) func(key) {
+		return func(k key) { k.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: name}) }
+	}
+	for name, tc := range map[string]struct{ reverts, rebuilds bool }{
+		"AnotherCaller": {}, "AnotherCallerAfterARebuild": {rebuilds: true}, "RevertToADeletedSecret": {reverts: true},
+	} {
+		t.Run(name, func(t *testing.T) {
+			isRenamed := func(k key) { k.Name = "renamed" }
+			old, renamed, next := newKey(), newKey(isRenamed), newKey(writesTo("unused"))
+			w := startWith(t, scenario.Options{Unrecorded: true}, old)
+			settle := func(k key) {
+				for range 4 {
+					w.Settle(k)
+					w.Advance(routerWait)
+				}
+			}
+			value := w.ready(old, 1)
+			w.Add(renamed)
+			w.DeleteAndWait(old)
+			settle(renamed)
+			if tc.rebuilds {
+				renamed = newKey(isRenamed)
+				w.rebuild(renamed, true)
+				settle(renamed)
+			}
+			if tc.reverts {
+				w.Edit(renamed, writesTo("new"))
+				settle(renamed)
+				framework.Must(t, w.Kube.Delete(t.Context(), w.secret("shop")))
+				settle(renamed)
+				next = newKey()
+			}
+			next.UID = "another"
+			w.Add(next)
+			w.Reconcile(next)
+			w.DeleteAndWait(renamed)
+			settle(next)
+
+			w.wantCalls(tc.reverts, value)
+			w.wantCalls(true, string(w.secret(next.GetWriteConnectionSecretToReference().Name).Data["apiKey"]))
 		})
 	}
 }

@@ -145,7 +145,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.ApiKey] {
 		},
 		Close: c.closeExcluded,
 		Secrets: func(cr apiKey) []string {
-			names := append([]string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}, connectionsecret.Earlier(cr)...)
+			names := append([]string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}, connectionsecret.AllFormer(cr)...)
 			if ref := cr.Spec.ForProvider.APIKeySecretRef; ref != nil {
 				return append(names, ref.Name)
 			}

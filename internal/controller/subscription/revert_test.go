@@ -105,6 +105,57 @@ func TestAnEmptiedSecretPassesNoTokenToAnotherCustomer(t *testing.T) {
 	}
 }
 
+// An import's Secret never had the token.
+//
+// contract: A14
+func TestAnImportsFormerSecretPassesNoTokenToAnotherCustomer(t *testing.T) {
+	for name, renames := range sorted(map[string]bool{"AfterAnEdit": false, "AfterARename": true}) {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, emulator.InPlace)
+			w.add(subscription("s", generated, externalName(w.byHand(byHandLike(otherToken, "", "")))))
+			m.RunOnePoll()
+			first := w.moveSecret(m, renames)
+			w.wantCalls(true, otherToken)
+
+			w.add(subscription("other", generated))
+			m.Run(time.Minute)
+			w.prune(m, first)
+			m.Run(time.Minute)
+			w.wantCalls(false, otherToken)
+			w.wantCalls(true, w.published())
+		})
+	}
+}
+
+// contract: A14
+func TestTwoRenamesAreRevertedAtOnceAfterARotation(t *testing.T) {
+	for name, secretFirst := range sorted(map[string]bool{"SecretFirst": true, "ResourceFirst": false}) {
+		t.Run(name, func(t *testing.T) {
+			w, m := scheduledWorld(t, emulator.InPlace)
+			w.add(subscription("s", generated))
+			m.RunOnePoll()
+			if secretFirst {
+				w.moveSecret(m, false)
+			}
+			w.renameUnder(m, "s", "renamed", 0)
+			m.Run(time.Minute)
+			w.edit("renamed", writesTo("new"))
+			m.Run(time.Minute)
+			w.edit("renamed", annotated(v1alpha1.AnnotationRotateToken, "1"))
+			m.Run(5 * time.Minute)
+			current := string(w.secret("new").Data[keyToken])
+
+			w.add(subscription("s", generated))
+			m.Run(time.Minute)
+			w.prune(m, "renamed")
+			if m.Run(time.Minute); w.published() != current {
+				t.Errorf("the revert has not kept the token: %+v", w.stored("s").Status.Conditions)
+			}
+			w.wantCalls(true, current)
+		})
+	}
+}
+
 // contract: A14
 func TestTheCurrentSecretOutranksAFormerOne(t *testing.T) {
 	w, m := scheduledWorld(t, emulator.InPlace)

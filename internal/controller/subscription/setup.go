@@ -94,7 +94,7 @@ func secretNames(cr *v1alpha1.Subscription) (names []string) {
 	if ref := cr.GetWriteConnectionSecretToReference(); ref != nil {
 		names = append(names, slices.Compact([]string{ref.Name, connectionsecret.Name(cr)})...)
 	}
-	return append(names, connectionsecret.Earlier(cr)...)
+	return append(names, connectionsecret.AllFormer(cr)...)
 }
 
 // shown returns the fields whose changes the event of an update names.

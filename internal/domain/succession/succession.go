@@ -42,11 +42,13 @@ type Resource struct {
 
 	// IDs has the external name or handle that a new resource asks for, or all IDs of an old resource's object.
 	IDs []string
+	// DefaultID is true if a new resource asks for an ID only because that is its own name.
+	DefaultID bool
 	// Secrets has the connection Secret that a resource names or writes. FormerSecrets are an old resource's earlier
-	// ones that may still have its token or key.
-	Secrets, FormerSecrets []string
-	// Predecessors are the manifests to which a revert of an old resource may return.
-	Predecessors []Predecessor
+	// ones that may still have its token or key, and EmptySecrets are those that do not.
+	Secrets, FormerSecrets, EmptySecrets []string
+	// FormerNames are the names that an old resource had before its renames.
+	FormerNames []string
 	// Source identifies the entry of a Secret with the user's own token or key. Value is the token or key, if it is known.
 	Source, Value string
 
@@ -59,10 +61,6 @@ type Resource struct {
 	// key must not work again under a resource that Revives it.
 	KeepsStatus, Revoked, Revives bool
 }
-
-// A Predecessor is a resource that was renamed together with its connection Secret. Once a rotation has emptied that
-// Secret, another customer may get its name, so only both names together are a link.
-type Predecessor struct{ Name, Secret string }
 
 // An API is what a token or key opens. Each field is empty while it is unknown.
 type API struct {
@@ -100,7 +98,10 @@ func Judge(old, next Resource) Verdict {
 	if !next.Acts || next.Name == old.Name || next.Namespace != old.Namespace || next.Config != old.Config {
 		return Verdict{}
 	}
-	named := shareOne(old.IDs, next.IDs)
+	hadName, hadSecret := slices.Contains(old.FormerNames, next.Name), shareOne(slices.Concat(old.Secrets, old.FormerSecrets, old.EmptySecrets), next.Secrets)
+	// Another customer may get a former name, or the name of an empty Secret. Only a revert has both.
+	reverts, reusesName := hadName && hadSecret, hadName && !hadSecret && cmp.Or(next.Secrets...) != ""
+	named := shareOne(old.IDs, next.IDs) && (!next.DefaultID || !reusesName)
 	sameAPI, otherAPI := compareAPIs(old.API, next.API, named)
 	// An edit of a shared Secret is a rotation, and no other value.
 	sameSource := old.Source != "" && old.Source == next.Source
@@ -108,7 +109,6 @@ func Judge(old, next Resource) Verdict {
 	// Deleting an access is how a team ends its token, also if the team applies the same manifest again.
 	otherAccess := old.OfAccess && (old.Controller == "" || old.Controller != next.Controller)
 	bothOwn := old.Source != "" && next.Source != ""
-	reverts := slices.ContainsFunc(old.Predecessors, func(p Predecessor) bool { return p.Name == next.Name && slices.Contains(next.Secrets, p.Secret) })
 	switch {
 	case old.DeletesCredentials, old.Application != next.Application, otherAPI, otherAccess, old.Revoked && next.Revives,
 		bothKnown && !sameSource && old.Value != next.Value:

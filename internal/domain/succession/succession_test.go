@@ -23,7 +23,7 @@ import (
 func oldAndNext() (old, next Resource) {
 	old = Resource{
 		Namespace: "team", Name: "old", Config: "default", IDs: []string{"id", "former-id"},
-		Secrets: []string{"conn"}, FormerSecrets: []string{"former-conn"}, Predecessors: []Predecessor{{"first", "emptied"}},
+		Secrets: []string{"conn"}, FormerSecrets: []string{"former-conn"}, EmptySecrets: []string{"emptied"}, FormerNames: []string{"first"},
 		Application: "app", API: API{Kind: "RestApi", Handle: "books", Hosts: "*", Context: "/books", Referenced: true, Deployed: true},
 	}
 	next = old
@@ -42,9 +42,12 @@ func TestJudge(t *testing.T) {
 		change func(old, next *Resource)
 		want   Link
 	}{
-		"Secret":            {func(_, _ *Resource) {}, BySecret},
-		"FormerSecret":      {func(_, next *Resource) { next.Secrets = []string{"former-conn"} }, ByFormerSecret},
-		"Predecessor":       {func(_, next *Resource) { next.Name, next.Secrets = "first", []string{"emptied"} }, ByFormerSecret},
+		"Secret":       {func(_, _ *Resource) {}, BySecret},
+		"FormerSecret": {func(_, next *Resource) { next.Secrets = []string{"former-conn"} }, ByFormerSecret},
+		"BothOldNames": {func(_, next *Resource) { next.Name, next.Secrets = "first", []string{"emptied"} }, ByFormerSecret},
+		"OnlyItsDefaultID": {func(_, next *Resource) {
+			next.Name, next.IDs, next.DefaultID, next.Secrets = "first", []string{"id"}, true, []string{"unused"}
+		}, None},
 		"OnlyItsSecret":     {func(_, next *Resource) { next.Secrets = []string{"emptied"} }, None},
 		"OnlyItsName":       {func(_, next *Resource) { next.Name, next.Secrets = "first", nil }, None},
 		"FormerID":          {func(_, next *Resource) { next.IDs = []string{"former-id"} }, ByName},

@@ -44,14 +44,10 @@ import (
 // values for the Pods that still mount it, until ClearFormer finds them replaced. It gets no new value, because the
 // new name may be meant to shut its readers out.
 
-// Earlier returns the names of a resource's former connection Secrets, and of its predecessors'.
-func Earlier(cr v1alpha1.Credential) []string {
+// AllFormer returns the names of a resource's former connection Secrets, with or without a value.
+func AllFormer(cr v1alpha1.Credential) []string {
 	status := cr.CredentialStatus()
-	names := slices.Clone(status.FormerConnectionSecrets)
-	for _, p := range status.Predecessors {
-		names = append(names, p.ConnectionSecretName)
-	}
-	return names
+	return slices.Concat(status.FormerConnectionSecrets, status.EmptyConnectionSecrets)
 }
 
 // A Mover moves the values of one resource between its connection Secrets.
@@ -87,12 +83,9 @@ func (m Mover) Move(ctx context.Context) (from, to *corev1.Secret, err error) {
 	switch {
 	case err != nil:
 		return nil, nil, err
-	case from == nil || !m.Belongs(from):
+	case from == nil || !m.Belongs(from) || !m.hasValue(from):
+		m.noteEmpty(status.ConnectionSecretName)
 		status.ConnectionSecretName = ""
-		return nil, nil, nil
-	case !m.hasValue(from):
-		// The name may be all that links an imported subscription to the manifest of a revert.
-		status.ConnectionSecretName, status.FormerConnectionSecrets = "", append(slices.DeleteFunc(status.FormerConnectionSecrets, func(name string) bool { return name == from.Name }), from.Name)
 		return nil, nil, nil
 	case metav1.GetControllerOf(from) == nil:
 		// The Secret is restored, and its value may have been withdrawn since the backup. A copy would hide that, so
@@ -168,15 +161,20 @@ func (m Mover) copy(ctx context.Context, from, over *corev1.Secret) (*corev1.Sec
 	return s, unwritable(ctx, m.Kube.Patch(ctx, s, client.MergeFromWithOptions(over, client.MergeFromWithOptimisticLock{})), s.Name)
 }
 
-// ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and forgets
-// the Secrets that have no value left, unless the resource has none either. It also forgets the predecessors whose
-// Secrets are gone. It sends no request for a resource without former Secrets or predecessors.
+// noteEmpty keeps the name of a Secret without a value, because the manifest of a revert has that name.
+func (m Mover) noteEmpty(name string) {
+	if status := m.Resource.CredentialStatus(); !slices.Contains(status.EmptyConnectionSecrets, name) {
+		status.EmptyConnectionSecrets = append(status.EmptyConnectionSecrets, name)
+	}
+}
+
+// ClearFormer removes the values that have been replaced or have leaked from the resource's former Secrets, and lists
+// those that have no value left as empty. It sends no request for a resource without former Secrets.
 func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	status := m.Resource.CredentialStatus()
-	status.Predecessors = slices.DeleteFunc(status.Predecessors, func(p v1alpha1.Predecessor) bool {
-		s, err := m.read(ctx, p.ConnectionSecretName)
-		return err == nil && (s == nil || !m.Belongs(s)) // After an error, the next reconcile reads again.
-	})
+	// A user's next value in the source must not pass for a replaced value.
+	inUse := func(name string) bool { return name == Name(m.Resource) || name == m.Source }
+	status.EmptyConnectionSecrets = slices.DeleteFunc(status.EmptyConnectionSecrets, inUse)
 	if len(status.FormerConnectionSecrets) == 0 || Name(m.Resource) == "" {
 		return nil
 	}
@@ -189,12 +187,14 @@ func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	}
 	var left []string
 	for _, name := range status.FormerConnectionSecrets {
-		if name == Name(m.Resource) || name == m.Source {
-			continue // A user's next value in the source must not pass for a replaced value.
+		if inUse(name) {
+			continue
 		}
 		keep, failed := m.clear(ctx, name, current, leaks)
 		if err = errors.Join(err, failed); keep || failed != nil {
 			left = append(left, name)
+		} else {
+			m.noteEmpty(name)
 		}
 	}
 	status.FormerConnectionSecrets = left
@@ -213,7 +213,7 @@ func (m Mover) clear(ctx context.Context, name string, current *corev1.Secret, l
 	if len(s.Data) < len(was.Data) {
 		err = m.Kube.Patch(ctx, s, client.MergeFromWithOptions(was, client.MergeFromWithOptimisticLock{}))
 	}
-	return m.hasValue(s) || !m.hasValue(current), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
+	return m.hasValue(s), errors.Wrapf(err, "cannot remove a replaced value from the former connection Secret %q", name)
 }
 
 func (m Mover) isWithdrawn(value string, current *corev1.Secret, leaks leak.Record) bool {

@@ -75,11 +75,15 @@ func (c Credentials[T]) awaits(ctx context.Context, kube client.Reader, old, nex
 	case isLeaving(old):
 		return rules.Problemf(v1alpha1.ReasonConflict, "waiting for the deleted %s %q to hand over; if this lasts, see its conditions", kind, old.GetName()), nil
 	}
+	sharesSecret, err := hasSecret(ctx, kube, old, connectionsecret.NameInSpec(next))
+	if err != nil {
+		return nil, err
+	}
 	var shared string
 	switch {
 	case v.Link == succession.ByName && meta.GetExternalName(next) != "":
 		shared = "external name"
-	case slices.Contains(secretsOf(old), connectionsecret.NameInSpec(next)):
+	case sharesSecret:
 		shared = "connection Secret"
 	case hasOnlyStatus && v.SameAPI:
 		return rules.Problemf(v1alpha1.ReasonConflict, "%s %q is revoked or suspended, and may have the same %s; delete it if you have renamed it, which passes its status on, or else give this %[1]s another %[3]s",
@@ -93,4 +97,13 @@ func (c Credentials[T]) awaits(ctx context.Context, kube client.Reader, old, nex
 	}
 	return rules.Problemf(v1alpha1.ReasonConflict, "%s %q has the same %s; delete it if you have renamed it, which hands its %s over, or else give this %[1]s another %[3]s",
 		kind, old.GetName(), shared, c.Noun), nil
+}
+
+// hasSecret reports whether a resource writes a connection Secret, or has written it. Deleting a former Secret frees its name.
+func hasSecret(ctx context.Context, kube client.Reader, cr v1alpha1.Credential, name string) (bool, error) {
+	if !slices.Contains(connectionsecret.AllFormer(cr), name) || name == connectionsecret.NameInSpec(cr) {
+		return slices.Contains(secretsOf(cr), name), nil
+	}
+	s, err := readSecret(ctx, kube, cr.GetNamespace(), name)
+	return s.Name != "", err
 }

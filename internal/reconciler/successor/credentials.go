@@ -42,7 +42,7 @@ import (
 type Evidence struct {
 	// Owns is true if the resource has recorded an object, and Creating while the result of its create is unknown.
 	Owns, Creating bool
-	// IDs, Application, KeepsStatus, Revoked and Revives are those of succession.Resource.
+	// IDs, Application, DefaultID, KeepsStatus, Revoked and Revives are those of succession.Resource.
 	IDs         []string
 	Application string
 	// Source has the user's own value, or is nil.
@@ -53,7 +53,7 @@ type Evidence struct {
 	// Referenced is true if the spec names the API by a reference or a selector.
 	Referenced bool
 
-	KeepsStatus, Revoked, Revives bool
+	DefaultID, KeepsStatus, Revoked, Revives bool
 }
 
 // Credentials are the parts of a rename that differ between Subscriptions and ApiKeys.
@@ -149,7 +149,7 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 		meta.AddAnnotations(after, map[string]string{v1alpha1.AnnotationLeaked: leak.Join(after.GetAnnotations()[v1alpha1.AnnotationLeaked], leaks.Annotation())})
 	}
 	// A revert names a former Secret, and needs the current value also if its object is created again.
-	namesFormer := !object && slices.Contains(connectionsecret.Earlier(old), connectionsecret.NameInSpec(next))
+	namesFormer := !object && slices.Contains(connectionsecret.AllFormer(old), connectionsecret.NameInSpec(next))
 	// A resource without an object can still have its callers' value, as a suspended key has after its API was renamed.
 	onlyValue := link >= succession.ByFormerSecret && (!c.Evidence(old).Owns || namesFormer) && old.CredentialStatus().ConnectionSecretName != ""
 	if onlyValue {
@@ -177,15 +177,12 @@ func (c Credentials[T]) handover(ctx context.Context, kube client.Reader, old, n
 // inheritSecretNames has a successor begin with the old resource's connection Secret. If the successor names another
 // Secret, the values then move as after an edit.
 func inheritSecretNames[T v1alpha1.Credential](next, old T) {
-	status, was, is := next.CredentialStatus(), connectionsecret.NameInSpec(old), connectionsecret.NameInSpec(next)
-	status.Predecessors = slices.DeleteFunc(slices.Clone(old.CredentialStatus().Predecessors), func(p v1alpha1.Predecessor) bool {
-		return p.ConnectionSecretName == was || p.ConnectionSecretName == is
-	})
-	if was != "" && was != is {
-		status.Predecessors = append(status.Predecessors, v1alpha1.Predecessor{Name: old.GetName(), ConnectionSecretName: was})
-	}
-	if status.ConnectionSecretName = connectionsecret.Name(old); is == "" {
-		// The Secret stays a link for the revert.
+	status, was := next.CredentialStatus(), old.CredentialStatus()
+	// Once a rotation has emptied a former Secret, these two lists are a revert's only link.
+	status.EmptyConnectionSecrets = slices.Clone(was.EmptyConnectionSecrets)
+	status.FormerNames = slices.DeleteFunc(slices.Concat(was.FormerNames, []string{old.GetName()}), func(name string) bool { return name == next.GetName() })
+	if status.ConnectionSecretName = connectionsecret.Name(old); connectionsecret.NameInSpec(next) == "" {
+		// The successor writes no Secret, so the old Secret may have the only copy of the token or key.
 		status.FormerConnectionSecrets = slices.DeleteFunc(append(status.FormerConnectionSecrets, status.ConnectionSecretName), func(name string) bool { return name == "" })
 	}
 }

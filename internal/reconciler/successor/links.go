@@ -120,17 +120,13 @@ func (c Credentials[T]) watchOtherSide(kube client.Reader) {
 			was, is := e.ObjectOld, e.ObjectNew
 			newLeak := was.GetAnnotations()[v1alpha1.AnnotationLeaked] != is.GetAnnotations()[v1alpha1.AnnotationLeaked]
 			edited := was.GetGeneration() != is.GetGeneration() && !meta.WasDeleted(is) || meta.GetExternalName(was) != meta.GetExternalName(is)
-			before, _ := was.(T)
-			after, _ := is.(T)
-			// A new resource may wait for the name of a Secret that the other resource has just forgotten.
-			otherSecrets := !slices.Equal(secretsOf(before), secretsOf(after))
-			return edited || newLeak || otherSecrets || meta.IsPaused(was) != meta.IsPaused(is) || isLeaving(was) && !isLeaving(is)
+			return edited || newLeak || meta.IsPaused(was) != meta.IsPaused(is) || isLeaving(was) && !isLeaving(is)
 		},
 	})
 }
 
 // secretsOf returns the names of all connection Secrets that a resource may have written.
 func secretsOf(cr v1alpha1.Credential) []string {
-	names := append([]string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}, connectionsecret.Earlier(cr)...)
+	names := append([]string{connectionsecret.Name(cr), connectionsecret.NameInSpec(cr)}, connectionsecret.AllFormer(cr)...)
 	return slices.DeleteFunc(slices.Compact(slices.Sorted(slices.Values(names))), func(name string) bool { return name == "" })
 }

@@ -63,10 +63,7 @@ func (r *reader[T]) choose(ctx context.Context, candidates []T) (next T, v succe
 		return next, v, err
 	}
 	status := r.old.CredentialStatus()
-	r.was.FormerSecrets = status.FormerConnectionSecrets
-	for _, p := range status.Predecessors {
-		r.was.Predecessors = append(r.was.Predecessors, succession.Predecessor{Name: p.Name, Secret: p.ConnectionSecretName})
-	}
+	r.was.FormerSecrets, r.was.EmptySecrets, r.was.FormerNames = status.FormerConnectionSecrets, status.EmptyConnectionSecrets, status.FormerNames
 	described := make([]succession.Resource, len(candidates))
 	for i, o := range candidates {
 		if described[i], err = r.describe(ctx, o, []string{connectionsecret.NameInSpec(o)}); err != nil {
@@ -134,6 +131,7 @@ func (r *reader[T]) describe(ctx context.Context, cr T, secrets []string) (_ suc
 	e := r.Evidence(cr)
 	d := Describe(cr, e.IDs...)
 	d.Secrets, d.Application, d.KeepsStatus, d.Revoked, d.Revives = secrets, e.Application, e.KeepsStatus, e.Revoked, e.Revives
+	d.DefaultID = e.DefaultID
 	if e.Source != nil {
 		d.Source = e.Source.Name + "/" + cmp.Or(e.Source.Key, r.ValueKey)
 	}

@@ -666,6 +666,14 @@ spec:
                 description: True once the key exists on the gateway and this resource
                   owns it.
                 type: boolean
+              emptyConnectionSecrets:
+                description: Earlier connection Secrets that are deleted, or do not
+                  have the token or key. Only a resource with one of the formerNames
+                  gets the token or key by naming such a Secret.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               formerApis:
                 description: The last deleted APIs of the token or key. If it has
                   followed its reference from one of them, and the reference names
@@ -688,6 +696,12 @@ spec:
                 description: Earlier connection Secrets that may still have the token
                   or key. The provider removes a value from them once it has replaced
                   that value.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              formerNames:
+                description: Names that the resource had before it was renamed.
                 items:
                   type: string
                 type: array
@@ -816,26 +830,6 @@ spec:
                 description: Why access should have ended, while the gateway may still
                   allow it. Absent otherwise.
                 type: string
-              predecessors:
-                description: Renamed resources from which this one has its token or
-                  key, and whose connection Secret still exists under its old name.
-                  A revert to both names gets the token or key, also after a rotation.
-                items:
-                  description: Predecessor is a resource that was renamed together
-                    with its connection Secret.
-                  properties:
-                    connectionSecretName:
-                      description: Name of its connection Secret.
-                      type: string
-                    name:
-                      description: Name of the resource.
-                      type: string
-                  required:
-                  - connectionSecretName
-                  - name
-                  type: object
-                type: array
-                x-kubernetes-list-type: atomic
               suspendedByRename:
                 description: True if spec.suspended came with a rename. The next rename
                   does not keep that suspension, so a revert undoes both.

@@ -800,6 +800,14 @@ spec:
                   this resource owns it. From then on, externalRefId, the API, applicationId
                   and the billing IDs cannot be changed.
                 type: boolean
+              emptyConnectionSecrets:
+                description: Earlier connection Secrets that are deleted, or do not
+                  have the token or key. Only a resource with one of the formerNames
+                  gets the token or key by naming such a Secret.
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
               formerApis:
                 description: The last deleted APIs of the token or key. If it has
                   followed its reference from one of them, and the reference names
@@ -830,6 +838,12 @@ spec:
                 description: 'IDs of subscriptions that the provider replaced, or
                   deleted after an overlap: the first, and the latest. A manifest
                   may keep any of them in the annotation crossplane.io/external-name.'
+                items:
+                  type: string
+                type: array
+                x-kubernetes-list-type: atomic
+              formerNames:
+                description: Names that the resource had before it was renamed.
                 items:
                   type: string
                 type: array
@@ -969,26 +983,6 @@ spec:
                 description: Why access should have ended, while the gateway may still
                   allow it. Absent otherwise.
                 type: string
-              predecessors:
-                description: Renamed resources from which this one has its token or
-                  key, and whose connection Secret still exists under its old name.
-                  A revert to both names gets the token or key, also after a rotation.
-                items:
-                  description: Predecessor is a resource that was renamed together
-                    with its connection Secret.
-                  properties:
-                    connectionSecretName:
-                      description: Name of its connection Secret.
-                      type: string
-                    name:
-                      description: Name of the resource.
-                      type: string
-                  required:
-                  - connectionSecretName
-                  - name
-                  type: object
-                type: array
-                x-kubernetes-list-type: atomic
               refusedId:
                 description: ID of a subscription that this resource's annotations
                   name but another Subscription owns.
@@ -1081,8 +1075,9 @@ spec:
                 type: boolean
               tokenLostAt:
                 description: When the provider generated a token because the imported
-                  subscription was gone. If a restore of the gateway brings that subscription
-                  back, a leak suspends it, and does not delete it.
+                  or named subscription was gone. If a restore of the gateway brings
+                  that subscription back, a leak suspends it, and does not delete
+                  it.
                 format: date-time
                 type: string
               unansweredWrite:
