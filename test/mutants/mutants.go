@@ -866,6 +866,11 @@ var mutants = []mutant{
 		test: "TestJudge",
 	},
 	{
+		name: "former-name-passes-a-key-to-another-caller", promise: "A14",
+		pkg: "internal/domain/succession", fn: "Judge", edit: forces("DefaultID", false),
+		test: "TestAFormerNameLinksOnlyWithAFormerSecret", testPkg: apiKey,
+	},
+	{
 		name: "second-rename-strands-the-secret", promise: "A14",
 		pkg: "internal/reconciler/successor", fn: "Credentials.isStranded", edit: returns("false"),
 		test: "TestSecondRenameInterruptsAHandOver", testPkg: life,
