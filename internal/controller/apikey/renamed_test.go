@@ -139,7 +139,7 @@ func TestAFormerNameLinksOnlyWithAFormerSecret(t *testing.T) {
 			}
 			next.UID = "another"
 			w.Add(next)
-			w.Reconcile(next)
+			_, _ = w.Reconcile(next) // The key's name is still taken.
 			w.DeleteAndWait(renamed)
 			settle(next)
 

@@ -61,24 +61,15 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	if err != nil {
 		return in, nil, err
 	}
-	listed = e.withoutStrangers(in, listed, secret)
-	v, unowned, err := e.owners.FindPredecessor(ctx, in, listed, secret)
+	v, unowned, namesExisting, err := e.findPredecessor(ctx, in, e.withoutStrangers(in, listed, secret), secret)
 	if err != nil {
 		return in, nil, err
-	}
-	later, err := e.findLaterThanNamed(ctx, in, unowned, secret)
-	if err != nil {
-		return in, nil, err
-	}
-	if later.Ours != nil {
-		v = later
 	}
 	if v.Ours == nil {
 		e.noteCandidates(in, unowned)
 	}
 	named, only := meta.GetExternalName(e.CR), spec.OnlyTakesOver(e.CR, e.Policies)
 	bySecret := v.Ours != nil && v.Ours.ID == secret.ID
-	namesExisting := in.Baseline == nil && later.Ours == nil && slices.ContainsFunc(listed, spec.HasID(named))
 	switch {
 	case namesExisting && (!bySecret || !v.Has(named)):
 		// The external-name overrules the Secret, which may be from an older backup. observeImport runs next.
@@ -108,11 +99,22 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	return in, nil, err
 }
 
+// findPredecessor also returns the unowned subscriptions, and whether the external-name names a subscription to import.
+func (e *external) findPredecessor(ctx context.Context, in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) (v owner.Verdict, unowned []gateway.Subscription, namesExisting bool, err error) {
+	if v, unowned, err = e.owners.FindPredecessor(ctx, in, listed, secret); err != nil || in.Baseline != nil {
+		return v, unowned, false, err
+	}
+	if later, err := e.findLaterThanNamed(ctx, in, unowned, secret); later.Ours != nil || err != nil {
+		return later, unowned, false, err
+	}
+	return v, unowned, slices.ContainsFunc(listed, spec.HasID(meta.GetExternalName(e.CR))), nil
+}
+
 // findLaterThanNamed looks for the subscription that had replaced the named one, before a restore of the gateway brought
 // that back. Git still has the old ID, and its import would leave the callers' token where no revocation reaches it.
 func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, unowned []gateway.Subscription, secret kubestore.RestoredSecret) (owner.Verdict, error) {
 	i := slices.IndexFunc(unowned, spec.HasID(meta.GetExternalName(e.CR)))
-	if i < 0 || len(unowned) < 2 || in.Baseline != nil || !spec.GeneratesToken(e.CR) || !e.owners.MayReattach() {
+	if i < 0 || len(unowned) < 2 || !spec.GeneratesToken(e.CR) || !e.owners.MayReattach() {
 		return owner.Verdict{}, nil
 	}
 	named := unowned[i]
