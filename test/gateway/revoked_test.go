@@ -57,7 +57,7 @@ func TestRevocationSurvivesRebuild(t *testing.T) {
 			for _, c := range []*consumer{revoked, active, sharing} {
 				w.editSubscription(c, func(cr *v1alpha1.Subscription) { cr.Finalizers = nil })
 				framework.Delete(t, w.kube, c.manifest())
-				framework.DeleteIfExists(t, w.kube, w.secretOf(c))
+				w.deleteSecretOf(c)
 				framework.Create(t, w.kube, c.manifest())
 			}
 		}))

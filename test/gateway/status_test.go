@@ -115,8 +115,7 @@ func (w *world) revertPruneOfImport() {
 	w.awaitStatus(c.parent, token, http.StatusOK)
 	framework.Delete(w.t, w.kube, c.manifest())
 	w.awaitGone(c.manifest())
-	// The test's API server has no garbage collector.
-	framework.DeleteIfExists(w.t, w.kube, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.secretName()}})
+	w.deleteSecretOf(c)
 
 	w.admit(c)
 	w.wantStatus("the pruned token", c.parent, token, http.StatusForbidden)

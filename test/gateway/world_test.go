@@ -219,6 +219,11 @@ func (w *world) secretOf(c *consumer) *corev1.Secret {
 	return s
 }
 
+// deleteSecretOf deletes a deleted consumer's connection Secret, unless the garbage collector was faster.
+func (w *world) deleteSecretOf(c *consumer) {
+	framework.DeleteIfExists(w.t, w.kube, &corev1.Secret{ObjectMeta: metav1.ObjectMeta{Namespace: namespace, Name: c.secretName()}})
+}
+
 // published returns the value in a consumer's connection Secret, or "".
 func (w *world) published(c *consumer) string {
 	s := w.secretOf(c)
