@@ -81,47 +81,34 @@ func (w *world) moveSecret(m *scenario.Manager, renames bool) string {
 	return "s"
 }
 
-// No application tells these two customers apart.
+// No application tells these two customers apart. A rotation empties the former Secret, and an import's never had the token.
 //
 // contract: A14
-func TestAnEmptiedSecretPassesNoTokenToAnotherCustomer(t *testing.T) {
-	for name, renames := range sorted(map[string]bool{"AfterAnEdit": false, "AfterARename": true}) {
+func TestAnEmptySecretPassesNoTokenToAnotherCustomer(t *testing.T) {
+	for name, tc := range sorted(map[string]struct{ renames, imports bool }{
+		"AfterAnEdit": {}, "AfterARename": {renames: true}, "ImportAfterAnEdit": {imports: true}, "ImportAfterARename": {true, true},
+	}) {
 		t.Run(name, func(t *testing.T) {
 			w, m := scheduledWorld(t, emulator.InPlace)
-			w.add(subscription("s", generated))
+			cr, withdrawn := subscription("s", generated), otherToken
+			if tc.imports {
+				externalName(w.byHand(byHandLike(otherToken, "", "")))(cr)
+			}
+			w.add(cr)
 			m.RunOnePoll()
-			first := w.moveSecret(m, renames)
-			w.edit(first, annotated(v1alpha1.AnnotationRotateToken, "1"))
-			m.Run(5 * time.Minute)
-			withdrawn := string(w.secret("new").Data[keyToken])
+			first := w.moveSecret(m, tc.renames)
+			if !tc.imports {
+				w.edit(first, annotated(v1alpha1.AnnotationRotateToken, "1"))
+				m.Run(5 * time.Minute)
+				withdrawn = string(w.secret("new").Data[keyToken])
+			}
+			w.wantCalls(true, withdrawn)
 
 			w.add(subscription("other", generated))
 			m.Run(time.Minute)
 			w.prune(m, first)
 			m.Run(time.Minute)
 			w.wantCalls(false, withdrawn)
-			w.wantCalls(true, w.published())
-		})
-	}
-}
-
-// An import's Secret never had the token.
-//
-// contract: A14
-func TestAnImportsFormerSecretPassesNoTokenToAnotherCustomer(t *testing.T) {
-	for name, renames := range sorted(map[string]bool{"AfterAnEdit": false, "AfterARename": true}) {
-		t.Run(name, func(t *testing.T) {
-			w, m := scheduledWorld(t, emulator.InPlace)
-			w.add(subscription("s", generated, externalName(w.byHand(byHandLike(otherToken, "", "")))))
-			m.RunOnePoll()
-			first := w.moveSecret(m, renames)
-			w.wantCalls(true, otherToken)
-
-			w.add(subscription("other", generated))
-			m.Run(time.Minute)
-			w.prune(m, first)
-			m.Run(time.Minute)
-			w.wantCalls(false, otherToken)
 			w.wantCalls(true, w.published())
 		})
 	}
