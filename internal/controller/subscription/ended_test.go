@@ -305,6 +305,43 @@ func TestARebuildPassesOverARestoredImport(t *testing.T) {
 	}
 }
 
+// The customer got a second Subscription when the first was closed, and the rebuild has not applied that one yet.
+//
+// contract: S53
+func TestARebuildOfALeakedImportLeavesAnotherSubscriptionAlone(t *testing.T) {
+	for name, tc := range sorted(map[string]struct {
+		inGit     v1alpha1.SubscriptionStatusValue
+		closePlan bool
+	}{
+		"Revoked":    {inGit: v1alpha1.SubscriptionRevoked},
+		"Suspended":  {inGit: v1alpha1.SubscriptionInactive},
+		"ClosedPlan": {inGit: v1alpha1.SubscriptionActive, closePlan: true},
+	}) {
+		t.Run(name, func(t *testing.T) {
+			const laterToken = "token-of-the-later-subscription"
+			w, m, manifest := importedCustomer(t, emulator.Legacy)
+			w.exclusive()
+			plan, leaked := w.only().SubscriptionPlanID, annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(otherToken))
+			if tc.closePlan {
+				w.SetPlanStatus(plan, "INACTIVE")
+				plan = w.addPlan("Silver").ID
+				w.edit("s", leaked)
+			}
+			w.edit("s", status(tc.inGit))
+			m.Run(5 * time.Minute)
+			fields := byHandLike(laterToken, "app", "")
+			fields["subscriptionPlanId"] = plan
+			w.byHand(fields)
+
+			w.rebuild(false, manifest, status(tc.inGit), leaked)
+			m.Restart()
+			m.Run(5 * time.Minute)
+			w.wantCalls(false, otherToken)
+			w.wantCalls(true, laterToken)
+		})
+	}
+}
+
 // contract: S44
 func TestAFormerSubscriptionGetsNoAdviceToImportIt(t *testing.T) {
 	w := surveyed(t, emulator.Legacy)

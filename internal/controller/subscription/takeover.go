@@ -61,7 +61,7 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	if err != nil {
 		return in, nil, err
 	}
-	v, unowned, namesExisting, err := e.findPredecessor(ctx, in, e.withoutStrangers(in, listed, secret), secret)
+	v, unowned, namesExisting, err := e.chooseTakeover(ctx, in, e.withoutStrangers(in, listed, secret), secret)
 	if err != nil {
 		return in, nil, err
 	}
@@ -99,8 +99,9 @@ func (e *external) observeTakeover(ctx context.Context, in spec.Inputs) (spec.In
 	return in, nil, err
 }
 
-// findPredecessor also returns the unowned subscriptions, and whether the external-name names a subscription to import.
-func (e *external) findPredecessor(ctx context.Context, in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) (v owner.Verdict, unowned []gateway.Subscription, namesExisting bool, err error) {
+// chooseTakeover finds the subscription to take over among those that no resource owns. namesExisting is true if the
+// external-name names a subscription to import.
+func (e *external) chooseTakeover(ctx context.Context, in spec.Inputs, listed []gateway.Subscription, secret kubestore.RestoredSecret) (v owner.Verdict, unowned []gateway.Subscription, namesExisting bool, err error) {
 	if v, unowned, err = e.owners.FindPredecessor(ctx, in, listed, secret); err != nil || in.Baseline != nil {
 		return v, unowned, false, err
 	}
@@ -110,8 +111,8 @@ func (e *external) findPredecessor(ctx context.Context, in spec.Inputs, listed [
 	return v, unowned, slices.ContainsFunc(listed, spec.HasID(meta.GetExternalName(e.CR))), nil
 }
 
-// findLaterThanNamed looks for the subscription that had replaced the named one, before a restore of the gateway brought
-// that back. Git still has the old ID, and its import would leave the callers' token where no revocation reaches it.
+// findLaterThanNamed looks for a replacement of the subscription that Git names. A restore of the gateway can bring the
+// named one back, and importing that would leave the callers' token where no revocation reaches it.
 func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, unowned []gateway.Subscription, secret kubestore.RestoredSecret) (owner.Verdict, error) {
 	i := slices.IndexFunc(unowned, spec.HasID(meta.GetExternalName(e.CR)))
 	if i < 0 || len(unowned) < 2 || !spec.GeneratesToken(e.CR) || !e.owners.MayReattach() {
@@ -119,14 +120,19 @@ func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, unown
 	}
 	named := unowned[i]
 	bySecret := secret.ID != "" && secret.ID != named.ID && secret.SecondID != named.ID && secret.Token() != ""
-	// Without the Secret, the only sign is the suspension that a leak gives a restored import.
-	byLeak := secret.ID == "" && len(e.CR.Status.Leaks) > 0 && named.Status != gateway.SubscriptionActive
+	// Without the Secret, the only sign is the suspension that a leak gives a restored import. A withdrawal in the spec
+	// explains a suspension too, and would then end a later subscription that may be another resource's.
+	byLeak := secret.ID == "" && len(e.CR.Status.Leaks) > 0 && named.Status == gateway.SubscriptionInactive && !in.Desired.Revokes()
 	if !bySecret && !byLeak {
 		return owner.Verdict{}, nil
 	}
 	v, _, err := e.owners.FindPredecessor(ctx, in, slices.Delete(slices.Clone(unowned), i, i+1), secret)
 	if v.Ours == nil || !v.Ours.CreatedAt.After(named.CreatedAt) || bySecret && v.Ours.ID != secret.ID {
 		return owner.Verdict{}, err
+	}
+	if byLeak && v.Ours.SubscriptionPlanID != named.SubscriptionPlanID && !in.Desired.Plan.Has(*v.Ours) {
+		// A leak also leaves a subscription suspended if its plan is closed, and its customer then gets one on another plan.
+		return owner.Verdict{}, nil
 	}
 	// The named subscription may have the only copy of an imported token, so a leak must not delete it.
 	e.CR.Status.TokenLostAt = conditions.Seconds(v.Ours.CreatedAt)
