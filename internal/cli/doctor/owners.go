@@ -70,8 +70,8 @@ func reportUnownedSubscriptions(out findings, f *facts, softDeleted map[gateway.
 		*group = append(*group, Object{Kind: gateway.KindSubscription, Name: s.ID, Parent: s.Parent().Path(), Detail: strings.Join(about, ", ")})
 	}
 	out.group(Warning, "subscriptions that no Subscription in this cluster owns, so that none can revoke them", manageOrDelete+forUnknown+forObserved, objects)
-	out.group(Warning, "imported subscriptions that are back after a restore of the gateway, and have the only copy of their customer's token",
-		"To keep that token, return to the imported subscription as docs/backup.md says. Delete it at the gateway only once its customer has the new token, or if its own token has leaked.", restored)
+	out.group(Warning, "imported subscriptions that are back after a restore of the gateway, and may have the only copy of their customer's token",
+		"To keep that token, follow \"Return to an imported subscription\" in docs/backup.md. Delete it at the gateway only once its customer has the new token, or if its own token was rotated or has leaked.", restored)
 }
 
 // lostImports returns the Subscriptions that have recreated an import with a new token, by the ID of that import.
