@@ -108,11 +108,17 @@ func TestAFormerNameLinksOnlyWithAFormerSecret(t *testing.T) {
 	writesTo := func(name string) func(key) {
 		return func(k key) { k.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: name}) }
 	}
-	for name, tc := range map[string]struct{ reverts, rebuilds bool }{
+	for name, tc := range map[string]struct{ reverts, rebuilds, namedInGit bool }{
 		"AnotherCaller": {}, "AnotherCallerAfterARebuild": {rebuilds: true}, "RevertToADeletedSecret": {reverts: true},
+		"AnotherCallerAfterARebuildWithTheExternalName": {rebuilds: true, namedInGit: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			isRenamed := func(k key) { k.Name = "renamed" }
+			isRenamed := func(k key) {
+				if tc.namedInGit {
+					externalName(k.Name)(k)
+				}
+				k.Name = "renamed"
+			}
 			old, renamed, next := newKey(), newKey(isRenamed), newKey(writesTo("unused"))
 			w := startWith(t, scenario.Options{Unrecorded: true}, old)
 			settle := func(k key) {

@@ -172,7 +172,7 @@ func (m Mover) noteEmpty(name string) {
 // those that have no value left as empty. It sends no request for a resource without former Secrets.
 func (m Mover) ClearFormer(ctx context.Context, leaks leak.Record) error {
 	status := m.Resource.CredentialStatus()
-	// A user's next value in the source must not pass for a replaced value.
+	// The source Secret counts as in use, or the user's next value would be removed from it as a replaced one.
 	inUse := func(name string) bool { return name == Name(m.Resource) || name == m.Source }
 	status.EmptyConnectionSecrets = slices.DeleteFunc(status.EmptyConnectionSecrets, inUse)
 	if len(status.FormerConnectionSecrets) == 0 || Name(m.Resource) == "" {
