@@ -45,11 +45,11 @@ func fleetPhases() []fleetPhase {
 }
 
 func runGrowth(ctx context.Context, b *bench, sc scenario, r *result) error {
-	few, err := b.measureFleet(ctx, sc, sc.n/10, fleetPhases(), r)
+	few, err := b.measureFleet(ctx, sc, sc.n/10, noPoll, fleetPhases(), r)
 	if err != nil {
 		return err
 	}
-	many, err := b.measureFleet(ctx, sc, sc.n, fleetPhases(), r)
+	many, err := b.measureFleet(ctx, sc, sc.n, noPoll, fleetPhases(), r)
 	if err != nil {
 		return err
 	}
@@ -65,14 +65,15 @@ func runGrowth(ctx context.Context, b *bench, sc scenario, r *result) error {
 	return nil
 }
 
-// runTeardown lets only the deletion pay for the password's hash.
+// runTeardown lets only the deletion pay for the password's hash. It keeps the default poll interval, because one slow
+// list ends the sharing of lists for that long.
 func runTeardown(ctx context.Context, b *bench, sc scenario, r *result) error {
 	create := func(f *fleet, ctx context.Context) error {
 		f.tenant.spared.Store(true)
 		defer f.tenant.spared.Store(false)
 		return f.create(ctx)
 	}
-	costs, err := b.measureFleet(ctx, sc, sc.n, []fleetPhase{{"create", create}, {"delete", (*fleet).deleteAll}}, r)
+	costs, err := b.measureFleet(ctx, sc, sc.n, defaultPoll, []fleetPhase{{"create", create}, {"delete", (*fleet).deleteAll}}, r)
 	if err == nil {
 		r.add("delete: time", "s", costs[1].elapsed.Seconds(), guard{})
 	}
@@ -80,7 +81,7 @@ func runTeardown(ctx context.Context, b *bench, sc scenario, r *result) error {
 }
 
 // measureFleet returns the cost of each phase for n APIs.
-func (b *bench) measureFleet(ctx context.Context, sc scenario, n int, phases []fleetPhase, r *result) (costs []cost, err error) {
+func (b *bench) measureFleet(ctx context.Context, sc scenario, n int, poll time.Duration, phases []fleetPhase, r *result) (costs []cost, err error) {
 	err = b.inEnvironment(ctx, sc.gateway, func(e *environment) (err error) {
 		f := newFleet(e, n)
 		defer func() {
@@ -88,7 +89,7 @@ func (b *bench) measureFleet(ctx context.Context, sc scenario, n int, phases []f
 			e.process.Stop(0)
 			err = errors.Join(err, f.erase(context.WithoutCancel(ctx)))
 		}()
-		if err := e.startProvider(ctx, noPoll); err != nil {
+		if err := e.startProvider(ctx, poll); err != nil {
 			return err
 		}
 		if err := f.prepare(ctx); err != nil {
