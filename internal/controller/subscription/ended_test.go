@@ -305,6 +305,57 @@ func TestARebuildPassesOverARestoredImport(t *testing.T) {
 	}
 }
 
+// The Secret was saved before the restore, after which the provider created its token again under another ID.
+//
+// contract: S53
+func TestARebuildWithAnOlderSecretEndsTheCallersLeak(t *testing.T) {
+	w, m, manifest := importedCustomer(t, emulator.Legacy)
+	w.exclusive()
+	original, restoreGateway := w.only().ID, w.BackUpCredentials()
+	w.DeleteSubscription(original)
+	m.Run(15 * time.Minute)
+	saved, token := w.secret("conn"), w.published()
+	restoreGateway()
+	m.Run(5 * time.Minute)
+	w.wantCalls(true, token, otherToken)
+
+	w.rebuild(false, manifest)
+	saved.UID, saved.ResourceVersion, saved.OwnerReferences = "", "", nil
+	w.add(saved)
+	m.Restart()
+	m.Run(5 * time.Minute)
+	w.wantCalls(true, token, otherToken)
+	w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(token)))
+	m.Run(5 * time.Minute)
+	w.wantCalls(false, token)
+	w.wantCalls(true, w.published())
+	if !w.HoldsToken(original, otherToken) {
+		t.Error("the imported subscription is deleted")
+	}
+}
+
+// On an in-place gateway a recreated import keeps its ID, so a later subscription is no replacement.
+//
+// contract: S53
+func TestARebuildOnAnInPlaceGatewayKeepsASuspendedImport(t *testing.T) {
+	const laterToken = "token-of-the-later-subscription"
+	w, m, manifest := importedCustomer(t, emulator.InPlace)
+	w.exclusive()
+	leaked := annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(otherToken))
+	w.edit("s", leaked)
+	m.Run(5 * time.Minute)
+	fields := byHandLike(laterToken, "app", "")
+	fields["subscriptionPlanId"] = w.only().SubscriptionPlanID
+	w.edit("s", status(v1alpha1.SubscriptionInactive))
+	m.Run(5 * time.Minute)
+	w.byHand(fields)
+
+	w.rebuild(false, manifest, leaked, status(v1alpha1.SubscriptionActive))
+	m.Restart()
+	m.Run(5 * time.Minute)
+	w.wantCalls(true, laterToken)
+}
+
 // The customer got a second Subscription when the first was closed, and the rebuild has not applied that one yet.
 //
 // contract: S53

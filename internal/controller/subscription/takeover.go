@@ -105,7 +105,7 @@ func (e *external) chooseTakeover(ctx context.Context, in spec.Inputs, listed []
 	if v, unowned, err = e.owners.FindPredecessor(ctx, in, listed, secret); err != nil || in.Baseline != nil {
 		return v, unowned, false, err
 	}
-	if later, err := e.findLaterThanNamed(ctx, in, unowned, secret); later.Ours != nil || err != nil {
+	if later, err := e.findLaterThanNamed(ctx, in, listed, unowned, secret); later.Ours != nil || err != nil {
 		return later, unowned, false, err
 	}
 	return v, unowned, slices.ContainsFunc(listed, spec.HasID(meta.GetExternalName(e.CR))), nil
@@ -113,7 +113,7 @@ func (e *external) chooseTakeover(ctx context.Context, in spec.Inputs, listed []
 
 // findLaterThanNamed looks for a replacement of the subscription that Git names. A restore of the gateway can bring the
 // named one back, and importing that would leave the callers' token where no revocation reaches it.
-func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, unowned []gateway.Subscription, secret kubestore.RestoredSecret) (owner.Verdict, error) {
+func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, listed, unowned []gateway.Subscription, secret kubestore.RestoredSecret) (owner.Verdict, error) {
 	i := slices.IndexFunc(unowned, spec.HasID(meta.GetExternalName(e.CR)))
 	if i < 0 || len(unowned) < 2 || !spec.GeneratesToken(e.CR) || !e.owners.MayReattach() {
 		return owner.Verdict{}, nil
@@ -127,11 +127,23 @@ func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, unown
 		return owner.Verdict{}, nil
 	}
 	v, _, err := e.owners.FindPredecessor(ctx, in, slices.Delete(slices.Clone(unowned), i, i+1), secret)
-	if v.Ours == nil || !v.Ours.CreatedAt.After(named.CreatedAt) || bySecret && v.Ours.ID != secret.ID {
+	if v.Ours == nil || !v.Ours.CreatedAt.After(named.CreatedAt) {
 		return owner.Verdict{}, err
 	}
-	if byLeak && v.Ours.SubscriptionPlanID != named.SubscriptionPlanID && !in.Desired.Plan.Has(*v.Ours) {
+	var replaces bool
+	switch later := *v.Ours; {
+	case later.ID == secret.ID:
+		replaces = true
+	case !e.Gateway.UpdatesOnlyStatus():
+		// An in-place gateway gives a recreated subscription its former ID, so a restore leaves only one.
+	case bySecret:
+		// The restore has removed the Secret's subscription, and the provider has then created its token again.
+		replaces = secret.Predates(later) && !slices.ContainsFunc(listed, spec.HasID(secret.ID))
+	default:
 		// A leak also leaves a subscription suspended if its plan is closed, and its customer then gets one on another plan.
+		replaces = later.SubscriptionPlanID == named.SubscriptionPlanID || in.Desired.Plan.Has(later)
+	}
+	if !replaces {
 		return owner.Verdict{}, nil
 	}
 	// The named subscription may have the only copy of an imported token, so a leak must not delete it.
