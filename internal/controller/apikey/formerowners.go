@@ -119,6 +119,7 @@ func (e *external) findInheritedName(ctx context.Context, l location, keys []gat
 	if err := persist.RecordOwnership(ctx, e.Kube, e.cr); err != nil {
 		return err
 	}
+	e.cr.Status.FormerNames = []string{name}
 	return scheduling.RetryAfter(errors.Errorf("found the key %q, which this ApiKey has received in a rename; reading it", key.Name), 0)
 }
 

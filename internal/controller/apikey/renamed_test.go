@@ -108,17 +108,11 @@ func TestAFormerNameLinksOnlyWithAFormerSecret(t *testing.T) {
 	writesTo := func(name string) func(key) {
 		return func(k key) { k.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: name}) }
 	}
-	for name, tc := range map[string]struct{ reverts, rebuilds, namedInGit bool }{
+	for name, tc := range map[string]struct{ reverts, rebuilds bool }{
 		"AnotherCaller": {}, "AnotherCallerAfterARebuild": {rebuilds: true}, "RevertToADeletedSecret": {reverts: true},
-		"AnotherCallerAfterARebuildWithTheExternalName": {rebuilds: true, namedInGit: true},
 	} {
 		t.Run(name, func(t *testing.T) {
-			isRenamed := func(k key) {
-				if tc.namedInGit {
-					externalName(k.Name)(k)
-				}
-				k.Name = "renamed"
-			}
+			isRenamed := func(k key) { k.Name = "renamed" }
 			old, renamed, next := newKey(), newKey(isRenamed), newKey(writesTo("unused"))
 			w := startWith(t, scenario.Options{Unrecorded: true}, old)
 			settle := func(k key) {
@@ -153,4 +147,36 @@ func TestAFormerNameLinksOnlyWithAFormerSecret(t *testing.T) {
 			w.wantCalls(true, string(w.secret(next.GetWriteConnectionSecretToReference().Name).Data["apiKey"]))
 		})
 	}
+}
+
+// Only status has the former Secret's name, so after a rebuild the key's name is the only link.
+//
+// contract: A14
+func TestARevertAfterARebuildKeepsAKeyThatGitNames(t *testing.T) {
+	inGit := func(k key) {
+		externalName(k.Name)(k)
+		k.Name = "renamed"
+	}
+	old, renamed, rebuilt, reverted := newKey(), newKey(inGit), newKey(inGit), newKey()
+	w := startWith(t, scenario.Options{Unrecorded: true}, old)
+	settle := func(k key) {
+		for range 4 {
+			w.Settle(k)
+			w.Advance(routerWait)
+		}
+	}
+	value := w.ready(old, 1)
+	w.Add(renamed)
+	w.DeleteAndWait(old)
+	settle(renamed)
+	w.rebuild(rebuilt, true)
+	settle(rebuilt)
+
+	reverted.UID = "another"
+	reverted.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: "forgotten"})
+	w.Add(reverted)
+	w.Reconcile(reverted)
+	w.DeleteAndWait(rebuilt)
+	settle(reverted)
+	w.wantCalls(true, value)
 }

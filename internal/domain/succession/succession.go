@@ -98,12 +98,13 @@ func Judge(old, next Resource) Verdict {
 	if !next.Acts || next.Name == old.Name || next.Namespace != old.Namespace || next.Config != old.Config {
 		return Verdict{}
 	}
+	hadName := slices.Contains(old.FormerNames, next.Name)
 	hadSecret := shareOne(slices.Concat(old.Secrets, old.FormerSecrets, old.EmptySecrets), next.Secrets)
-	otherSecret := !hadSecret && cmp.Or(next.Secrets...) != ""
 	// Another customer may get a former name, or the name of an empty Secret. Only a revert has both.
-	reverts := hadSecret && slices.Contains(old.FormerNames, next.Name)
-	// A renamed or imported key can have the name that another customer's ApiKey asks for by default.
-	named := shareOne(old.IDs, next.IDs) && (!next.DefaultID || !otherSecret)
+	reverts := hadName && hadSecret
+	// Without hadName, status may have lost the former Secret too, and a revert would look the same.
+	reusesName := hadName && !hadSecret && cmp.Or(next.Secrets...) != ""
+	named := shareOne(old.IDs, next.IDs) && (!next.DefaultID || !reusesName)
 	sameAPI, otherAPI := compareAPIs(old.API, next.API, named)
 	// An edit of a shared Secret is a rotation, and no other value.
 	sameSource := old.Source != "" && old.Source == next.Source

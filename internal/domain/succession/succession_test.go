@@ -46,7 +46,7 @@ func TestJudge(t *testing.T) {
 		"FormerSecret": {func(_, next *Resource) { next.Secrets = []string{"former-conn"} }, ByFormerSecret},
 		"BothOldNames": {func(_, next *Resource) { next.Name, next.Secrets = "first", []string{"emptied"} }, ByFormerSecret},
 		"OnlyItsDefaultID": {func(_, next *Resource) {
-			next.IDs, next.DefaultID, next.Secrets = []string{"id"}, true, []string{"unused"}
+			next.Name, next.IDs, next.DefaultID, next.Secrets = "first", []string{"id"}, true, []string{"unused"}
 		}, None},
 		"OnlyItsSecret":     {func(_, next *Resource) { next.Secrets = []string{"emptied"} }, None},
 		"OnlyItsName":       {func(_, next *Resource) { next.Name, next.Secrets = "first", nil }, None},
