@@ -175,7 +175,7 @@ func TestARevertAfterARebuildKeepsAKeyThatGitNames(t *testing.T) {
 	reverted.UID = "another"
 	reverted.SetWriteConnectionSecretToReference(&xpv2.LocalSecretReference{Name: "forgotten"})
 	w.Add(reverted)
-	w.Reconcile(reverted)
+	_, _ = w.Reconcile(reverted) // The key's name is still taken.
 	w.DeleteAndWait(rebuilt)
 	settle(reverted)
 	w.wantCalls(true, value)
