@@ -138,7 +138,8 @@ func (e *external) findLaterThanNamed(ctx context.Context, in spec.Inputs, liste
 		// An in-place gateway gives a recreated subscription its former ID, so a restore leaves only one.
 	case bySecret:
 		// The restore has removed the Secret's subscription, and the provider has then created its token again.
-		replaces = secret.Predates(later) && !slices.ContainsFunc(listed, spec.HasID(secret.ID))
+		// A named subscription that is later than the token is no restored import, but the user's choice.
+		replaces = secret.Predates(later) && !secret.Predates(named) && !slices.ContainsFunc(listed, spec.HasID(secret.ID))
 	default:
 		// A leak also leaves a subscription suspended if its plan is closed, and its customer then gets one on another plan.
 		replaces = later.SubscriptionPlanID == named.SubscriptionPlanID || in.Desired.Plan.Has(later)
