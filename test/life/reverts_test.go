@@ -25,6 +25,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
 	"pgregory.net/rapid"
@@ -161,7 +162,7 @@ func (d *draft) play(f fate, p pace) {
 	after := d.passingCalls()
 	d.wantCallsBack(before, after, ended)
 	d.wantNoNewCalls(before, after, ended)
-	d.wantLostTokensReported(before, after, lost)
+	d.wantLostTokensReported(was, before, after, lost)
 	d.wantGrantedAccess()
 }
 
@@ -281,12 +282,14 @@ func (d *draft) replacesAdrift(c call) bool {
 
 // wantLostTokensReported checks that a revert does not look like a success to a customer who has lost the only copy of
 // a token. earlier counts the events from before the revert.
-func (d *draft) wantLostTokensReported(before, after []call, earlier int) {
+func (d *draft) wantLostTokensReported(reverted revision, before, after []call, earlier int) {
 	for _, c := range before {
 		if c.by == nil || c.by.Source != exported || c.value != c.by.values[0] || slices.Contains(after, c) {
 			continue
 		}
-		if pruned := d.next.resource(c.by) == nil; pruned && d.Events.Count("TokenLost") == earlier {
+		// A manifest that has dropped its external name in a rename is that of a new customer, for all that the provider knows.
+		o := reverted.resource(c.by)
+		if pruned := d.next.resource(c.by) == nil; pruned && o != nil && meta.GetExternalName(o) != "" && d.Events.Count("TokenLost") == earlier {
 			d.fail("%s is refused for good, and the revert reports no TokenLost", c)
 		}
 	}
