@@ -17,6 +17,7 @@ limitations under the License.
 package subscription
 
 import (
+	"strconv"
 	"testing"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -52,6 +53,38 @@ func TestAManifestKeepsAnIDThatNeverExisted(t *testing.T) {
 	}
 	w.wantCalls(true, secretToken)
 	w.wantRevocable(secretToken)
+}
+
+// Git got an ID, and the manifest was not applied again until that ID had left status.formerIds.
+//
+// contract: S39
+func TestAManifestKeepsAnIDThatIsNoLongerRecorded(t *testing.T) {
+	w := unrecorded(t, emulator.Legacy)
+	w.add(subscription("s", generated, application("app"), zeroDowntime))
+	w.finish()
+	var ids []string
+	for i := range maxFormerIDs + 2 {
+		w.edit("s", annotated(v1alpha1.AnnotationRotateToken, strconv.Itoa(i)))
+		ids = append(ids, w.finish().Status.AtProvider.ID)
+	}
+	inGit, token := ids[0], w.published()
+
+	strangers := w.byHand(byHandLike(otherToken, "app", ""))
+	w.edit("s", externalName(strangers))
+	cr, err := w.reconcile("s")
+	wantRefused(t, cr, err, v1alpha1.ReasonImmutableField)
+
+	w.edit("s", externalName(inGit))
+	w.wantUnchanged(func() { cr = w.settle("s") })
+	if b, _ := record.ReadBaseline(cr); appliedReason(cr) != v1alpha1.ReasonApplied || !b.HasID(inGit) || b.HasID(strangers) {
+		t.Errorf("the baseline is %+v, and the conditions are %+v", b, cr.Status.Conditions)
+	}
+	w.edit("s", annotated(v1alpha1.AnnotationLeaked, leak.Fingerprint(token)))
+	if name := meta.GetExternalName(w.finish()); name != inGit {
+		t.Errorf("the provider has overwritten the manifest's ID with %q", name)
+	}
+	w.wantCalls(false, token)
+	w.wantCalls(true, w.published(), otherToken)
 }
 
 // An old copy of the manifest has the ID and the token from before a rotation.

@@ -22,6 +22,8 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/owner"
@@ -44,8 +46,9 @@ func (e *external) readOwned(ctx context.Context, in spec.Inputs) (*gateway.Subs
 	} else if lost {
 		return nil, e.reportLost(b)
 	}
+	recalled := e.recallFormerID(ctx, b)
 	renamed := kubestore.CheckExternalName(b, e.CR)
-	if renamed == nil && kubestore.NeedsStoring(e.CR, b) {
+	if recalled || renamed == nil && kubestore.NeedsStoring(e.CR, b) {
 		if err := e.records.StoreBaseline(ctx, b); err != nil {
 			return nil, err
 		}
@@ -89,6 +92,20 @@ func (e *external) readOwned(ctx context.Context, in spec.Inputs) (*gateway.Subs
 		return nil, renamed
 	}
 	return live, err
+}
+
+// recallFormerID adds the external-name to a full record of former IDs, which may have dropped the ID that Git has.
+// The name must be no subscription's, because a leak deletes former subscriptions.
+func (e *external) recallFormerID(ctx context.Context, b *record.Baseline) bool {
+	name := meta.GetExternalName(e.CR)
+	if len(b.FormerIDs) < record.MaxFormerIDs || b.HasID(name) || !spec.MayBeAssigned(name) {
+		return false
+	}
+	if exists, err := e.mayExist(ctx, name); exists || err != nil {
+		return false // The name is refused as an edit, and the next reconcile asks again.
+	}
+	b.FormerIDs = record.WithFormerID(b.FormerIDs, name, name)
+	return true
 }
 
 // noteRead ends the read lag after a successful read. With a cache, the result may be the create's own
