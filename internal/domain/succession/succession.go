@@ -66,6 +66,8 @@ type Resource struct {
 type API struct {
 	Kind, Handle   string
 	Hosts, Context string
+	// Name is the display name and version, by which a new API can inherit a handle.
+	Name string
 	// Referenced is true if the resource names its API by a reference or a selector. Deployed is true if the gateway has
 	// the API of that resource.
 	Referenced, Deployed bool
@@ -134,6 +136,7 @@ func Judge(old, next Resource) Verdict {
 func compareAPIs(old, next API, named bool) (same, other bool) {
 	urlsKnown := old.Context != "" && next.Context != ""
 	otherHosts := old.Hosts != "" && next.Hosts != "" && old.Hosts != next.Hosts
+	unrelated := urlsKnown && old.Name != "" && next.Name != "" && old.Name != next.Name
 	switch {
 	case old.Kind != next.Kind:
 		return false, true
@@ -143,7 +146,7 @@ func compareAPIs(old, next API, named bool) (same, other bool) {
 		return true, false
 	case urlsKnown && old.Context == next.Context && !otherHosts:
 		return true, false
-	case named && next.Referenced && !next.Deployed:
+	case named && next.Referenced && !next.Deployed && !unrelated:
 		// The new API may yet inherit the old handle.
 		return false, false
 	}

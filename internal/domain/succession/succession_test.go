@@ -38,6 +38,12 @@ func TestJudge(t *testing.T) {
 			old.Source, old.Value, next.Source, next.Value, next.Secrets = "a", was, "b", is, nil
 		}
 	}
+	awaitsAPI := func(name string) func(old, next *Resource) {
+		return func(old, next *Resource) {
+			old.API.Name, next.IDs = "Books/v1", old.IDs
+			next.API = API{Kind: "RestApi", Handle: "new", Context: "/new", Name: name, Referenced: true}
+		}
+	}
 	for name, tc := range map[string]struct {
 		change func(old, next *Resource)
 		want   Link
@@ -66,6 +72,8 @@ func TestJudge(t *testing.T) {
 		"Revives":           {func(old, next *Resource) { old.Revoked, next.Revives = true, true }, None},
 		"UnresolvedAPI":     {func(_, next *Resource) { next.API = API{Kind: "RestApi", Referenced: true} }, BySecret},
 		"RenamedAPI":        {func(_, next *Resource) { next.API.Handle = "renamed" }, BySecret},
+		"HeirOfTheAPI":      {awaitsAPI("Books/v1"), ByName},
+		"UnrelatedAPI":      {awaitsAPI("Films/v1"), None},
 		"OtherContext":      {func(_, next *Resource) { next.API.Handle, next.API.Context = "v2", "/v2" }, None},
 		"OtherHosts":        {func(_, next *Resource) { next.API.Handle, next.API.Hosts = "v2", "example.org" }, None},
 		"OtherHandle":       {func(_, next *Resource) { next.API = API{Kind: "RestApi", Handle: "films"} }, None},

@@ -92,6 +92,17 @@ func literalOnly(text string) string {
 	return text
 }
 
+// NameInSpec returns the display name and version that a spec asks for, as in CommonStatus.Name, or "" if only the
+// gateway can tell.
+func NameInSpec(api v1alpha1.KeyParent) string {
+	var s struct{ DisplayName, Version string }
+	spec, _ := api.KeyParentSpec()
+	if json.Unmarshal(spec, &s) != nil || s.DisplayName == "" {
+		return ""
+	}
+	return literalOnly(s.DisplayName + "/" + s.Version)
+}
+
 // ContextInSpec returns the path at which a spec asks the gateway to serve an API, or "" if only the gateway can tell.
 func ContextInSpec(api v1alpha1.KeyParent) string {
 	var s struct{ Context, Version string }

@@ -168,6 +168,14 @@ func (r *reader[T]) apiOf(ctx context.Context, cr T, e Evidence) (succession.API
 	} else if path := translate.ContextInSpec(parent); path != "" {
 		api.Context = "/" + strings.Trim(path, "/")
 	}
+	switch {
+	case meta.WasDeleted(parent):
+		// Its tokens and keys may follow their references to any API.
+	case api.Deployed:
+		api.Name = status.Name
+	default:
+		api.Name = translate.NameInSpec(parent)
+	}
 	return api, nil
 }
 
