@@ -298,7 +298,7 @@ reviewable: generate lint test-all ## Generate, lint and run all tiers of tests,
 
 .PHONY: freeze-release
 freeze-release: tools-integration ## List HEAD as RELEASE=v…, and record what it stores and accepts beyond earlier releases, for the upgrade tests
-	@[[ "$(RELEASE)" == v[0-9]* ]] || { echo "name the release: make freeze-release RELEASE=v0.15.0" >&2; exit 1; }
+	@[[ "$(RELEASE)" == v[0-9]* ]] || { echo "name the release: make freeze-release RELEASE=v0.16.0" >&2; exit 1; }
 	@[[ ! -e test/testdata/releases/$(RELEASE) ]] || { echo "$(RELEASE) is frozen already; to repeat a failed freeze, delete test/testdata/releases/$(RELEASE)" >&2; exit 1; }
 	@$(TOOL) helm >/dev/null
 	@if ! awk '$$1 == "$(RELEASE)" {listed = 1} END {exit !listed}' $(RELEASES); then \

@@ -26,7 +26,7 @@ import (
 )
 
 // The manual installs version and the test upgrades to nextVersion. oldVersion is the tag of OLD_PACKAGES.
-const oldVersion, version, nextVersion = "v0.1.0", "v0.15.0", "v0.15.1"
+const oldVersion, version, nextVersion = "v0.1.0", "v0.16.0", "v0.16.1"
 
 // createdNamespaces are the namespaces that the test and the manual create.
 var createdNamespaces = []string{system, ours, "platform", "shop", "mobile"}

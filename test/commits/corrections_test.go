@@ -36,32 +36,7 @@ type correction struct {
 
 // corrections lists the differences from the newest release.
 func corrections() []correction {
-	return []correction{
-		{
-			name: "A renamed RestApi with customers inherits the handle", commits: "Rename-api-with-a-customer",
-			changes: `\w+ of RestApi/the-api-2: False \w+ -> True \w+|(former )?call of the-partner: refused -> the-api|call to the-api at default: 401 -> 403|kstatus: Failed -> Current`,
-		},
-		{
-			name: "The manifest of a soft-deleted API brings it back", commits: "Revert-prune-of-api-with-a-customer",
-			changes: `\w+ of RestApi/the-api: False \w+ -> True \w+|(former )?call of the-partner: refused -> the-api|call to the-api at default: 401 -> 403|kstatus: Terminating -> Current`,
-		},
-		{
-			name: "diff predicts the return of a soft-deleted API", commits: "Revert-prune-of-api-with-a-customer",
-			changes: `diff( --fail-on resume)?: 2 -> 1|diff of RestApi/the-api: unknown -> update, resume|example gate: 2 -> 0`,
-		},
-		{
-			name: "A successor with the connection Secret of a live resource reports Conflict", commits: "Rename-the-(link|shop|shop-on-legacy|team)",
-			changes: `diff of (ApiKey|Subscription)/\S+: refused -> conflict`,
-		},
-		{
-			name: "A renamed ApiKey keeps its key", commits: "Rename-the-(link|team)",
-			changes: `former call of \S+: refused -> the-\w+|name in Secret \w+: the-\w+-2 -> the-\w+`,
-		},
-		{
-			name: "A suspended ApiKey is Ready", commits: "Suspend-key",
-			changes: `Ready of ApiKey/the-bot: False Unavailable -> True Available|kstatus: InProgress -> Current`,
-		},
-	}
+	return nil
 }
 
 func (c correction) covers(commit, change string) bool {

@@ -154,7 +154,7 @@ func TestHelm(t *testing.T) {
 	w := in(t)
 	w.play("docs/install.md#install-with-helm")
 	// A later version in the registry would reach the other tests' Configurations.
-	w.play("docs/upgrade.md#upgrade-with-helm", "TO=v0.15.0")
+	w.play("docs/upgrade.md#upgrade-with-helm", "TO=v0.16.0")
 	w.play("docs/uninstall.md#uninstall-with-helm")
 	w.play("cluster/charts/provider-apiplatform/README.md")
 	w.play("docs/uninstall.md#uninstall-with-helm")

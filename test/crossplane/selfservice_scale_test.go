@@ -155,10 +155,10 @@ func startAsInProduction(t *testing.T, packages string, coreArgs ...string) *mea
 	kube, err := client.NewWithWatch(plane.RESTConfig(), client.Options{Scheme: newScheme()})
 	framework.Must(t, err)
 	w.kube = kube
-	framework.Must(t, w.core.PushAll(ctx, packages, "v0.15.0"))
+	framework.Must(t, w.core.PushAll(ctx, packages, "v0.16.0"))
 	// The provider would restart to use these permissions.
 	w.apply(w.example("access/roles.yaml")...)
-	framework.Must(t, w.core.Install(ctx, crossplane.Configuration("v0.15.0")))
+	framework.Must(t, w.core.Install(ctx, crossplane.Configuration("v0.16.0")))
 	return &measurement{world: w, plane: plane, watcher: kube}
 }
 

@@ -33,7 +33,7 @@ import (
 )
 
 // upgradedVersion is the version that the tests upgrade to.
-const upgradedVersion = "v0.15.1"
+const upgradedVersion = "v0.16.1"
 
 // TestUpgradeFromRelease upgrades self-service from the packages in the folder UPGRADE_FROM, which
 // make xpkg wrote in a checkout of an earlier release. Run it alone: it leaves its objects in the

@@ -3,4 +3,4 @@ kind: Configuration
 metadata:
   name: configuration-apiplatform
 spec:
-  package: xpkg.crossplane.io/crossplane-contrib/configuration-apiplatform:v0.15.0
+  package: xpkg.crossplane.io/crossplane-contrib/configuration-apiplatform:v0.16.0

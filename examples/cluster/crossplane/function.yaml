@@ -30,6 +30,6 @@ kind: Function
 metadata:
   name: crossplane-contrib-function-apiplatform
 spec:
-  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.15.0
+  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.16.0
   runtimeConfigRef:
     name: function-apiplatform

@@ -3,6 +3,6 @@ kind: Provider
 metadata:
   name: crossplane-contrib-provider-apiplatform
 spec:
-  package: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform:v0.15.0
+  package: xpkg.crossplane.io/crossplane-contrib/provider-apiplatform:v0.16.0
   runtimeConfigRef:
     name: provider-apiplatform

@@ -1,7 +1,7 @@
 # Makes Crossplane pull this project's three packages from your own registry, also when
 # they are dependencies. Other packages are not affected. Push them first:
 #
-#   make xpkg-push REGISTRY=registry.example.org/platform VERSION=v0.15.0
+#   make xpkg-push REGISTRY=registry.example.org/platform VERSION=v0.16.0
 apiVersion: pkg.crossplane.io/v1beta1
 kind: ImageConfig
 metadata:

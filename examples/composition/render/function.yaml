@@ -5,4 +5,4 @@ kind: Function
 metadata:
   name: crossplane-contrib-function-apiplatform
 spec:
-  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.15.0
+  package: xpkg.crossplane.io/crossplane-contrib/function-apiplatform:v0.16.0
