@@ -36,8 +36,39 @@ const (
 	UsageIdentity   = "identity"
 )
 
-// roleClient is the role that the gateway gives a downstream CA by default.
-const roleClient = "client"
+// The roles of a certificate.
+const (
+	// roleClient is the role that the gateway gives a downstream CA by default.
+	roleClient = "client"
+	// RoleRelay is a downstream CA of load balancers, which pass a caller's certificate on in a header.
+	RoleRelay = "relay"
+	// RoleDefault is the one identity for the backends for which an API names none.
+	RoleDefault = "default"
+)
+
+// SpecialRole returns a role unless it is the role that an upload without one gets, and else "".
+func SpecialRole(role string) string {
+	if role == roleClient {
+		return ""
+	}
+	return role
+}
+
+// CertificateMatch limits a relay to the certificates with these subject alternative names.
+type CertificateMatch struct {
+	DNSSANs []string `json:"dnsSANs,omitempty"`
+	URISANs []string `json:"uriSANs,omitempty"`
+}
+
+// Key returns a text that two matches share if they list the same names, in any order. It is empty for nil.
+// The format is permanent, because the names of uploads have its hash.
+func (m *CertificateMatch) Key() string {
+	if m == nil {
+		return ""
+	}
+	set := func(names []string) []string { return slices.Compact(slices.Sorted(slices.Values(names))) }
+	return fmt.Sprintf("%q%q", set(m.DNSSANs), set(m.URISANs))
+}
 
 // Certificate is a bundle in the gateway's trust store. The gateway never returns the PEM.
 // Subject, Issuer and NotAfter are those of the bundle's first certificate, or of the lowest
@@ -54,13 +85,12 @@ type Certificate struct {
 	Usage string `json:"usage"`
 	// Role is client or relay for a downstream CA, and default for the default identity.
 	Role string `json:"role"`
+	// Match is nil unless the bundle is a relay that was uploaded with one.
+	Match *CertificateMatch `json:"match"`
 }
 
 // EffectiveUsage returns the usage, which is upstream on a gateway without mutual TLS.
 func (c Certificate) EffectiveUsage() string { return cmp.Or(c.Usage, UsageUpstream) }
-
-// HasSpecialRole reports whether the bundle has a role that a CertificateWrite cannot give.
-func (c Certificate) HasSpecialRole() bool { return c.Role != "" && c.Role != roleClient }
 
 // CertificateWrite uploads a bundle. A gateway without mutual TLS stores the PEM as it is, private
 // keys included. It also ignores Usage, and trusts the bundle for backends: see SupportsMutualTLS.
@@ -69,17 +99,22 @@ type CertificateWrite struct {
 	PEM  string
 	// Usage may be empty for upstream.
 	Usage string
+	// Role and Match cannot be changed after the upload.
+	Role  string
+	Match *CertificateMatch
 	// PrivateKey is that of an identity, as PEM.
 	PrivateKey Secret
 }
 
 func (w CertificateWrite) wire(Endpoint) any {
 	return struct {
-		Name       string `json:"name,omitempty"`
-		PEM        string `json:"certificate"`
-		Usage      string `json:"usage,omitempty"`
-		PrivateKey string `json:"privateKey,omitempty"`
-	}{w.Name, w.PEM, w.Usage, w.PrivateKey.Reveal()}
+		Name       string            `json:"name,omitempty"`
+		PEM        string            `json:"certificate"`
+		Usage      string            `json:"usage,omitempty"`
+		Role       string            `json:"role,omitempty"`
+		Match      *CertificateMatch `json:"match,omitempty"`
+		PrivateKey string            `json:"privateKey,omitempty"`
+	}{w.Name, w.PEM, w.Usage, w.Role, w.Match, w.PrivateKey.Reveal()}
 }
 
 func (w CertificateWrite) secrets() []Secret { return []Secret{w.PrivateKey} }

@@ -69,6 +69,9 @@ func decodeList[T any](body []byte, name string) ([]T, error) {
 // others from the provider. Numbers become strings and strings numbers where
 // that loses nothing; what cannot be converted is left unset, as is null.
 func fill(dst any, src map[string]any) {
+	if _, ok := dst.(*LLMProxy); ok {
+		foldProviders(src["spec"])
+	}
 	assign(reflect.ValueOf(dst).Elem(), src)
 	if o, ok := dst.(replacedWhole); ok {
 		o.noteUnknown(src)

@@ -26,6 +26,15 @@ type Document struct {
 	Spec     Params   `json:"spec"`
 }
 
+// ArtifactIn returns a document as the artifact that its kind's own calls would return, without a status.
+func ArtifactIn[S ArtifactSpec[S]](d Document) Artifact[S] {
+	var a Artifact[S]
+	spec, _ := decodeObject(d.Spec) // A spec that is no object has no fields.
+	fill(&a, map[string]any{"spec": spec})
+	a.Metadata = d.Metadata
+	return a
+}
+
 // CanUseSecrets reports whether the objects of a managed kind are documents.
 func (k Kind) CanUseSecrets() bool { return k.IsRouted() || k == KindLLMProviderTemplate }
 

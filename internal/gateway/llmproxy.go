@@ -18,7 +18,6 @@ package gateway
 
 import (
 	"fmt"
-	"reflect"
 	"slices"
 )
 
@@ -37,22 +36,37 @@ type LLMProxySpec struct {
 
 	Provider            ProxyProvider   `json:"provider"`
 	AdditionalProviders []ProxyProvider `json:"additionalProviders,omitempty"`
+	InboundTemplate     string          `json:"inboundTemplate,omitempty" since:"2026.09.24"`
 
 	LLMPolicies
-
-	// ListedProviders are the handles in providers, a field that newer gateways accept in place of
-	// Provider and AdditionalProviders. It is never sent.
-	ListedProviders []string `json:"-"`
 }
 
-func (s *LLMProxySpec) noteListedProviders(src any) {
-	var listed struct {
-		Providers []ProxyProvider `json:"providers"`
+// foldProviders rewrites the JSON of a spec that has the list providers, which gateways since 2026.09.24 accept in
+// place of provider and additionalProviders. The gateway builds the same routes from both forms, so the provider
+// knows only one. The gateway keeps no hidden credential when an update changes the form.
+func foldProviders(src any) {
+	spec, _ := src.(map[string]any)
+	listed, _ := spec["providers"].([]any)
+	primary := slices.IndexFunc(listed, func(item any) bool {
+		entry, _ := item.(map[string]any)
+		isPrimary, _ := boolean(entry["isPrimary"])
+		return isPrimary
+	})
+	if primary < 0 || !isEmpty(spec["provider"]) {
+		return // No release stores such a list, so it stays an unknown field.
 	}
-	assign(reflect.ValueOf(&listed).Elem(), src)
-	for _, p := range listed.Providers {
-		s.ListedProviders = append(s.ListedProviders, p.ID)
+	for _, item := range listed {
+		if entry, ok := item.(map[string]any); ok {
+			entry["as"] = entry["alias"]
+			delete(entry, "alias")
+			delete(entry, "isPrimary")
+		}
 	}
+	spec["provider"] = listed[primary]
+	if len(listed) > 1 {
+		spec["additionalProviders"] = slices.Delete(listed, primary, primary+1)
+	}
+	delete(spec, "providers")
 }
 
 // ProxyProvider names an LLM provider, with the API key that the proxy sends to it.
@@ -85,9 +99,9 @@ func (s LLMProxySpec) ProviderIDs() (ids []string) {
 	return ids
 }
 
-// NeededProviders returns the handles of all LLM providers that the proxy names, in either form.
+// NeededProviders returns the handles of all LLM providers that the proxy names.
 func (s LLMProxySpec) NeededProviders() []string {
-	return slices.DeleteFunc(append(s.ProviderIDs(), s.ListedProviders...), func(id string) bool { return id == "" })
+	return slices.DeleteFunc(s.ProviderIDs(), func(id string) bool { return id == "" })
 }
 
 // Summary implements ArtifactSpec.

@@ -32,9 +32,6 @@ type replacedWhole interface {
 
 func (a *Artifact[S]) noteUnknown(src map[string]any) {
 	a.Unknown = unknownFields[S](src)
-	if proxy, ok := any(&a.Spec).(*LLMProxySpec); ok {
-		proxy.noteListedProviders(src["spec"])
-	}
 }
 
 func (t *LLMProviderTemplate) noteUnknown(src map[string]any) {

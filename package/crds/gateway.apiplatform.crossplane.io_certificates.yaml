@@ -140,6 +140,46 @@ spec:
                     required:
                     - name
                     type: object
+                  match:
+                    description: Load balancers that may pass a caller's certificate
+                      on, for the role relay. If unset, each holder of a certificate
+                      from these CAs may do so.
+                    minProperties: 1
+                    properties:
+                      dnsSANs:
+                        description: Accepted DNS names, such as lb.example.org.
+                        items:
+                          maxLength: 253
+                          pattern: \S
+                          type: string
+                        maxItems: 64
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                      uriSANs:
+                        description: Accepted URIs, such as spiffe://example.org/lb.
+                        items:
+                          maxLength: 2048
+                          pattern: \S
+                          type: string
+                        maxItems: 64
+                        minItems: 1
+                        type: array
+                        x-kubernetes-list-type: atomic
+                    type: object
+                  role:
+                    description: 'With the usage downstream, client is the default,
+                      and relay trusts load balancers that end TLS: the gateway believes
+                      the caller''s certificate that they pass on in a header, for
+                      every API. With the usage identity, default presents the certificate
+                      to each HTTPS backend for which an API names no identity. A
+                      gateway has at most one default identity. The role cannot be
+                      changed.'
+                    enum:
+                    - client
+                    - relay
+                    - default
+                    type: string
                   tlsSecretRef:
                     description: Secret of type kubernetes.io/tls, for the usage identity.
                       Its key tls.crt contains the chain, leaf first, and tls.key
@@ -173,6 +213,19 @@ spec:
                   reason: FieldValueForbidden
                   rule: '(has(self.usage) ? self.usage : ''upstream'') == (has(oldSelf.usage)
                     ? oldSelf.usage : ''upstream'')'
+                - fieldPath: .role
+                  message: role cannot be changed; create another Certificate, and
+                    delete this Certificate
+                  reason: FieldValueForbidden
+                  rule: '(has(self.role) ? self.role : ''client'') == (has(oldSelf.role)
+                    ? oldSelf.role : ''client'')'
+                - message: 'the roles client and relay need usage: downstream, and
+                    the role default needs usage: identity'
+                  rule: '!has(self.role) || has(self.usage) && self.usage == (self.role
+                    == ''default'' ? ''identity'' : ''downstream'')'
+                - message: 'match needs role: relay; to admit only some callers of
+                    a client CA, put match into the API''s policy mtls-auth'
+                  rule: '!has(self.match) || has(self.role) && self.role == ''relay'''
                 - message: 'tlsSecretRef needs usage: identity; to trust the CA in
                     a Secret, use certificateSecretRef'
                   rule: '!has(self.tlsSecretRef) || has(self.usage) && self.usage
@@ -398,6 +451,9 @@ spec:
                       type: object
                     type: array
                     x-kubernetes-list-type: atomic
+                  role:
+                    description: Role of the bundle, if it is relay or default.
+                    type: string
                   subject:
                     description: Subject of the bundle's first certificate.
                     type: string

@@ -427,6 +427,14 @@ spec:
                     maxItems: 64
                     type: array
                     x-kubernetes-list-type: atomic
+                  inboundTemplate:
+                    description: Handle of the template for the format in which callers
+                      send requests, for example openai. Policies find the model and
+                      the tokens of a call by it. If unset, the template of the default
+                      LLM provider is used. Needs gateway 2026.09.24.
+                    maxLength: 253
+                    pattern: ^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$
+                    type: string
                   labels:
                     additionalProperties:
                       type: string

@@ -189,7 +189,7 @@ func (w *walker) correct(s step, want string) bool {
 	w.seen()
 	if err := w.set(w.good); err != nil {
 		// It is at the gateway already.
-		if !kerrors.IsInvalid(err) || !regexp.MustCompile("once the subscription exists|once the plan is deployed|usage cannot be changed").MatchString(err.Error()) {
+		if !kerrors.IsInvalid(err) || !regexp.MustCompile("once the subscription exists|once the plan is deployed|(usage|role) cannot be changed").MatchString(err.Error()) {
 			w.t.Errorf("%s: it cannot be corrected: %v", s, err)
 		}
 		w.leave()

@@ -52,6 +52,41 @@ const (
 // OrDefault returns upstream if the usage is unset.
 func (u CertificateUsage) OrDefault() CertificateUsage { return cmp.Or(u, CertificateUsageUpstream) }
 
+// A CertificateRole refines the usage of a Certificate.
+type CertificateRole string
+
+// The roles, named as the gateway names them.
+const (
+	// CertificateRoleClient is a downstream CA that issues the certificates of callers.
+	CertificateRoleClient CertificateRole = "client"
+	// CertificateRoleRelay is a downstream CA that issues the certificates of load balancers.
+	CertificateRoleRelay CertificateRole = "relay"
+	// CertificateRoleDefault is the identity for the backends for which an API names none.
+	CertificateRoleDefault CertificateRole = "default"
+)
+
+// A CertificateMatch selects certificates by their subject alternative names (SANs).
+// +kubebuilder:validation:MinProperties=1
+type CertificateMatch struct {
+	// Accepted DNS names, such as lb.example.org.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=253
+	// +kubebuilder:validation:items:Pattern=`\S`
+	DNSSANs []string `json:"dnsSANs,omitempty"`
+
+	// Accepted URIs, such as spiffe://example.org/lb.
+	// +optional
+	// +listType=atomic
+	// +kubebuilder:validation:MinItems=1
+	// +kubebuilder:validation:MaxItems=64
+	// +kubebuilder:validation:items:MaxLength=2048
+	// +kubebuilder:validation:items:Pattern=`\S`
+	URISANs []string `json:"uriSANs,omitempty"`
+}
+
 // DefaultCertificateKey is the key under which cert-manager stores a CA.
 const DefaultCertificateKey = "ca.crt"
 
@@ -80,6 +115,9 @@ type TLSSecretReference struct {
 
 // CertificateParameters name the certificates that the gateway is to trust or present.
 // +kubebuilder:validation:XValidation:rule="(has(self.usage) ? self.usage : 'upstream') == (has(oldSelf.usage) ? oldSelf.usage : 'upstream')",fieldPath=".usage",reason=FieldValueForbidden,message="usage cannot be changed; create another Certificate, and delete this Certificate"
+// +kubebuilder:validation:XValidation:rule="(has(self.role) ? self.role : 'client') == (has(oldSelf.role) ? oldSelf.role : 'client')",fieldPath=".role",reason=FieldValueForbidden,message="role cannot be changed; create another Certificate, and delete this Certificate"
+// +kubebuilder:validation:XValidation:rule="!has(self.role) || has(self.usage) && self.usage == (self.role == 'default' ? 'identity' : 'downstream')",message="the roles client and relay need usage: downstream, and the role default needs usage: identity"
+// +kubebuilder:validation:XValidation:rule="!has(self.match) || has(self.role) && self.role == 'relay'",message="match needs role: relay; to admit only some callers of a client CA, put match into the API's policy mtls-auth"
 // +kubebuilder:validation:XValidation:rule="!has(self.tlsSecretRef) || has(self.usage) && self.usage == 'identity'",message="tlsSecretRef needs usage: identity; to trust the CA in a Secret, use certificateSecretRef"
 // +kubebuilder:validation:XValidation:rule="!has(self.usage) || self.usage != 'identity' || !(has(self.certificate) || has(self.certificateSecretRef) || has(self.certificateConfigMapRef))",message="an identity takes its certificate and private key from tlsSecretRef; remove certificate, certificateSecretRef and certificateConfigMapRef"
 // +kubebuilder:validation:XValidation:rule="[has(self.certificate), has(self.certificateSecretRef), has(self.certificateConfigMapRef)].filter(x, x).size() <= 1",message="at most one of certificate, certificateSecretRef and certificateConfigMapRef may be given"
@@ -91,6 +129,20 @@ type CertificateParameters struct {
 	// +optional
 	// +kubebuilder:validation:Enum=upstream;downstream;identity
 	Usage CertificateUsage `json:"usage,omitempty"`
+
+	// With the usage downstream, client is the default, and relay trusts load balancers that end
+	// TLS: the gateway believes the caller's certificate that they pass on in a header, for every
+	// API. With the usage identity, default presents the certificate to each HTTPS backend for
+	// which an API names no identity. A gateway has at most one default identity. The role cannot
+	// be changed.
+	// +optional
+	// +kubebuilder:validation:Enum=client;relay;default
+	Role CertificateRole `json:"role,omitempty"`
+
+	// Load balancers that may pass a caller's certificate on, for the role relay. If unset, each
+	// holder of a certificate from these CAs may do so.
+	// +optional
+	Match *CertificateMatch `json:"match,omitempty"`
 
 	// One or more certificates in PEM format.
 	// +optional
@@ -178,6 +230,9 @@ type CertificateObservation struct {
 	// What the gateway uses the bundle for: upstream, downstream or identity.
 	// +optional
 	Usage CertificateUsage `json:"usage,omitempty"`
+	// Role of the bundle, if it is relay or default.
+	// +optional
+	Role CertificateRole `json:"role,omitempty"`
 	// SHA-256 of an identity's leaf certificate, in hex. It is set only if this resource
 	// uploaded the private key that the gateway has. APIs can use the identity only then.
 	// +optional

@@ -121,6 +121,12 @@ type LlmProxyParameters struct {
 	// +listType=atomic
 	AdditionalProviders []AdditionalProvider `json:"additionalProviders,omitempty"`
 
+	// Handle of the template for the format in which callers send requests, for example openai.
+	// Policies find the model and the tokens of a call by it. If unset, the template of the
+	// default LLM provider is used. Needs gateway 2026.09.24.
+	// +optional
+	InboundTemplate LlmHandle `json:"inboundTemplate,omitempty"`
+
 	LlmPolicies `json:",inline"`
 }
 

@@ -17,36 +17,20 @@ limitations under the License.
 package convert
 
 import (
-	"cmp"
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
-	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// certificateName returns the field that has a certificate's name at the gateway, and that name.
-func (o *object) certificateName() (field, name string) {
-	field = "displayName"
-	if o.flat {
-		field = "name"
-	}
-	return field, cmp.Or(o.text(field), o.handle)
-}
-
 func (o *object) certificate() draft {
-	field, name := o.certificateName()
-	d := draft{forProvider: o.copySpec(field, "certificate", "privateKey", "role"), externalName: name}
-	if role := o.text("role"); (gateway.Certificate{Role: role}).HasSpecialRole() {
-		// Without its role, the CA of a load balancer would admit callers.
-		d.observeOnly = true
-		o.warn(o.path("role"), "is %s, which a Certificate cannot set, so the certificate can only be observed", role)
-		return d
-	}
+	name, certain := o.findCertificate()
+	o.id = name
+	d := draft{forProvider: o.copySpec("name", "displayName", "certificate", "privateKey"), externalName: name, observeOnly: !certain}
 	if d.forProvider["usage"] == gateway.UsageIdentity {
 		d.forProvider["tlsSecretRef"] = o.tlsSecretRef()
 		return d
@@ -77,13 +61,12 @@ func (o *object) bundle(text string) translate.Bundle {
 	return bundle
 }
 
-// tlsSecretRef puts the chain and the key of an identity into the object's Secret.
+// tlsSecretRef names the Secret that has the chain and the key of an identity. Literals go into the object's Secret.
 func (o *object) tlsSecretRef() fields {
 	chain, hasChain := literalOf(input.Field(o.spec, "certificate"))
 	text, hasKey := literalOf(input.Field(o.spec, "privateKey"))
 	if !hasChain || !hasKey {
-		o.refuse(o.path("usage"), "is identity, so certificate and privateKey must both be PEM text; add them, or write a Certificate with tlsSecretRef")
-		return nil
+		return o.existingTLSSecret()
 	}
 	bundle := o.bundle(chain)
 	if bundle == nil {
@@ -101,23 +84,16 @@ func (o *object) tlsSecretRef() fields {
 	return fields{"name": o.secret.Name}
 }
 
-// referToCertificates replaces the gateway's names of certificates by the names of their Certificates.
-func (o *object) referToCertificates(forProvider fields) fields {
-	// A value that is no JSON leaves the fields as they are, for the schema to refuse.
-	renamed, _ := translate.RenameCertificates(forProvider, func(name, usage string) string {
-		for _, other := range o.batch.objects {
-			if other.kind != gateway.KindCertificate || other.namespace != o.namespace || len(other.resources) == 0 {
-				continue
-			}
-			if _, atGateway := other.certificateName(); atGateway == name {
-				return other.name
-			}
-		}
-		if usage == gateway.UsageDownstream {
-			return name // A policy may name the gateway's client CA itself.
-		}
-		o.warn(o.path("upstreamDefinitions"), "names the certificate %q, which is not in the input; add a Certificate %q with the usage %s", name, manifest.Name(name), usage)
-		return manifest.Name(name)
-	})
-	return renamed
+// existingTLSSecret names the Secret of the operator's two references, if a Certificate can read it as it is.
+func (o *object) existingTLSSecret() fields {
+	if input.Field(o.spec, "privateKey", "valueFrom") == nil {
+		o.refuse(o.path("usage"), "is identity, so certificate and privateKey must both be PEM text, or both come from a Secret; add them, or write a Certificate with tlsSecretRef")
+		return nil
+	}
+	chain, key := o.secretRef(o.spec, o.path(""), "certificate", ""), o.secretRef(o.spec, o.path(""), "privateKey", "")
+	if chain["name"] != key["name"] || chain["key"] != corev1.TLSCertKey || key["key"] != corev1.TLSPrivateKeyKey {
+		o.refuse(o.path("privateKey"), "and certificate must name the keys %s and %s of one Secret, which the provider reads at once; put both into such a Secret, and name it in the two fields",
+			corev1.TLSPrivateKeyKey, corev1.TLSCertKey)
+	}
+	return fields{"name": key["name"]}
 }

@@ -23,6 +23,7 @@ limitations under the License.
 //	object.go    name, metadata and management of one resource
 //	kinds.go     the fields in which a kind differs from its source
 //	identity.go  finds the IDs of plans and subscriptions, and sharedplan.go writes each plan once
+//	certificatename.go  finds the names of certificates, and certificate.go converts them
 //	outdated.go  finds the objects that the gateway lacks, or has in an older form
 //	fields.go    copies all other fields along the CRD's schema
 //	secrets.go   credentials, and params.go the parameters of policies
@@ -63,7 +64,7 @@ type Command struct {
 
 // Help is shown by --help.
 func (*Command) Help() string {
-	return `Reads the gateway operator's objects, the gateway's own files and the ap CLI's files, and prints managed resources. A plan or subscription without an ID is looked up at the gateway that --provider-config or --endpoint names, or else refused. A plan, subscription or key that this gateway lacks stays observe-only, also with --manage. The exit code is 1 if some objects were refused.
+	return `Reads the gateway operator's objects, the gateway's own files and the ap CLI's files, and prints managed resources. A plan or subscription without an ID is looked up at the gateway that --provider-config or --endpoint names, or else refused. A plan, subscription, key or certificate that this gateway lacks stays observe-only, also with --manage. The exit code is 1 if some objects were refused.
 
 Examples:
 

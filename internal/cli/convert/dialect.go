@@ -113,9 +113,11 @@ func credentialsIn(spec *yaml.Node) []*yaml.Node {
 		input.Field(spec, "subscriptionToken"), input.Field(spec, "apiKey"),
 		input.Field(spec, "upstream", "auth", "value"), input.Field(spec, "provider", "auth", "value"),
 	}
-	if more := input.Field(spec, "additionalProviders"); more != nil && more.Kind == yaml.SequenceNode {
-		for _, provider := range more.Content {
-			found = append(found, input.Field(provider, "auth", "value"))
+	for _, list := range []string{"additionalProviders", "providers"} {
+		if more := input.Field(spec, list); more != nil && more.Kind == yaml.SequenceNode {
+			for _, provider := range more.Content {
+				found = append(found, input.Field(provider, "auth", "value"))
+			}
 		}
 	}
 	return slices.DeleteFunc(found, input.IsNull)

@@ -34,7 +34,7 @@ const askGateway = "name the gateway with --provider-config or --endpoint"
 // traits are the fields that a file and the gateway both show of a subscription.
 type traits struct{ api, application, plan, billingCustomer, billingSubscription string }
 
-// An index finds the plans, subscriptions and keys of a gateway.
+// An index finds the plans, subscriptions, keys and certificates of a gateway.
 type index struct {
 	planIDs map[string]string
 	// handles maps the handles and internal IDs of APIs to handles.
@@ -46,11 +46,15 @@ type index struct {
 	apiOf map[string]string
 	// ids has the IDs of each kind that was listed completely.
 	ids map[gateway.Kind]map[string]bool
+
+	certificates    []gateway.Certificate
+	hasCertificates bool
 }
 
 func newIndex(g *inventory.Gateway) *index {
 	x := &index{planIDs: map[string]string{}, handles: map[string]string{}, subscriptions: map[traits][]string{}, onAnyPlan: map[traits][]string{}, apiOf: map[string]string{}}
 	x.ids = map[gateway.Kind]map[string]bool{gateway.KindSubscriptionPlan: {}, gateway.KindSubscription: {}}
+	x.certificates, x.hasCertificates = g.Certificates, g.Failed[gateway.KindCertificate] == nil
 	if g.Failed[gateway.KindAPIKey] == nil {
 		x.ids[gateway.KindAPIKey] = map[string]bool{}
 		for _, k := range g.Keys {

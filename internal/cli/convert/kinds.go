@@ -18,7 +18,10 @@ package convert
 
 import (
 	"cmp"
+	"fmt"
 	"strings"
+
+	"go.yaml.in/yaml/v4"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/input"
@@ -46,7 +49,13 @@ func (o *object) draft() draft {
 
 // artifact covers the kinds whose fields are the gateway's, apart from references.
 func (o *object) artifact() draft {
-	d := draft{forProvider: o.copySpec(), externalName: o.handle}
+	d := draft{externalName: o.handle}
+	if listed := input.Field(o.spec, "providers"); o.kind == gateway.KindLLMProxy && !input.IsNull(listed) {
+		d.forProvider = o.copySpec("providers")
+		o.foldProviders(d.forProvider, listed)
+	} else {
+		d.forProvider = o.copySpec()
+	}
 	d.forProvider = o.referToCertificates(d.forProvider)
 	o.refer(d.forProvider, "template", gateway.KindLLMProviderTemplate)
 	more, _ := d.forProvider["additionalProviders"].([]any)
@@ -60,6 +69,38 @@ func (o *object) artifact() draft {
 		o.warn(o.path("managedBy"), "marks a built-in template, which can only be observed")
 	}
 	return d
+}
+
+// foldProviders writes the gateway's list providers as provider and additionalProviders, which mean the same.
+func (o *object) foldProviders(forProvider fields, listed *yaml.Node) {
+	path := o.path("providers")
+	if forProvider["provider"] != nil || forProvider["additionalProviders"] != nil {
+		o.refuse(path, "cannot stand beside provider or additionalProviders; remove one of the two forms")
+		return
+	}
+	var primary, others []any
+	for i, entry := range listed.Content {
+		if listed.Kind != yaml.SequenceNode {
+			break
+		}
+		provider := o.copyFields(entry, o.schema().Properties["provider"], fmt.Sprintf("%s[%d]", path, i), "alias", "isPrimary")
+		if alias := textOf(entry, "alias"); alias != "" {
+			provider["as"] = alias
+		}
+		if flag := input.Field(entry, "isPrimary"); !input.IsNull(flag) && input.Value(flag, input.YAML11) == any(true) {
+			primary = append(primary, provider)
+		} else {
+			others = append(others, provider)
+		}
+	}
+	if len(primary) != 1 {
+		o.refuse(path, "must be a list in which exactly one entry has isPrimary: true; mark the default provider")
+		return
+	}
+	if forProvider["provider"] = primary[0]; len(others) > 0 {
+		forProvider["additionalProviders"] = others
+	}
+	o.note(path, "is written as provider and additionalProviders")
 }
 
 // refer replaces a handle with a reference, if the object with that handle was converted too.
@@ -116,7 +157,15 @@ func (o *object) subscription() draft {
 }
 
 func (o *object) apiKey() draft {
-	d := draft{forProvider: o.copySpec("parentRef", "apiKey"), externalName: o.handle}
+	d := draft{forProvider: o.copySpec("parentRef", "apiKey", "displayName", "maskedApiKey", "externalRefId"), externalName: o.handle}
+	for _, field := range []string{"displayName", "maskedApiKey"} {
+		if o.text(field) != "" {
+			o.note(o.path(field), "is dropped, because the gateway does not use it")
+		}
+	}
+	if o.text("externalRefId") != "" {
+		o.warn(o.path("externalRefId"), "is dropped, and a managed key has the provider's own record in that field; check that no other system reads it at the gateway")
+	}
 	o.dropOthers(input.Field(o.spec, "parentRef"), o.path("parentRef"), "kind", "name")
 	if o.text("parentRef", "name") == "" {
 		o.refuse(o.path("parentRef.name"), "is missing; set it to the handle of the key's API")

@@ -50,7 +50,7 @@ type object struct {
 	spec  *yaml.Node
 	// handle is the name in the source, and name is metadata.name of the resource.
 	handle, namespace, name string
-	// id is the ID of a plan, subscription or key at the gateway, and api a subscription's API.
+	// id is the gateway's ID of a plan, subscription or key, or its name of a certificate. api is a subscription's API.
 	id, api string
 	// sameAs is the earlier object whose resource stands for this plan too, or nil.
 	sameAs *object

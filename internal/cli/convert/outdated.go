@@ -40,18 +40,22 @@ func (b *batch) kindsToRead() (read []gateway.Kind) {
 	case b.has(gateway.KindSubscriptionPlan) && !b.create:
 		read = append(read, gateway.KindSubscriptionPlan)
 	}
-	if b.has(gateway.KindAPIKey) && !b.create {
-		read = append(read, gateway.KindAPIKey)
+	for _, kind := range []gateway.Kind{gateway.KindAPIKey, gateway.KindCertificate} {
+		if b.has(kind) && !b.create {
+			read = append(read, kind)
+		}
 	}
 	return read
 }
+
+const notAtGateway = "is not at the gateway, so it is only observed; remove it from the input, or convert it with --new to create it again"
 
 // checkExists keeps the provider from creating an object that somebody has deleted at the gateway.
 // The operator corrects no drift, so its resource outlives such a deletion.
 func (o *object) checkExists(d *draft) {
 	if x := o.batch.atGateway; x != nil && !o.batch.create && x.lacks(o.kind, o.id) {
 		d.observeOnly = true
-		o.alert("", "is not at the gateway, so it is only observed; remove it from the input, or convert it with --new to create it again")
+		o.alert("", notAtGateway)
 	}
 }
 
@@ -65,6 +69,9 @@ func (o *object) checkProgrammed() {
 	advice := "so the gateway may have an older spec; run kubectl apiplatform diff before you manage it"
 	if o.kind == gateway.KindSubscription {
 		advice = "so the gateway may have an older token or plan; put back the token and plan in use before you manage it"
+	}
+	if o.kind == gateway.KindCertificate && o.text("usage") != gateway.UsageIdentity {
+		advice = "so the gateway may have an older CA, which the provider imports only from the same certificates; put those back before you manage it, and change them afterwards"
 	}
 	generation := o.doc.Text("metadata", "generation")
 	for _, c := range conditions.Content {

@@ -43,7 +43,7 @@ var referringFields = map[string]*regexp.Regexp{
 	"":                               regexp.MustCompile(`\.parent\.id`),
 	v1alpha1.RestApiKind:             regexp.MustCompile(`\.apiId`),
 	v1alpha1.SubscriptionPlanKind:    regexp.MustCompile(`\.subscriptionPlan`),
-	v1alpha1.LlmProviderTemplateKind: regexp.MustCompile(`\.forProvider\.template`),
+	v1alpha1.LlmProviderTemplateKind: regexp.MustCompile(`\.forProvider\.(template|inboundTemplate)`),
 	v1alpha1.LlmProviderKind:         regexp.MustCompile(`\.(provider\.id|additionalProviders\[\d+\]\.id|providerRef)`),
 	v1alpha1.ApiKeyKind:              regexp.MustCompile(`\.apiKeyRef\.`),
 	v1alpha1.ManagedSecretKind:       regexp.MustCompile(`[mM]anagedSecretRef\.`),

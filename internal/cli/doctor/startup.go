@@ -40,6 +40,11 @@ func checkStartup(out findings, f *facts) {
 			// A built-in template counts too: gateway 1.2.0 fails before it restores one.
 			templates.use(gateway.KindLLMProvider, p.Metadata.Name, p.Spec.Template)
 		}
+		for _, p := range llmProxies {
+			if handle := strings.TrimSpace(p.Spec.InboundTemplate); handle != "" {
+				templates.use(gateway.KindLLMProxy, p.Metadata.Name, handle)
+			}
+		}
 		templates.report(out, "template")
 	}
 	if out.needs(f, "the providers of LLM proxies", gateway.KindLLMProvider, gateway.KindLLMProxy) {

@@ -45,12 +45,10 @@ func (e *exporter) certificates() (all []candidate) {
 			if bundle.EffectiveUsage() != gateway.UsageUpstream {
 				mg.Spec.ForProvider.Usage = v1alpha1.CertificateUsage(bundle.Usage)
 			}
-			switch {
-			case bundle.HasSpecialRole():
-				d.needf("the certificate has the role %s, which a Certificate cannot set; keep managing it at the gateway", bundle.Role)
-			case bundle.Usage == gateway.UsageIdentity:
+			mg.Spec.ForProvider.Role, mg.Spec.ForProvider.Match = v1alpha1.CertificateRole(gateway.SpecialRole(bundle.Role)), (*v1alpha1.CertificateMatch)(bundle.Match)
+			if bundle.Usage == gateway.UsageIdentity {
 				d.needf("the gateway does not return the certificate or its key; put both into a Secret of type kubernetes.io/tls, and name that in spec.forProvider.tlsSecretRef")
-			default:
+			} else {
 				d.needf("the gateway does not return certificates; give them in spec.forProvider")
 			}
 			if !e.options.certificatesAllowed {

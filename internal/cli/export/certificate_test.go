@@ -17,6 +17,7 @@ limitations under the License.
 package export
 
 import (
+	"net/http"
 	"strings"
 	"testing"
 
@@ -36,6 +37,10 @@ func TestMutualTLS(t *testing.T) {
 	clitest.Fill(t, gw.Do, `- {path: /rest-apis, body: {kind: RestApi, metadata: {name: billing}, spec: {displayName: Billing, version: v1.0, context: /billing, upstream: {main: {ref: b}},
    upstreamDefinitions: [{name: b, upstreams: [{url: "https://backend.test"}], tls: {identity: Our_Identity, trustedCAs: [Backend_CA]}}],
    operations: [{method: GET, path: /, policies: [{name: mtls-auth, version: v1, params: {accept: [{ca: Partner_CA}]}}]}]}}}`)
+	gw.Do(http.MethodPost, "/certificates", map[string]any{
+		"name": "edge", "certificate": certtest.CA("edge"), "usage": "downstream", "role": "relay", "match": map[string]any{"dnsSANs": []string{"lb.test"}},
+	})
+	contains(t, run(t, gw, clitest.Options{}, 0).Stdout, "role: relay", "- lb.test")
 	for _, args := range [][]string{{"--manage"}, {"--manage", "--api", "billing"}} {
 		r := run(t, gw, clitest.Options{}, 0, args...)
 		contains(t, r.Stdout, "usage: downstream", "usage: identity", "identity: our-identity", "- backend-ca", "ca: partner-ca")

@@ -44,8 +44,11 @@ func (w writes) sendsBundle() bool { return len(w.upload) > 0 || w.renew != nil 
 type facts struct {
 	now                time.Time
 	base, owner, usage string
-	recorded           baseline
-	listed             []gateway.Certificate
+	// role is relay, default or empty.
+	role     string
+	match    *gateway.CertificateMatch
+	recorded baseline
+	listed   []gateway.Certificate
 
 	source source
 	// desired has one bundle for each entry that the gateway should have. Only the usage downstream can
@@ -58,6 +61,19 @@ type facts struct {
 	mayBeNamed bool
 	// retired is true once no API and no router needs the superseded bundles.
 	retired bool
+}
+
+// withSpec returns a copy of the facts with what a spec asks the gateway to use its certificates for.
+func (f facts) withSpec(p v1alpha1.CertificateParameters) facts {
+	f.usage, f.role, f.match = string(p.Usage.OrDefault()), gateway.SpecialRole(string(p.Role)), (*gateway.CertificateMatch)(p.Match)
+	return f
+}
+
+func (f facts) purpose() string {
+	if f.role == gateway.RoleRelay {
+		return translate.RelayPurpose(f.match)
+	}
+	return f.usage
 }
 
 // uploadedBy returns the bundles that an owner uploaded, newest first.
@@ -123,6 +139,10 @@ func (f facts) differences(bundles []gateway.Certificate) []string {
 		// An empty spec.forProvider observes a bundle of any usage.
 		case c.EffectiveUsage() != f.usage && (f.desired != nil || f.usage != gateway.UsageUpstream):
 			return []string{"usage"}
+		case gateway.SpecialRole(c.Role) != f.role && (f.desired != nil || f.role != ""):
+			return []string{"role"}
+		case c.Match.Key() != f.match.Key() && (f.desired != nil || f.match != nil):
+			return []string{"match"}
 		case f.desired != nil && !f.areDesired(bundles) && (translate.BundleOwner(c.Name) != "" || !f.source.certificates.Resembles(c)):
 			return []string{f.sourceField()}
 		}
@@ -138,7 +158,7 @@ func (f facts) sourceField() string {
 }
 
 // decide returns the next writes: upload or renew the desired entries, and delete the Certificate's other
-// bundles. An imported bundle is always replaced, because the gateway never returns its PEM for comparison.
+// bundles. An imported bundle is always replaced or renewed, because the gateway never returns its PEM for comparison.
 func (f facts) decide(mayUpdate bool) writes {
 	owned := f.owned()
 	// A create that failed halfway is completed, also without the management policy Update.
@@ -161,7 +181,7 @@ func (f facts) decide(mayUpdate bool) writes {
 }
 
 func (f facts) uploadOf(b translate.Bundle) gateway.CertificateWrite {
-	upload := gateway.CertificateWrite{Name: translate.BundleName(f.base, f.owner, f.usage, b), PEM: b.PEM(), PrivateKey: f.source.key}
+	upload := gateway.CertificateWrite{Name: translate.BundleName(f.base, f.owner, f.purpose(), b), PEM: b.PEM(), Role: f.role, Match: f.match, PrivateKey: f.source.key}
 	if f.usage != gateway.UsageUpstream {
 		upload.Usage = f.usage
 	}
@@ -173,6 +193,9 @@ func (f facts) uploadOf(b translate.Bundle) gateway.CertificateWrite {
 func (f facts) after(stored []gateway.Certificate) facts {
 	others := where(f.listed, func(c gateway.Certificate) bool { return c.Name != stored[0].Name })
 	f.listed, f.recorded.reload, f.recorded.identity = slices.Concat(stored, others), false, f.receiptFor(stored[0])
+	if f.keepsImported(stored[0]) {
+		f.published.ID, f.published.Fingerprint = stored[0].ID, f.recorded.identity.fingerprint
+	}
 	return f
 }
 

@@ -85,11 +85,15 @@ func (e *external) awaitUsers(ctx context.Context, mg certificate) error {
 	return scheduling.RetryAfter(errors.New("the deletion waits a few seconds, because the gateway's router may still use the certificate"), r.nextCheck(e.Now()).Sub(e.Now()))
 }
 
+func (f facts) holdsClientCAs() bool {
+	return f.usage == gateway.UsageDownstream && f.role != gateway.RoleRelay
+}
+
 // hasLastClientCAs reports whether all of the gateway's client CAs belong to this Certificate. APIs without
 // an accept list then depend on them. The gateway refuses only the deletion of the last entry, so deleting
 // the others would lock their callers out.
 func (f facts) hasLastClientCAs() bool {
-	return f.usage == gateway.UsageDownstream && !slices.ContainsFunc(f.listed, func(c gateway.Certificate) bool {
+	return f.holdsClientCAs() && !slices.ContainsFunc(f.listed, func(c gateway.Certificate) bool {
 		return f.fits(c) && !slices.Contains(f.owned(), c)
 	})
 }
@@ -99,7 +103,7 @@ func (f facts) hasLastClientCAs() bool {
 func (e *external) reportDeletionBlocked(mg certificate, r *retirement, renewal error) error {
 	message := fmt.Sprintf("the gateway needs the certificate %q for %s; remove the certificate from those APIs, or delete them",
 		cmp.Or(mg.Status.AtProvider.Name, e.facts.base), describeAPIs(r.users))
-	if e.facts.usage == gateway.UsageDownstream {
+	if e.facts.holdsClientCAs() {
 		message += "; an API whose mtls-auth has no accept list needs another client CA first"
 	}
 	if renewal != nil {

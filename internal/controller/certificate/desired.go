@@ -57,7 +57,7 @@ func (f facts) clientCAs(all translate.Bundle) (entries []translate.Bundle) {
 }
 
 func (f facts) isEntryFor(b translate.Bundle, c gateway.Certificate) bool {
-	return translate.IsBundleName(c.Name, f.base, f.owner, f.usage, b)
+	return translate.IsBundleName(c.Name, f.base, f.owner, f.purpose(), b) || f.keepsImported(c)
 }
 
 func (f facts) hasEntryFor(b translate.Bundle) bool {

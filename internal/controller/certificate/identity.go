@@ -66,13 +66,21 @@ func summaryOf(c gateway.Certificate) string {
 
 func digest(text string) string { return fmt.Sprintf("%.16x", sha256.Sum256([]byte(text))) }
 
+// keepsImported reports whether a bundle is the default identity that this Certificate has imported. It is renewed
+// in place and keeps its name: the gateway takes no second default identity, and backends would get none between
+// a deletion and an upload.
+func (f facts) keepsImported(c gateway.Certificate) bool {
+	return f.role == gateway.RoleDefault && f.fits(c) && f.isImported(c)
+}
+
 // fingerprint returns the leaf's fingerprint from the receipt if this Certificate uploaded the identity's
-// current certificate, and "" otherwise. It also checks the owner hash in the identity's name, because a
-// tenant can forge a receipt in the baseline annotation.
+// current certificate, and "" otherwise. A tenant can forge a receipt in the baseline annotation, so the owner hash
+// in the identity's name must confirm it, or status if the identity has kept its imported name.
 func (f facts) fingerprint(c gateway.Certificate) string {
 	r := f.recorded.identity
-	if c.Usage != gateway.UsageIdentity || translate.BundleOwner(c.Name) != translate.BundleOwnerHash(f.owner) ||
-		r.summary != summaryOf(c) || !translate.ExpiresAt(c, r.notAfter) {
+	confirmed := translate.BundleOwner(c.Name) == translate.BundleOwnerHash(f.owner) ||
+		f.keepsImported(c) && f.published.ID == c.ID && f.published.Fingerprint == r.fingerprint
+	if c.Usage != gateway.UsageIdentity || !confirmed || r.summary != summaryOf(c) || !translate.ExpiresAt(c, r.notAfter) {
 		return ""
 	}
 	return r.fingerprint

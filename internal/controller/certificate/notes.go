@@ -79,7 +79,10 @@ func hasAuthority(all []v1alpha1.CertificateAuthority, ca v1alpha1.CertificateAu
 
 // peers returns the word that messages use for the TLS peers that the CAs verify.
 func (f facts) peers() string {
-	if f.usage == gateway.UsageDownstream {
+	switch {
+	case f.role == gateway.RoleRelay:
+		return "load balancers"
+	case f.usage == gateway.UsageDownstream:
 		return "callers"
 	}
 	return "backends"
@@ -140,7 +143,7 @@ func (f facts) sourceNotes() (notes []string) {
 		notes = append(notes, "the certificate is not issued for client authentication, so most backends refuse it; have it issued with the usage client auth")
 	case f.usage == gateway.UsageDownstream:
 		if parents := all.Parents().Unexpired(f.now); len(parents) > 0 {
-			notes = append(notes, fmt.Sprintf("the gateway admits the callers of every CA under %s, also of CAs that are not in the source; to admit fewer callers, give only the issuing CAs", subjects(parents)))
+			notes = append(notes, fmt.Sprintf("the gateway admits the %s of every CA under %s, also of CAs that are not in the source; to admit fewer %[1]s, give only the issuing CAs", f.peers(), subjects(parents)))
 		}
 	}
 	if expired := all.Expired(f.now); len(expired) > 0 {

@@ -146,6 +146,9 @@ func (e *external) planWrites(ctx context.Context, mg certificate, f facts, bund
 		return managed.ExternalObservation{}, rules.Contested(conditions.Contested([]string{f.sourceField()}))
 	}
 	if e.writes.sendsBundle() && len(e.plan.Steps) > 0 {
+		if err := f.checkDefault(ctx, e.writes); err != nil {
+			return managed.ExternalObservation{}, err
+		}
 		if err := e.checkSupport(ctx, f.usage); err != nil {
 			return e.observeUnsupported(mg, f, err)
 		}
@@ -167,10 +170,9 @@ func (e *external) read(ctx context.Context, mg certificate, how connection.Read
 		now:       e.Now(),
 		base:      cmp.Or(meta.GetExternalName(mg), recorded.base, mg.GetName()),
 		owner:     e.OwnerOf(mg).String(),
-		usage:     string(mg.Spec.ForProvider.Usage.OrDefault()),
 		recorded:  recorded,
 		published: mg.Status.AtProvider,
-	}
+	}.withSpec(mg.Spec.ForProvider)
 	lagging := e.Lag.Pending(e.Now())
 	if lagging != nil {
 		how = how.Live()
@@ -208,8 +210,12 @@ func (e *external) recordOwnership(ctx context.Context, mg certificate, f facts)
 		if err := e.checkFit(ctx, f, candidates); err != nil {
 			return f.recorded, err
 		}
-		if len(f.differences(candidates)) > 0 {
+		if differences := f.differences(candidates); len(differences) > 0 {
 			scheduling.KeepPolling(ctx)
+			if differences[0] == "match" {
+				return f.recorded, rules.Problemf(v1alpha1.ReasonConflict, "the gateway's relay %q has another match, so an import would change which load balancers it trusts; "+
+					"give spec.forProvider.match as kubectl apiplatform export shows it, and edit it after the import", f.base)
+			}
 			return f.recorded, rules.Problemf(v1alpha1.ReasonConflict, "the gateway has other certificates under the name %q; to import them, give the same certificates in spec.forProvider, "+
 				"or choose another name with the annotation crossplane.io/external-name", f.base)
 		}

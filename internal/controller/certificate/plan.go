@@ -74,7 +74,7 @@ func (f facts) predict(w writes) (stored []gateway.Certificate) {
 		stored = append(stored, *w.renew)
 	}
 	for _, upload := range w.upload {
-		stored = append(stored, gateway.Certificate{Name: upload.Name, Usage: f.usage})
+		stored = append(stored, gateway.Certificate{Name: upload.Name, Usage: f.usage, Role: f.role, Match: f.match})
 	}
 	if f.usage == gateway.UsageIdentity {
 		stored[0].NotAfter = f.source.certificates[0].NotAfter
@@ -93,6 +93,9 @@ func (f facts) planID() string {
 // management policies forbid them.
 func (f facts) decideSteps(w writes, may managed.ManagementPoliciesChecker) []writeplan.Step {
 	changes := []writeplan.Change{{Path: writeplan.ForProvider + f.sourceField()}}
+	if slices.ContainsFunc(f.superseded(), func(c gateway.Certificate) bool { return c.Match.Key() != f.match.Key() }) {
+		changes[0].Path = writeplan.ForProvider + "match"
+	}
 	switch owns := len(f.owned()) > 0; {
 	case w.isEmpty(), !owns && !may.ShouldCreate():
 	case !owns:

@@ -64,10 +64,10 @@ func (e *external) findHandover(ctx context.Context, mg certificate, f facts) (h
 		next := &l.Items[i]
 		theirs := facts{
 			now: f.now, base: cmp.Or(meta.GetExternalName(next), next.Name), owner: e.OwnerOf(next).String(),
-			usage: string(next.Spec.ForProvider.Usage.OrDefault()), listed: f.listed, published: next.Status.AtProvider,
-		}
+			listed: f.listed, published: next.Status.AtProvider,
+		}.withSpec(next.Spec.ForProvider)
 		linked := succession.Judge(successor.Describe(mg, f.base), successor.Describe(next, theirs.base)).Link != succession.None
-		if !linked || !e.Target.CertificatesAllowed || theirs.usage != f.usage {
+		if !linked || !e.Target.CertificatesAllowed || theirs.usage != f.usage || theirs.role != f.role {
 			continue
 		}
 		// The successor reports its own problems. With one, it asks for no certificate here.
@@ -89,10 +89,10 @@ func (f facts) decideHandover(next certificate, theirs facts) handover {
 	if h.passed || len(theirs.decide(false).upload) == 0 {
 		return h
 	}
-	asked := f.withSource(theirs.source)
+	asked := f.withSpec(next.Spec.ForProvider).withSource(theirs.source)
 	h.awaited = where(f.owned(), func(c gateway.Certificate) bool {
 		if f.isImported(c) {
-			return (policies.ShouldCreate() || meta.GetExternalName(next) != "") && theirs.source.certificates.Resembles(c)
+			return (policies.ShouldCreate() || meta.GetExternalName(next) != "") && theirs.source.certificates.Resembles(c) && c.Match.Key() == theirs.match.Key()
 		}
 		// Only the APIs that name an identity use it, and the deletion waits for them.
 		return policies.ShouldCreate() && f.usage != gateway.UsageIdentity && asked.hasDesiredName(c)

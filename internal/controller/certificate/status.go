@@ -56,7 +56,7 @@ func (f facts) observation(shown []gateway.Certificate) v1alpha1.CertificateObse
 	first, was := shown[0], f.published
 	at := v1alpha1.CertificateObservation{
 		ID: first.ID, Name: first.Name, Subject: first.Subject, Issuer: first.Issuer,
-		Usage: v1alpha1.CertificateUsage(first.EffectiveUsage()), Fingerprint: f.fingerprint(first),
+		Usage: v1alpha1.CertificateUsage(first.EffectiveUsage()), Role: v1alpha1.CertificateRole(gateway.SpecialRole(first.Role)), Fingerprint: f.fingerprint(first),
 		NotAfter: conditions.Seconds(first.NotAfter), Origin: v1alpha1.OriginCreated,
 	}
 	if f.recorded.importedID != "" || translate.BundleOwner(first.Name) == "" {

@@ -24,18 +24,19 @@ import (
 	"github.com/crossplane/crossplane-runtime/v2/pkg/reconciler/managed"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// fits reports whether a bundle at the gateway has this Certificate's usage, and no role that an upload would lose.
+// fits reports whether a bundle at the gateway has this Certificate's usage and role.
 func (f facts) fits(c gateway.Certificate) bool {
-	return c.EffectiveUsage() == f.usage && !c.HasSpecialRole()
+	return c.EffectiveUsage() == f.usage && gateway.SpecialRole(c.Role) == f.role
 }
 
-// checkFit refuses to manage a bundle with another usage or a special role. The provider would replace the
+// checkFit refuses to manage a bundle with another usage or role. The provider would replace the
 // bundle with its own upload, and so change what the gateway trusts it for.
 func (e *external) checkFit(ctx context.Context, f facts, bundles []gateway.Certificate) error {
 	for _, c := range bundles {
@@ -44,13 +45,31 @@ func (e *external) checkFit(ctx context.Context, f facts, bundles []gateway.Cert
 		}
 		p := rules.Problemf(v1alpha1.ReasonConflict, "the gateway's certificate %q has the usage %s, not %s; delete this Certificate, and create it again with spec.forProvider.usage: %[2]s or under another name",
 			c.Name, c.EffectiveUsage(), f.usage)
-		if c.HasSpecialRole() {
-			p = rules.Problemf(v1alpha1.ReasonConflict, "the gateway's certificate %q has the role %s, which an import would lose; set spec.managementPolicies to [Observe]", c.Name, c.Role)
+		switch role := gateway.SpecialRole(c.Role); {
+		case role != "":
+			p = rules.Problemf(v1alpha1.ReasonConflict, "the gateway's certificate %q has the role %s, which an import would lose; delete this Certificate, and create it again with spec.forProvider.usage: %s and role: %[2]s or under another name",
+				c.Name, role, c.Usage)
+		case c.EffectiveUsage() == f.usage:
+			p = rules.Problemf(v1alpha1.ReasonConflict, "the gateway's certificate %q does not have the role %s; delete this Certificate, and create it again without spec.forProvider.role or under another name", c.Name, f.role)
 		}
 		scheduling.KeepPolling(ctx)
 		return p
 	}
 	return nil
+}
+
+// checkDefault refuses the upload of a second default identity, as the gateway would, and says how to resolve it.
+func (f facts) checkDefault(ctx context.Context, w writes) error {
+	i := slices.IndexFunc(f.listed, func(c gateway.Certificate) bool { return c.Role == gateway.RoleDefault })
+	if f.role != gateway.RoleDefault || len(w.upload) == 0 || i < 0 {
+		return nil
+	}
+	scheduling.KeepPolling(ctx)
+	wayOut := "delete the Certificate that uploaded it, or give that Certificate the new tlsSecretRef"
+	if translate.BundleOwner(f.listed[i].Name) == "" {
+		wayOut = "delete it, or import it with its name in the annotation crossplane.io/external-name"
+	}
+	return rules.Problemf(v1alpha1.ReasonConflict, "the gateway already has the default identity %q, and takes only one; %s", f.listed[i].Name, wayOut)
 }
 
 // checkSupport returns a problem if the usage needs mutual TLS and the gateway lacks it. It runs before
@@ -94,7 +113,7 @@ func (e *external) observeMisfiled(ctx context.Context, mg certificate, f facts,
 	// wrong one, and is deleted whichever APIs name it.
 	if misfiled[0].Usage == "" {
 		// If status shows the bundles as client CAs, APIs without an accept list depend on them too.
-		if users, err = e.listUsers(ctx, misfiled, f.published.Usage == v1alpha1.CertificateUsageDownstream); err != nil {
+		if users, err = e.listUsers(ctx, misfiled, f.published.Usage == v1alpha1.CertificateUsageDownstream && f.role == ""); err != nil {
 			return managed.ExternalObservation{}, err
 		}
 	}

@@ -24,10 +24,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 	"github.com/crossplane/crossplane-runtime/v2/pkg/event"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/resource"
-	"sigs.k8s.io/controller-runtime/pkg/client"
 
-	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
@@ -50,29 +47,10 @@ var (
 )
 
 func templates() artifact.Links[managed] {
-	return artifact.Links[managed]{
-		GroupVersionKind: v1alpha1.LlmProviderTemplateGroupVersionKind,
-		New:              func() client.Object { return &v1alpha1.LlmProviderTemplate{} },
-		NewList:          func() resource.ManagedList { return &v1alpha1.LlmProviderTemplateList{} },
-		Noun:             "template",
-		MissingReason:    v1alpha1.ReasonTemplateMissing,
-		Status: func(o client.Object) artifact.Linked {
-			t, ok := o.(*v1alpha1.LlmProviderTemplate)
-			if !ok {
-				return artifact.Linked{}
-			}
-			at := t.Status.AtProvider
-			return artifact.Linked{Handle: at.ID, Endpoint: at.Endpoint, Revision: at.Revision, Owner: t.Status.Deployed}
-		},
-		Get: func(ctx context.Context, c *gateway.Client, handle string) error {
-			_, err := c.GetLLMProviderTemplate(ctx, handle)
-			return err
-		},
-		Of: func(mg managed) []artifact.Link {
-			p := &mg.Spec.ForProvider
-			return []artifact.Link{{Field: "spec.forProvider.template", Handle: p.Template, Ref: p.TemplateRef, Selector: p.TemplateSelector}}
-		},
-	}
+	return artifact.TemplateLinks(func(mg managed) []artifact.Link {
+		p := &mg.Spec.ForProvider
+		return []artifact.Link{{Field: "spec.forProvider.template", Handle: p.Template, Ref: p.TemplateRef, Selector: p.TemplateSelector}}
+	})
 }
 
 func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {

@@ -18,6 +18,7 @@ package llmprovidertemplate
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"strings"
 
@@ -135,24 +136,38 @@ func (a adapter) Validate(_ context.Context, mg managed, desired body, observed 
 	return &rules.Problem{Reason: v1alpha1.ReasonRefused, Message: translate.ExpressionDenied(path, config.Kind, config.Name)}
 }
 
-// CheckDelete blocks the deletion of a template that an LLM provider uses. The gateway would delete the template,
-// and then fail at its next start. The LLM providers are listed live, and a failed list blocks the deletion too.
+// CheckDelete blocks the deletion of a template that an LLM provider or proxy uses. The gateway would delete the
+// template, and then fail at its next start. The users are listed live, and a failed list blocks the deletion too.
 func (a adapter) CheckDelete(ctx context.Context, observed *object) (*event.Event, error) {
-	providers, err := a.Gateway.LLMProviders().List(ctx)
-	usersAmong := func(providers []gateway.LLMProvider) []string {
-		return translate.TemplateUsers(observed.Metadata.Name, providers)
-	}
-	users := usersAmong(providers)
-	if err != nil || len(users) == 0 {
+	blocked, err := a.findUsers(ctx, observed.Metadata.Name)
+	if err != nil || blocked == "" {
 		return nil, err
 	}
-	err = fmt.Errorf("the template is in use by LLM providers at the gateway: %s; delete them or give them another template, "+
-		"or remove Delete from spec.managementPolicies to leave the template at the gateway%s", strings.Join(users, ", "), remedy.SoftDeletedUsers(translate.SoftDeletedUsers(providers, usersAmong)))
-	// Poll, because no watch event reports the deletion of an LLM provider that has no managed resource.
-	return nil, scheduling.RetryAfter(lifecycle.InUse(err), a.Options.PollInterval)
+	// Poll, because no watch event reports the deletion of a user that has no managed resource.
+	return nil, scheduling.RetryAfter(lifecycle.InUse(errors.New(blocked)), a.Options.PollInterval)
 }
 
 func (a adapter) InUse(ctx context.Context, observed *object) (bool, error) {
+	blocked, err := a.findUsers(ctx, observed.Metadata.Name)
+	return blocked != "", err
+}
+
+// findUsers returns the message for a template that is in use, or "".
+func (a adapter) findUsers(ctx context.Context, handle string) (string, error) {
 	providers, err := a.Gateway.LLMProviders().List(ctx)
-	return len(translate.TemplateUsers(observed.Metadata.Name, providers)) > 0, err
+	if blocked := describeUsers("LLM providers", handle, providers, translate.TemplateUsers); err != nil || blocked != "" {
+		return blocked, err
+	}
+	proxies, err := a.Gateway.LLMProxies().List(ctx)
+	return describeUsers("LLM proxies", handle, proxies, translate.InboundTemplateUsers), err
+}
+
+func describeUsers[S gateway.ArtifactSpec[S]](plural, handle string, all []gateway.Artifact[S], usersOf func(string, []gateway.Artifact[S]) []string) string {
+	usersAmong := func(some []gateway.Artifact[S]) []string { return usersOf(handle, some) }
+	users := usersAmong(all)
+	if len(users) == 0 {
+		return ""
+	}
+	return fmt.Sprintf("the template is in use by %s at the gateway: %s; delete them or give them another template, "+
+		"or remove Delete from spec.managementPolicies to leave the template at the gateway%s", plural, strings.Join(users, ", "), remedy.SoftDeletedUsers(translate.SoftDeletedUsers(all, usersAmong)))
 }

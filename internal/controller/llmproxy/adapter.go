@@ -72,6 +72,15 @@ func providers() artifact.Links[managed] {
 	}
 }
 
+func inboundTemplates() artifact.Links[managed] {
+	return artifact.TemplateLinks(func(mg managed) []artifact.Link {
+		if handle := mg.Spec.ForProvider.InboundTemplate; handle != "" {
+			return []artifact.Link{{Field: "spec.forProvider.inboundTemplate", Handle: handle}}
+		}
+		return nil
+	})
+}
+
 // providerField returns the path of a proxy's nth provider. The default provider is the first.
 func providerField(n int) string {
 	if n == 0 {
@@ -91,13 +100,17 @@ func auths(p *v1alpha1.LlmProxyParameters) iter.Seq2[int, *v1alpha1.ProviderAuth
 }
 
 func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[object]) (lifecycle.Desired[body], error) {
-	var built artifact.Built
+	var built, builtInbound artifact.Built
 	if o := in.Observed; o != nil {
 		built = artifact.Built{Handles: o.Spec.ProviderIDs(), Annotations: o.Metadata.Annotations}
+		builtInbound = artifact.Built{Handles: []string{o.Spec.InboundTemplate}, Annotations: o.Metadata.Annotations}
 	}
 	set, p := gatewaysecrets.New(a.Env, mg), mg.Spec.ForProvider.DeepCopy()
 	handles, err := providers().Resolve(ctx, a.Env, mg, built, set)
 	if err != nil {
+		return lifecycle.Desired[body]{}, err
+	}
+	if _, err := inboundTemplates().Resolve(ctx, a.Env, mg, builtInbound, set); err != nil {
 		return lifecycle.Desired[body]{}, err
 	}
 	set.Params(p)

@@ -17,6 +17,7 @@ limitations under the License.
 package llmproxy
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"strings"
@@ -60,7 +61,7 @@ func (a adapter) checkReach(ctx context.Context, mg managed, d *lifecycle.Desire
 				"remove this auth's valuePrefix, or the scheme from its value", field, handle))
 		}
 		specs = append(specs, p.Spec)
-		a.CheckCost(ctx, mg, d, d.State.Spec.LLMPolicies, p.Spec.Template)
+		a.CheckCost(ctx, mg, d, d.State.Spec.LLMPolicies, cmp.Or(d.State.Spec.InboundTemplate, p.Spec.Template))
 		expired, err := a.expiredKey(ctx, mg, n)
 		if err != nil {
 			return err

@@ -61,6 +61,7 @@ func Kind(kube client.Client) *scheduling.Kind[*v1alpha1.LlmProxy] {
 		return adapter{shared{Env: env, Noun: noun, Fields: fields}}
 	})
 	providers().AddTo(k, kube)
+	inboundTemplates().AddTo(k, kube)
 	watchKeySecrets(k, kube)
 	return k
 }

@@ -130,28 +130,36 @@ var (
 	notInBundleName = regexp.MustCompile(`[^a-zA-Z0-9._-]`)
 )
 
-// BundleName returns the name of a bundle at the gateway. The owner is cluster/namespace/name. The
-// name of an identity does not depend on its certificates, which the gateway can replace.
-func BundleName(base, owner, usage string, b Bundle) string {
-	return fmt.Sprintf("%.*s%s", maxBundleBase, notInBundleName.ReplaceAllString(base, "-"), bundleSuffix(owner, usage, b))
+// BundleName returns the name of a bundle at the gateway. The owner is cluster/namespace/name, and the purpose
+// is a usage or RelayPurpose. The name of an identity does not depend on its certificates, which the gateway can replace.
+func BundleName(base, owner, purpose string, b Bundle) string {
+	return bundlePrefix(base) + bundleSuffix(owner, purpose, b)
+}
+
+func bundlePrefix(base string) string {
+	return fmt.Sprintf("%.*s", maxBundleBase, notInBundleName.ReplaceAllString(base, "-"))
 }
 
 // IsBundleName reports whether a name is that of BundleName, in this release or an earlier release.
 // An identity keeps its name when the base changes.
-func IsBundleName(name, base, owner, usage string, b Bundle) bool {
-	suffix := bundleSuffix(owner, usage, b)
-	if usage == gateway.UsageIdentity {
+func IsBundleName(name, base, owner, purpose string, b Bundle) bool {
+	suffix := bundleSuffix(owner, purpose, b)
+	if purpose == gateway.UsageIdentity {
 		return strings.HasSuffix(name, suffix)
 	}
-	return name == BundleName(base, owner, usage, b) || name == fmt.Sprintf("%.*s%s", formerMaxBundleBase, base, suffix)
+	return name == BundleName(base, owner, purpose, b) || name == fmt.Sprintf("%.*s%s", formerMaxBundleBase, base, suffix)
 }
 
-func bundleSuffix(owner, usage string, b Bundle) string {
-	content := usage
-	switch usage {
+// RelayPurpose returns the purpose of a relay. The gateway cannot change a match, so another match needs another name.
+func RelayPurpose(match *gateway.CertificateMatch) string { return gateway.RoleRelay + match.Key() }
+
+func bundleSuffix(owner, purpose string, b Bundle) string {
+	content := purpose
+	switch purpose {
 	case gateway.UsageUpstream:
 		content = b.PEM()
-	case gateway.UsageDownstream:
+	case gateway.UsageIdentity:
+	default:
 		content += b.PEM()
 	}
 	return "-" + BundleOwnerHash(owner) + "-" + shortHash(content)
@@ -163,6 +171,11 @@ func BundleOwner(name string) string {
 		return m[1]
 	}
 	return ""
+}
+
+// HasBundleBase reports whether a Certificate with a base name may have uploaded the bundle with a name.
+func HasBundleBase(name, base string) bool {
+	return BundleOwner(name) != "" && bundleHashes.ReplaceAllString(name, "") == bundlePrefix(base)
 }
 
 // BundleOwnerHash returns the hash that the names of an owner's bundles have.

@@ -115,13 +115,22 @@ func IsBuiltInTemplate(handle string, observed *gateway.LLMProviderTemplate) boo
 // TemplateUsers describes the first few LLM providers that name a template, sorted by handle. A
 // provider that names its template by an expression counts too: only the gateway can render it.
 func TemplateUsers(handle string, providers []gateway.LLMProvider) []string {
+	return templateUsers(handle, providers, func(s gateway.LLMProviderSpec) string { return s.Template })
+}
+
+// InboundTemplateUsers is TemplateUsers for the LLM proxies that name a template in inboundTemplate.
+func InboundTemplateUsers(handle string, proxies []gateway.LLMProxy) []string {
+	return templateUsers(handle, proxies, func(s gateway.LLMProxySpec) string { return strings.TrimSpace(s.InboundTemplate) })
+}
+
+func templateUsers[S gateway.ArtifactSpec[S]](handle string, all []gateway.Artifact[S], templateOf func(S) string) []string {
 	var users []string
-	for _, p := range providers {
-		switch {
-		case strings.EqualFold(p.Spec.Template, handle): // SQL Server ignores case.
-			users = append(users, fmt.Sprintf("%q", p.Metadata.Name))
-		case strings.Contains(p.Spec.Template, ExpressionStart):
-			users = append(users, fmt.Sprintf("%q (whose template is an expression that may name this one)", p.Metadata.Name))
+	for _, a := range all {
+		switch template := templateOf(a.Spec); {
+		case strings.EqualFold(template, handle): // SQL Server ignores case.
+			users = append(users, fmt.Sprintf("%q", a.Metadata.Name))
+		case strings.Contains(template, ExpressionStart):
+			users = append(users, fmt.Sprintf("%q (whose template is an expression that may name this one)", a.Metadata.Name))
 		}
 	}
 	return firstUsers(users)

@@ -16,11 +16,7 @@ limitations under the License.
 
 package translate
 
-import (
-	"encoding/json"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
-)
+import "github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 
 // Needs returns the test of whether an object keeps the object with a handle from being deleted. It
 // returns nil for a kind that no object's spec can hold on to.
@@ -34,7 +30,10 @@ func Needs(kind gateway.Kind) func(user gateway.Document, handle string) bool {
 	case gateway.KindLLMProvider:
 		return neededBy(gateway.KindLLMProxy, ProviderUsers)
 	case gateway.KindLLMProviderTemplate:
-		return neededBy(gateway.KindLLMProvider, TemplateUsers)
+		byProvider, byProxy := neededBy(gateway.KindLLMProvider, TemplateUsers), neededBy(gateway.KindLLMProxy, InboundTemplateUsers)
+		return func(user gateway.Document, handle string) bool {
+			return byProvider(user, handle) || byProxy(user, handle)
+		}
 	default:
 		return nil
 	}
@@ -42,11 +41,6 @@ func Needs(kind gateway.Kind) func(user gateway.Document, handle string) bool {
 
 func neededBy[S gateway.ArtifactSpec[S]](kind gateway.Kind, users func(string, []gateway.Artifact[S]) []string) func(gateway.Document, string) bool {
 	return func(user gateway.Document, handle string) bool {
-		if user.Kind != kind {
-			return false
-		}
-		a := gateway.Artifact[S]{Metadata: user.Metadata}
-		_ = json.Unmarshal(user.Spec, &a.Spec) // The fields that do decode are enough.
-		return len(users(handle, []gateway.Artifact[S]{a})) > 0
+		return user.Kind == kind && len(users(handle, []gateway.Artifact[S]{gateway.ArtifactIn[S](user)})) > 0
 	}
 }

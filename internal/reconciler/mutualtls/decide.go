@@ -42,6 +42,8 @@ func decideUsable(r reference, c *v1alpha1.Certificate, endpoint string) *rules.
 		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q is on another gateway; give both resources the same providerConfigRef", r.field, r.name)
 	case at.Usage != r.usage:
 		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q has the usage %s; name a Certificate with the usage %s", r.field, r.name, at.Usage, r.usage)
+	case at.Role == v1alpha1.CertificateRoleRelay:
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q has the role relay, so it admits no caller; name a Certificate with the CAs of the callers", r.field, r.name)
 	case isBorrowed(at):
 		return rules.Problemf(v1alpha1.ReasonRefused, "%s: Certificate %q has not uploaded the key of its identity; give the Certificate a tlsSecretRef and the default managementPolicies, and check its conditions", r.field, r.name)
 	default:

@@ -61,6 +61,7 @@ apiVersion: gateway.api-platform.wso2.com/v1
 kind: Certificate
 metadata: {name: ca, namespace: shop}
 spec: {displayName: shop-ca, certificate: {valueFrom: {name: vault, key: ca.pem}}}
+status: {id: 5a0e0c1e-0000-4000-8000-000000000004}
 ---
 apiVersion: gateway.api-platform.wso2.com/v1
 kind: ManagedSecret
