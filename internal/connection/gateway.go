@@ -158,6 +158,7 @@ type gate struct {
 	census    census
 	apiCensus apiCensus
 	search    secretSearch
+	sizeLimit knownLimit
 	// listed has the lists of subscriptions by filter and a table of artifacts by kind, if
 	// Options.Snapshot is true.
 	listed sync.Map
@@ -212,7 +213,7 @@ func (l *gate) Enter(ctx context.Context, c gateway.Call) (func(gateway.Outcome)
 			l.extraAttempt.Store(v == noResponse)
 		}
 		done(v, message)
-		if !l.census.refused(ctx, o.Err, l.pool.o.Now()) {
+		if !asksForLimit(ctx) && !l.census.refused(ctx, o.Err, l.pool.o.Now()) {
 			l.record(c, o, e)
 		}
 	}, nil

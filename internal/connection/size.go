@@ -18,9 +18,12 @@ package connection
 
 import (
 	"context"
+	"sync"
 	"sync/atomic"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // EstimateSize returns the size of the gateway's snapshots by the lists that are cached anyway, and
@@ -56,6 +59,36 @@ func (p *Pool) EstimateSize(ref Ref) (size capacity.Size, settled bool) {
 		}
 	}
 	return size, settled
+}
+
+// A knownLimit is the result of the last question for a gateway's size limit.
+type knownLimit struct {
+	mu    sync.Mutex
+	until time.Time
+	limit capacity.Limit
+	err   error
+}
+
+// limitKey marks the context of that question. Its failure is no fault of the provider config, whose
+// resources may need no Agents.
+type limitKey struct{}
+
+func asksForLimit(ctx context.Context) bool { return ctx.Value(limitKey{}) != nil }
+
+// SizeLimit returns the limit of the gateway's snapshots. It asks once in each poll, because a gateway can be
+// upgraded and rolled back under one address.
+func (g *Gateway) SizeLimit(ctx context.Context) (capacity.Limit, error) {
+	known, o := &g.gate.sizeLimit, &g.gate.pool.o
+	known.mu.Lock()
+	defer known.mu.Unlock()
+	if now := o.Now(); !now.Before(known.until) {
+		_, err := g.ListArtifacts(context.WithValue(ctx, limitKey{}, true), gateway.KindAgent)
+		known.until, known.limit, known.err = now.Add(o.DriftInterval), capacity.LimitOf(err == nil), err
+		if gateway.IsHidden(err) {
+			known.err = nil
+		}
+	}
+	return known.limit, known.err
 }
 
 // A listSize is the size of the objects in the last list, or nil before the first.

@@ -25,16 +25,22 @@ import (
 )
 
 func TestCapacity(t *testing.T) {
-	f := newFixture(t, emulator.Options{})
-	// Each of 100 chains repeats the policy, so one API takes 43 % of the limit.
+	// Each of 100 chains repeats the policy, so one API takes 43 % of 4 MiB.
 	operations := make([]any, 100)
 	for i := range operations {
 		operations[i] = fields{"method": "GET", "path": fmt.Sprint("/", i)}
 	}
 	large := fields{"operations": operations, "policies": []any{fields{"name": "set-headers", "version": "v1", "params": fields{"text": strings.Repeat("x", 17700)}}}}
-	for i, want := range [][]string{nil, {"capacity warning"}, {"capacity error"}} {
-		f.addAPI(fmt.Sprint("api", i), fmt.Sprint("/api", i), large)
-		_, lines := f.check(len(want))
-		f.want(lines, want...)
+	for version, apis := range map[emulator.Version][3]int{emulator.Version120: {1, 2, 3}, emulator.Version20260924: {7, 8, 10}} {
+		t.Run(string(version), func(t *testing.T) {
+			f, added := newFixture(t, emulator.Options{Version: version}), 0
+			for i, want := range [][]string{nil, {"capacity warning"}, {"capacity error"}} {
+				for ; added < apis[i]; added++ {
+					f.addAPI(fmt.Sprint("api", added), fmt.Sprint("/api", added), large)
+				}
+				_, lines := f.check(len(want))
+				f.want(lines, want...)
+			}
+		})
 	}
 }

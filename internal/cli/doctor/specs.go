@@ -30,10 +30,9 @@ import (
 // checkSpecs notes the specs that the gateway does not serve as they read.
 func checkSpecs(out findings, f *facts) {
 	out.needs(f, "the specs of some or all APIs", gateway.RoutedKinds()...)
-	hasAgents := f.Failed[gateway.KindAgent] == nil && !slices.Contains(f.Lacks, gateway.KindAgent)
 	g := specnote.Gateway{
 		Specs:        map[routing.ID]gateway.AnySpec{},
-		OtherVersion: hasAgents || f.generation == gateway.GenerationInPlace || out.report.Gateway.Version == version110,
+		OtherVersion: f.HasAgents() || f.generation == gateway.GenerationInPlace || out.report.Gateway.Version == version110,
 	}
 	if f.config != nil && f.config.Settings.Gateway != nil {
 		g.InvocationURL = f.config.Settings.Gateway.InvocationURL

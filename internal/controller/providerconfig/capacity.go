@@ -17,6 +17,7 @@ limitations under the License.
 package providerconfig
 
 import (
+	"context"
 	"slices"
 	"strings"
 
@@ -25,13 +26,29 @@ import (
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 )
 
+// capacityWarnings judges a gateway by its own limit, and asks for that only if the smallest would cause a
+// warning. settled is false while the size or the limit is not known.
+func (r *reconciler) capacityWarnings(ctx context.Context, ref connection.Ref) (_ []capacity.Warning, settled bool) {
+	size, settled := r.gateways.EstimateSize(ref)
+	if len(size.Warnings(capacity.SmallLimit)) == 0 {
+		return nil, settled
+	}
+	if gw, err := r.gateways.ForConfig(ctx, ref); err == nil {
+		if limit, err := gw.SizeLimit(ctx); err == nil {
+			return size.Warnings(limit), settled
+		}
+	}
+	return nil, false
+}
+
 // withCapacity appends the condition HasCapacity to cs, whose first element must be Ready. It sets Ready to
 // False if the gateway is full, because the router of a full gateway accepts no more changes.
-func withCapacity(pc config, cs []xpv2.Condition, size capacity.Size, settled bool) []xpv2.Condition {
-	c, ok := decideCapacity(pc.GetCondition(v1alpha1.TypeHasCapacity), size, settled)
+func withCapacity(pc config, cs []xpv2.Condition, warnings []capacity.Warning, settled bool) []xpv2.Condition {
+	c, ok := decideCapacity(pc.GetCondition(v1alpha1.TypeHasCapacity), warnings, settled)
 	if !ok {
 		return cs
 	}
@@ -44,8 +61,7 @@ func withCapacity(pc config, cs []xpv2.Condition, size capacity.Size, settled bo
 // decideCapacity returns the condition HasCapacity, and whether to set it. The condition first appears with
 // a warning: the size estimate may miss objects, so it cannot promise that there is room. An estimate that
 // has not settled, as after a restart, never clears or softens a warning.
-func decideCapacity(was xpv2.Condition, size capacity.Size, settled bool) (xpv2.Condition, bool) {
-	warnings := size.Warnings()
+func decideCapacity(was xpv2.Condition, warnings []capacity.Warning, settled bool) (xpv2.Condition, bool) {
 	full := slices.ContainsFunc(warnings, func(w capacity.Warning) bool { return w.Full })
 	if was.Status == corev1.ConditionFalse && !settled && (!full || was.Reason == v1alpha1.ReasonGatewayFull) {
 		return was, true

@@ -35,7 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
-// addLargeAPI adds an API whose policy chains take 43 % of the limit.
+// addLargeAPI adds an API whose policy chains take 43 % of 4 MiB.
 func addLargeAPI(t *testing.T, g *emulator.Server, handle string) {
 	t.Helper()
 	type fields = map[string]any
@@ -52,23 +52,25 @@ func addLargeAPI(t *testing.T, g *emulator.Server, handle string) {
 	}
 }
 
-// contract: C3, A10
-func TestCapacity(t *testing.T) {
-	e := scenario.NewEnv(t, scenario.Options{DriftInterval: time.Minute})
+// pollCapacity returns a function that lets a poll pass, wants the reasons of Ready and HasCapacity, and returns
+// the message of HasCapacity.
+func pollCapacity(t *testing.T, e *scenario.Env) func(ready, room xpv2.ConditionReason) string {
 	r := newReconciler(e, logging.NewNopLogger(), nil)
 	name := types.NamespacedName{Name: scenario.ConfigName}
 	e.Gateway.AddAPI("managed")
-	poll := func(ready, room xpv2.ConditionReason) (message string) {
+	return func(ready, room xpv2.ConditionReason) string {
 		t.Helper()
 		e.Advance(2 * time.Minute)
 		if _, err := e.Connection().ObserveRestAPI(t.Context(), connection.ReadOptions{Subscriber: name}, "managed"); err != nil {
 			t.Fatal(err)
 		}
 		e.Gateway.ResetJournal()
-		pc := r.new()
-		if _, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: name}); err != nil {
-			t.Fatal(err)
+		for range 2 {
+			if _, err := r.Reconcile(t.Context(), reconcile.Request{NamespacedName: name}); err != nil {
+				t.Fatal(err)
+			}
 		}
+		pc := r.new()
 		if err := e.Kube.Get(t.Context(), name, pc); err != nil {
 			t.Fatal(err)
 		}
@@ -79,10 +81,22 @@ func TestCapacity(t *testing.T) {
 		if n := e.Gateway.Count(emulator.Match{Kind: emulator.RestAPIs}); n > 0 {
 			t.Errorf("the estimate cost %d requests", n)
 		}
+		if n := e.Gateway.Count(emulator.Match{}); n > 1 {
+			t.Errorf("the limit cost %d requests in one poll", n)
+		}
 		return got.Message
 	}
+}
+
+// contract: C3, A10
+func TestCapacity(t *testing.T) {
+	e := scenario.NewEnv(t, scenario.Options{DriftInterval: time.Minute})
+	poll := pollCapacity(t, e)
 	addLargeAPI(t, e.Gateway, "first")
 	poll(xpv2.ReasonAvailable, "")
+	if n := e.Gateway.Count(emulator.Match{}); n > 0 {
+		t.Errorf("a small gateway got %d requests", n)
+	}
 	addLargeAPI(t, e.Gateway, "second")
 	before := poll(xpv2.ReasonAvailable, v1alpha1.ReasonGatewayNearlyFull)
 	e.Gateway.AddAPI("small")
@@ -98,14 +112,55 @@ func TestCapacity(t *testing.T) {
 	poll(xpv2.ReasonAvailable, v1alpha1.ReasonBelowLimit)
 }
 
+// contract: C3, A10
+func TestCapacityOfEachVersion(t *testing.T) {
+	e := scenario.NewEnv(t, scenario.Options{DriftInterval: time.Minute, Gateway: emulator.Options{Version: emulator.Version20260924}})
+	poll, added := pollCapacity(t, e), 0
+	growTo := func(apis int) {
+		for ; added < apis; added++ {
+			addLargeAPI(t, e.Gateway, fmt.Sprint("large", added))
+		}
+	}
+	answerAgents := func(status int) {
+		e.Gateway.Inject(emulator.FailOnce(emulator.Match{Kind: emulator.Agents}, emulator.Status(status, "no")))
+	}
+	growTo(3)
+	poll(xpv2.ReasonAvailable, "")
+
+	t.Log("A failure is no sign of an older gateway.")
+	answerAgents(http.StatusInternalServerError)
+	poll(xpv2.ReasonAvailable, "")
+
+	t.Log("A rollback lowers the limit, and an upgrade raises it.")
+	e.Gateway.SetVersion(emulator.Version120)
+	poll(v1alpha1.ReasonGatewayFull, v1alpha1.ReasonGatewayFull)
+	e.Gateway.SetVersion(emulator.Version2026100)
+	poll(xpv2.ReasonAvailable, v1alpha1.ReasonBelowLimit)
+
+	t.Log("A gateway whose Agents are hidden may be an older one.")
+	answerAgents(http.StatusForbidden)
+	poll(v1alpha1.ReasonGatewayFull, v1alpha1.ReasonGatewayFull)
+
+	growTo(8)
+	if message := poll(xpv2.ReasonAvailable, v1alpha1.ReasonGatewayNearlyFull); !strings.Contains(message, "of the 16 MiB") {
+		t.Errorf("got %q", message)
+	}
+	growTo(10)
+	poll(v1alpha1.ReasonGatewayFull, v1alpha1.ReasonGatewayFull)
+
+	t.Log("A failure clears no warning.")
+	answerAgents(http.StatusInternalServerError)
+	poll(v1alpha1.ReasonGatewayFull, v1alpha1.ReasonGatewayFull)
+}
+
 // After a restart, the lists arrive one by one.
 func TestUnsettledCapacity(t *testing.T) {
-	nearlyFull, full := capacity.Size{Keys: capacity.Limit}, capacity.Size{Keys: capacity.Limit + 1}
+	nearlyFull, full := []capacity.Warning{{Remedy: "Delete keys."}}, []capacity.Warning{{Full: true, Remedy: "Delete keys."}}
 	for name, tc := range map[string]struct {
-		was, is capacity.Size
+		was, is []capacity.Warning
 		want    xpv2.ConditionReason
 	}{
-		"NothingListed": {nearlyFull, capacity.Size{}, v1alpha1.ReasonGatewayNearlyFull},
+		"NothingListed": {nearlyFull, nil, v1alpha1.ReasonGatewayNearlyFull},
 		"PartlyListed":  {full, nearlyFull, v1alpha1.ReasonGatewayFull},
 		"Worse":         {nearlyFull, full, v1alpha1.ReasonGatewayFull},
 	} {

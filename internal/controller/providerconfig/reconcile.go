@@ -115,9 +115,9 @@ func (r *reconciler) Reconcile(ctx context.Context, req reconcile.Request) (reco
 	health, _ := r.gateways.Health(ref)
 	pc.SetGatewayStatus(gatewayStatus(currentGatewayStatus(pc), health))
 	pc.SetUnownedSubscriptions(r.gateways.CountUnowned(ctx, ref, pc.GetUnownedSubscriptions()))
-	size, settled := r.gateways.EstimateSize(ref)
+	warnings, settled := r.capacityWarnings(ctx, ref)
 	noted := withURLNotes(pc, withSelectorNote(pc, conditions(pc.GetGeneration(), health, cause)))
-	r.reporter.setConditions(ref, health.Endpoint, pc, withoutUninformed(pc, withCapacity(pc, noted, size, settled))...)
+	r.reporter.setConditions(ref, health.Endpoint, pc, withoutUninformed(pc, withCapacity(pc, noted, warnings, settled))...)
 	pc.SetObservedGeneration(pc.GetGeneration())
 	if err := r.client.Status().Update(ctx, pc); err != nil {
 		return writeFailed(errors.Wrap(err, "cannot update the status of the provider config"))

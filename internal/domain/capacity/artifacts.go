@@ -29,6 +29,8 @@ const (
 	routeBytes  = 485
 	chainBytes  = 236
 	policyBytes = 92
+	// chainNameBytes is the field canonical_chain_key of a route.
+	chainNameBytes = 30
 	// llmRouteBytes names the provider and its template.
 	llmRouteBytes = 65
 	// headerPolicyBytes is a policy that the gateway adds to set a header or to deny a call.
@@ -145,6 +147,7 @@ func (a artifact) size() Size {
 		for _, o := range a.operations {
 			name := len(o.method) + context + len(o.path) + len(host)
 			s.Routes += route + name + len(o.path) + len(host)
+			s.ChainNames += chainNameBytes + name
 			s.Policies += chainBytes + name + names + a.policies + o.policies
 		}
 	}

@@ -16,10 +16,9 @@ limitations under the License.
 
 // Package capacity estimates how full a gateway is, without any I/O.
 //
-// The gateway's controller sends its policy engine four snapshots, each in one gRPC message. The
-// engine keeps gRPC's limit of 4 MiB for a message, and a larger one ends the stream that all four
-// share. It then connects again and again, and gets another snapshot only if that happens to be sent
-// first. The sizes here were measured on gateway 1.2.0, and test/conformance checks them.
+// The gateway's controller sends its policy engine four snapshots, each in one gRPC message. A message
+// above the Limit ends the stream that all four share. The engine then connects again and again, and gets
+// another snapshot only if that happens to be sent first. test/conformance checks the sizes here.
 package capacity
 
 import (
@@ -28,8 +27,28 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// Limit is the size in bytes of the largest snapshot that the policy engine takes.
-const Limit = 4 << 20
+// A Limit is the size in bytes of the largest snapshot that reaches a gateway's router.
+type Limit int
+
+// The limits, which no setting of a gateway changes.
+const (
+	// SmallLimit is gRPC's default, which the policy engine keeps up to gateway 1.2.0.
+	SmallLimit Limit = 4 << 20
+	// LargeLimit is that of both the controller and the policy engine since gateway 2026.09.24. See
+	// https://github.com/wso2/api-platform/blob/gateway/v2026.09.24/gateway/gateway-controller/pkg/policyxds/server.go.
+	LargeLimit Limit = 16 << 20
+)
+
+// LimitOf returns the limit of a gateway. No gateway tells its version, but the release that raised the limit
+// also added the kind Agent. A gateway that is not known to have that kind gets the limit that warns too early.
+func LimitOf(hasAgents bool) Limit {
+	if hasAgents {
+		return LargeLimit
+	}
+	return SmallLimit
+}
+
+func (l Limit) String() string { return fmt.Sprintf("%d MiB", l>>20) }
 
 // warnPercent is the share of the limit from which a snapshot is nearly full.
 const warnPercent = 80
@@ -37,11 +56,21 @@ const warnPercent = 80
 // A Size has the estimated bytes of each snapshot.
 type Size struct {
 	Routes, Policies, Subscriptions, Keys int
+	// ChainNames is what the routes take in addition since gateway 2026.09.24, where each names its chain.
+	ChainNames int
+}
+
+// RoutesUnder returns the size of the routes at a gateway with a limit.
+func (s Size) RoutesUnder(limit Limit) int {
+	if limit == LargeLimit {
+		return s.Routes + s.ChainNames
+	}
+	return s.Routes
 }
 
 // Plus returns the sum of two sizes.
 func (s Size) Plus(o Size) Size {
-	return Size{s.Routes + o.Routes, s.Policies + o.Policies, s.Subscriptions + o.Subscriptions, s.Keys + o.Keys}
+	return Size{s.Routes + o.Routes, s.Policies + o.Policies, s.Subscriptions + o.Subscriptions, s.Keys + o.Keys, s.ChainNames + o.ChainNames}
 }
 
 // Sum returns the size of all objects of a list.
@@ -64,22 +93,25 @@ type Warning struct {
 
 // Warnings returns a warning for each snapshot from 80 % of the limit. Routes and their policies
 // share one, since they have the same cause.
-func (s Size) Warnings() []Warning {
+func (s Size) Warnings(limit Limit) []Warning {
 	var warnings []Warning
 	for _, snapshot := range []struct {
 		bytes           int
 		content, remedy string
 	}{
-		{max(s.Routes, s.Policies), "operations and their policies", "Delete APIs (undeployed ones count too), move some to another gateway, or use fewer operations, hosts or policy parameters."},
+		{max(s.RoutesUnder(limit), s.Policies), "operations and their policies", "Delete APIs (undeployed ones count too), move some to another gateway, or use fewer operations, hosts or policy parameters."},
 		{s.Subscriptions, "active subscriptions", "Revoke or delete subscriptions, or move some APIs to another gateway."},
 		{s.Keys, "API keys", "Delete API keys, or move some APIs to another gateway."},
 	} {
-		w := Warning{Full: snapshot.bytes > Limit, Percent: snapshot.bytes / (Limit / 100), Remedy: snapshot.remedy}
+		w := Warning{Full: snapshot.bytes > int(limit), Percent: snapshot.bytes / (int(limit) / 100), Remedy: snapshot.remedy}
+		if limit == SmallLimit {
+			w.Remedy += fmt.Sprintf(" Gateways since 2026.09.24 accept %s.", LargeLimit)
+		}
 		switch {
 		case w.Full:
-			w.Problem = fmt.Sprintf("changes and revocations no longer reach the router, or only by chance: by estimate, the gateway's %s exceed the 4 MiB that its policy engine accepts", snapshot.content)
+			w.Problem = fmt.Sprintf("changes and revocations no longer reach the router, or only by chance: by estimate, the gateway's %s exceed the %s that its policy engine accepts", snapshot.content, limit)
 		case w.Percent >= warnPercent:
-			w.Problem = fmt.Sprintf("by estimate, the gateway's %s take %d %% or more of the 4 MiB that its policy engine accepts; above that limit, changes and revocations will not reach the router reliably", snapshot.content, warnPercent)
+			w.Problem = fmt.Sprintf("by estimate, the gateway's %s take %d %% or more of the %s that its policy engine accepts; above that limit, changes and revocations will not reach the router reliably", snapshot.content, warnPercent, limit)
 		default:
 			continue
 		}

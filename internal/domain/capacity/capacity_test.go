@@ -27,28 +27,33 @@ import (
 )
 
 func TestWarnings(t *testing.T) {
-	for name, tc := range map[string]struct {
-		size Size
-		// want has, for each warning, whether it is Full.
-		want []bool
-	}{
-		"SnapshotsDoNotAddUp": {Size{Limit * 79 / 100, Limit * 79 / 100, Limit * 79 / 100, Limit * 79 / 100}, nil},
-		"Routes":              {Size{Routes: Limit * 80 / 100}, []bool{false}},
-		"AtTheLimit":          {Size{Policies: Limit}, []bool{false}},
-		"AboveTheLimit":       {Size{Routes: Limit + 1, Policies: Limit + 1}, []bool{true}},
-		"Two":                 {Size{Subscriptions: Limit, Keys: Limit + 1}, []bool{false, true}},
-	} {
-		var got []bool
-		for _, w := range tc.size.Warnings() {
-			got = append(got, w.Full)
-		}
-		if diff := cmp.Diff(tc.want, got); diff != "" {
-			t.Errorf("%s: -want, +got:\n%s", name, diff)
+	for limit, text := range map[Limit]string{LimitOf(false): "the 4 MiB", LimitOf(true): "the 16 MiB"} {
+		n := int(limit)
+		for name, tc := range map[string]struct {
+			size Size
+			// want has, for each warning, whether it is Full.
+			want []bool
+		}{
+			"SnapshotsDoNotAddUp": {Size{n * 79 / 100, n * 79 / 100, n * 79 / 100, n * 79 / 100, 0}, nil},
+			"Routes":              {Size{Routes: n * 80 / 100}, []bool{false}},
+			"AtTheLimit":          {Size{Policies: n}, []bool{false}},
+			"AboveTheLimit":       {Size{Routes: n + 1, Policies: n + 1}, []bool{true}},
+			"Two":                 {Size{Subscriptions: n, Keys: n + 1}, []bool{false, true}},
+		} {
+			var got []bool
+			for _, w := range tc.size.Warnings(limit) {
+				if got = append(got, w.Full); !strings.Contains(w.Problem, text) {
+					t.Errorf("%s: want %q in %q", name, text, w.Problem)
+				}
+			}
+			if diff := cmp.Diff(tc.want, got); diff != "" {
+				t.Errorf("%s of %s: -want, +got:\n%s", name, limit, diff)
+			}
 		}
 	}
 }
 
-// The wanted sizes are those of gateway 1.2.0, from samples of test/conformance.
+// The wanted sizes are those of gateways 1.2.0 and 2026.10.0, from samples of test/conformance.
 func TestMeasuredSizes(t *testing.T) {
 	const handle = "conformance-01234567-0001"
 	api := func(policies ...gateway.Policy) *gateway.RestAPI {
@@ -64,6 +69,7 @@ func TestMeasuredSizes(t *testing.T) {
 	large := gateway.Policy{Name: "set-headers", Params: gateway.Params(`{"request":{"headers":[{"name":"X-Large","value":"` + strings.Repeat("x", 2000) + `"}]}}`)}
 	for name, tc := range map[string]struct{ got, want int }{
 		"Route":        {OfRestAPI(api()).Routes / 50, 662},
+		"NewerRoute":   {OfRestAPI(api()).RoutesUnder(LargeLimit) / 50, 735},
 		"Chain":        {OfRestAPI(api()).Policies / 50, 309},
 		"LargeParams":  {OfRestAPI(api(large)).Policies / 50, 2497},
 		"Subscription": {OfSubscription(&gateway.Subscription{Status: gateway.SubscriptionActive}).Subscriptions, 164},
