@@ -28,6 +28,8 @@ type router struct {
 	artifacts map[string]*servedArtifact
 	// snapshot counts the changes of artifacts. It decides between twins.
 	snapshot int
+	// withheld has the routes that a start has got wrong, until the next change of any artifact.
+	withheld map[*servedArtifact][]route
 
 	// tokens are those of ACTIVE subscriptions, and tokenOf has them by subscription ID.
 	tokens  map[apiToken]bool
@@ -184,12 +186,14 @@ func (s *store) loadEverything() {
 }
 
 func (r *router) serve(a *servedArtifact) {
+	r.rebuild()
 	r.releaseCounters(r.artifacts[a.id], a)
 	r.artifacts[a.id] = a
 	r.snapshot++
 }
 
 func (r *router) remove(artifact string) {
+	r.rebuild()
 	delete(r.artifacts, artifact)
 	delete(r.keys, artifact)
 	delete(r.keyIDs, artifact)
@@ -253,14 +257,4 @@ func (g *Gateway) RouterCredentials(handle string) (all []RouterCredential) {
 		}
 	}
 	return all
-}
-
-// Restart gives the router the database's content at once, as a start of the gateway's controller
-// does: every artifact is rendered with the current secrets, templates and LLM providers, and no
-// lost event matters any more. An artifact that CanRestart reports is left out.
-func (g *Gateway) Restart() {
-	g.store.lock()
-	defer g.store.mu.Unlock()
-	g.store.events.waiting = nil
-	g.store.loadEverything()
 }
