@@ -23,6 +23,7 @@ import (
 	"strings"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/specnote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -58,6 +59,20 @@ func (f *facts) backendOf(r route, c call) string {
 		rest += "/"
 	}
 	return u.Scheme + "://" + u.Host + cmp.Or(base+rest, "/")
+}
+
+// restartNotes returns the notes on an artifact, and on the LLM providers to which it passes calls.
+func (f *facts) restartNotes(a *artifact) []string {
+	notes := specnote.Texts(specnote.OfRestart(a.spec, f.mayBe120))
+	proxy, _ := a.spec.(gateway.LLMProxySpec)
+	for _, next := range f.artifacts {
+		if next.Kind == gateway.KindLLMProvider && slices.Contains(proxy.NeededProviders(), next.Metadata.Name) {
+			for _, note := range f.restartNotes(next) {
+				notes = append(notes, "in "+routing.IDOf(next.Routed).String()+", "+note)
+			}
+		}
+	}
+	return notes
 }
 
 // backendOfProxy follows a call to the route of the proxy's LLM provider, unless a policy chooses among several.

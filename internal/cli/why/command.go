@@ -130,6 +130,7 @@ func (c *Command) gather(ctx context.Context, env *command.Env, asked call) (*fa
 		env.Log.Warnf("The report names no resource to edit: %s", err)
 	}
 	f.artifacts, f.failed, f.isAt, f.is110, f.now = artifactsOf(all, f.cluster), all.Failed, gw.IsAt, gw.ServesMixedSchemes(), time.Now()
+	f.mayBe120 = !f.is110 && !all.HasAgents()
 	if best, _ := takers(asked, routesOf(f.artifacts)); len(best) > 0 && f.caller != nil {
 		a := best[0].of
 		if a.Kind == gateway.KindRestAPI {
@@ -184,6 +185,7 @@ func (r *Report) write(env *command.Env, format string) error {
 	line("Caller", r.Callers...)
 	line("Plan", r.Plan)
 	line("Backend", r.Backend)
+	line("Note", r.Notes...)
 	line("Unknown", r.Unknown...)
 	refusal := terminal.Safe(fmt.Sprintf("%d: %s", r.Status, r.Reason))
 	switch {

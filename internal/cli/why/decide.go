@@ -58,6 +58,9 @@ type Report struct {
 	Plan     string   `json:"plan,omitempty"`
 	Backend  string   `json:"backend,omitempty"`
 	Unknown  []string `json:"unknown,omitempty"`
+
+	// Notes say what a restart of the controller, which nothing shows, would do to the call. They change no verdict.
+	Notes []string `json:"notes,omitempty"`
 }
 
 // answer and doubt do nothing once the call has its answer, since later policies do not run.
@@ -80,11 +83,13 @@ const (
 	policyKey   = "api-key-auth"
 )
 
+const reachesBackend = "the call goes to the backend, unless a rate limit is spent (429) or the backend is down (503)"
+
 func decide(c call, f *facts) *Report {
 	r, all := &Report{}, routesOf(f.artifacts)
 	r.doubt(f.unseenRoutes(c, all)...)
 	if best, vhost := takers(c, all); len(best) > 0 {
-		r.Route = best[0].String()
+		r.Route, r.Notes = best[0].String(), f.restartNotes(best[0].of)
 		f.judgeRivals(r, best)
 		r.doubt(best[0].of.skippedPolicy())
 		f.judgePolicies(r, c, best[0])
@@ -102,8 +107,10 @@ func decide(c call, f *facts) *Report {
 		r.Verdict = Unknown
 	case r.Status >= http.StatusBadRequest:
 		r.Verdict = Refused
+	case len(r.Notes) > 0:
+		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, reachesBackend)+"; but after a restart of the controller, see the note"
 	default:
-		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, "the call goes to the backend, unless a rate limit is spent (429) or the backend is down (503)")
+		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, reachesBackend)
 	}
 	return r
 }

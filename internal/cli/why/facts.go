@@ -44,8 +44,9 @@ type call struct {
 type facts struct {
 	artifacts []*artifact
 	failed    map[gateway.Kind]error
-	is110     bool
 	now       time.Time
+	// mayBe120 is false if the gateway has shown that it is another version.
+	is110, mayBe120 bool
 
 	// cluster is nil if it cannot be read. isAt reports whether the endpoint in a status is this gateway's.
 	cluster *inventory.Cluster

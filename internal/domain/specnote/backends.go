@@ -120,7 +120,7 @@ func ignoredHost(spec gateway.AnySpec) (notes []Note) {
 		switch {
 		case alwaysRewrites && (setsHost || b.HostRewrite == "manual"):
 			notes = append(notes, Note{
-				Effect:     "always gets the host of its URL as Host, because gateway 1.2.0 ignores hostRewrite and the policy host-rewrite for this kind",
+				Effect:     "always gets the host of its URL as Host, because the gateway ignores hostRewrite and the policy host-rewrite for this kind",
 				Correction: "remove them, and put the host that the backend expects into the URL",
 			}.at(b.field))
 		case setsHost && cmp.Or(b.HostRewrite, "auto") == "auto":

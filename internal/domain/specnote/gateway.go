@@ -18,7 +18,6 @@ package specnote
 
 import (
 	"cmp"
-	"fmt"
 	"maps"
 	"net/url"
 	"slices"
@@ -76,9 +75,10 @@ func sharedClusters(g Gateway, out ByArtifact) {
 	used := map[cluster]bool{}
 	for id, spec := range g.Specs {
 		for _, b := range backendsOf(spec) {
-			address, _ := routing.Backend(spec.Summary(), b.Upstream)
+			address, definition := routing.Backend(spec.Summary(), b.Upstream)
 			u, err := url.Parse(address)
-			if err != nil || u.Hostname() == "" {
+			// A definition with TLS settings gets a cluster of its own.
+			if err != nil || u.Hostname() == "" || definition.TLS != nil {
 				continue
 			}
 			c := cluster{host: u.Hostname(), port: cmp.Or(u.Port(), "80"), sandbox: b.sandbox}
@@ -92,7 +92,7 @@ func sharedClusters(g Gateway, out ByArtifact) {
 		rival := u.cluster
 		if rival.tls = !u.tls; used[rival] {
 			out.add(u.id, Note{
-				Effect:     "has a host and port that the gateway calls with both http and https, and gateway 1.2.0 picks one of the two for all APIs, so calls can fail or go without TLS",
+				Effect:     "has a host and port that the gateway calls with both http and https, and it picks one of the two for all APIs, so calls can fail or go without TLS",
 				Correction: "use one scheme for that host and port in all APIs, or another name for the host",
 			}.at(u.field))
 		}
@@ -186,41 +186,4 @@ func proxyTimeouts(g Gateway, out ByArtifact) {
 			}
 		}
 	}
-}
-
-// AfterRestart belongs to every advice to restart the gateway's controller. See https://github.com/wso2/api-platform/issues/3197.
-const AfterRestart = "after a restart, change spec.forProvider.annotations of any one API, so that gateway 1.2.0 rebuilds all routes"
-
-func brokenByRestart(g Gateway, out ByArtifact) {
-	if g.OtherVersion {
-		return
-	}
-	for id := range g.Specs {
-		if id.Kind.IsOptional() {
-			return // Gateway 1.2.0 lacks the kind.
-		}
-	}
-	for id, spec := range g.Specs {
-		if field := lostAtRestart(spec); field != "" {
-			out.add(id, Note{Effect: "makes calls fail when the controller of gateway 1.2.0 restarts, until an API is written", Correction: AfterRestart, Circumstantial: true}.at(field))
-		}
-	}
-}
-
-// lostAtRestart returns the first field that the first snapshot after a start gets wrong, or "".
-func lostAtRestart(spec gateway.AnySpec) string {
-	switch s := spec.Summary(); {
-	case s.Sandbox != nil:
-		return "upstream.sandbox"
-	case len(s.UpstreamDefinitions) > 0:
-		return "upstreamDefinitions"
-	case len(s.Hosts()) > 1:
-		return hostField(spec)
-	case len(providersOf(spec)) > 1:
-		return "additionalProviders"
-	}
-	if i := slices.IndexFunc(spec.Served(), func(o gateway.ServedOperation) bool { return len(o.Headers) > 0 }); i >= 0 {
-		return fmt.Sprintf("operations[%d].match.headers", i)
-	}
-	return ""
 }

@@ -33,8 +33,8 @@ var misreadings = map[routing.Misreading]string{
 	routing.AsText:          "is taken as text, because the router knows only plain paths, {name} and a final /*, so its calls" + elsewhere,
 	routing.AsOneSegment:    "has more than a name in braces, which is taken as text: the parameter matches only one segment, so deeper calls" + elsewhere,
 	routing.AsAnyValue:      "has more than a name in braces, which is taken as text, so the parameter matches any value",
-	routing.ParameterAsText: "has a parameter before /*, which gateway 1.2.0 takes for literal text, so its calls" + elsewhere,
-	routing.PrefixAsExact:   "has the type PathPrefix, which gateway 1.2.0 ignores, so calls below it" + elsewhere,
+	routing.ParameterAsText: "has a parameter before /*, which the gateway takes for literal text, so its calls" + elsewhere,
+	routing.PrefixAsExact:   "has the type PathPrefix, which the gateway ignores, so calls below it" + elsewhere,
 }
 
 // IsOfGreedyParameter is true for the note that a parameter matches only one segment.

@@ -15,7 +15,7 @@ limitations under the License.
 */
 
 // Package specnote finds what a gateway accepts in a spec, but does not serve as the spec reads. It does no
-// I/O. The facts are those of gateway 1.2.0, and test/conformance shows when a gateway differs.
+// I/O. The facts are those of gateways 1.2.0 to 2026.10.0, and test/conformance shows when a gateway differs.
 package specnote
 
 import (

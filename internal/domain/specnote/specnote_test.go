@@ -102,6 +102,7 @@ func TestBesideAnother(t *testing.T) {
 	}{
 		"DefaultPorts":        {calling("https://b"), calling("http://b"), ""},
 		"ThroughDefinition":   {calling("https://b"), pooled, "without TLS"},
+		"OwnCluster":          {calling("http://b:443"), api(`upstream: {main: {ref: a}}, upstreamDefinitions: [{name: a, tls: {identity: i}, upstreams: [{url: "https://b"}]}]`), ""},
 		"SandboxCluster":      {calling("https://b:1"), api(`upstream: {sandbox: {url: "http://b:1"}}`), ""},
 		"UndeployedRival":     {calling("https://b:1"), api(`deploymentState: undeployed, upstream: {main: {url: "http://b:1"}}`), ""},
 		"WildcardHost":        {provider(guarded + `vhost: "*.example.org:8443"`), api(`vhosts: {main: "*"}`), "vhost covers"},

@@ -68,7 +68,7 @@ func Notes(spec gateway.AnySpec) (notes []specnote.Note) {
 			if fault := faultOf(p.ExecutionCondition); fault != "" {
 				notes = append(notes, specnote.Note{
 					Field:      fmt.Sprintf("the executionCondition of the policy %s for %s %s", p.Name, o.Method, cmp.Or(o.Path, "/")),
-					Effect:     fault + ", so gateway 1.2.0 answers each call with 500",
+					Effect:     fault + ", so the gateway answers each call with 500",
 					Correction: `write CEL such as request.Method == "POST" or "x-debug" in request.Headers, and mind the capitals`,
 				})
 			}
