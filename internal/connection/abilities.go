@@ -17,15 +17,25 @@ limitations under the License.
 package connection
 
 // These methods name the differences between gateway generations. All are false while the generation is unknown.
+// They only predict the next answer, which another replica may give: see gateway.Subscription.FromInPlace.
+
+// ExpectedGeneration is Generation, unless the last answer came from a legacy gateway. No provider config can give a
+// gateway features that it lacks, as after the rollback of an upgrade.
+func (g *Gateway) ExpectedGeneration() Generation {
+	if _, detected := g.gate.endpoint.known(); detected == GenerationLegacy {
+		return detected
+	}
+	return g.Generation()
+}
 
 // AcceptsIDs reports whether a new subscription gets the ID that its create requests.
-func (g *Gateway) AcceptsIDs() bool { return g.Generation() == GenerationInPlace }
+func (g *Gateway) AcceptsIDs() bool { return g.ExpectedGeneration() == GenerationInPlace }
 
 // ChoosesIDs reports whether the gateway ignores the ID that a create requests.
-func (g *Gateway) ChoosesIDs() bool { return g.Generation() == GenerationLegacy }
+func (g *Gateway) ChoosesIDs() bool { return g.ExpectedGeneration() == GenerationLegacy }
 
 // UpdatesToken reports whether an update can change a subscription's token and plan.
-func (g *Gateway) UpdatesToken() bool { return g.Generation() == GenerationInPlace }
+func (g *Gateway) UpdatesToken() bool { return g.ExpectedGeneration() == GenerationInPlace }
 
 // UpdatesOnlyStatus reports whether the gateway accepts an update of token and plan, and ignores both.
-func (g *Gateway) UpdatesOnlyStatus() bool { return g.Generation() == GenerationLegacy }
+func (g *Gateway) UpdatesOnlyStatus() bool { return g.ExpectedGeneration() == GenerationLegacy }

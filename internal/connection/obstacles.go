@@ -62,7 +62,7 @@ func Occupied(key string) Obstacle { return Obstacle{id: obstacleID{key: key}} }
 
 // AsObstacle changes when other requests show that the gateway was upgraded or replaced. It costs no request.
 func (g *Gateway) AsObstacle() Obstacle {
-	describe := func() string { return fmt.Sprintln(g.Generation(), g.Location(), g.GatewayID()) }
+	describe := func() string { return fmt.Sprintln(g.ExpectedGeneration(), g.Location(), g.GatewayID()) }
 	return g.Obstacle("gateway "+g.version, describe(), func(context.Context) (string, error) { return describe(), nil })
 }
 

@@ -78,6 +78,10 @@ func (s *Subscription) generation() Generation {
 	}
 }
 
+// FromInPlace reports whether this answer came from an in-place gateway. A legacy gateway answers 200 to an update
+// of the token, and ignores it. During a rolling upgrade, each answer may come from either generation.
+func (s *Subscription) FromInPlace() bool { return s.generation() == GenerationInPlace }
+
 // SubscriptionFilter narrows a list of subscriptions. Empty fields match everything.
 type SubscriptionFilter struct {
 	// APIID is a handle or an internal ID. Surrounding white space is not trimmed.

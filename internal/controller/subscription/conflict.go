@@ -44,8 +44,16 @@ func (e *external) prove(ctx context.Context, c creation, t token.Token, candida
 		return false, nil
 	}
 	status := cmp.Or(e.statusToKeep(c.Desired, candidate), c.Desired.Status)
-	_, err := e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Request(c.Desired, status, t.Value))
-	if remote.Rejected(err) || gateway.IsNotFound(err) {
+	var answer *gateway.Subscription
+	var err error
+	if status != "" && status != candidate.Status {
+		// A legacy replica accepts any token, and would change the status of a subscription that may be a stranger's.
+		answer, err = e.Gateway.UpdateSubscription(ctx, candidate.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value})
+	}
+	if err == nil && (answer == nil || answer.FromInPlace()) {
+		answer, err = e.Gateway.UpdateSubscription(ctx, candidate.ID, update.Request(c.Desired, status, t.Value))
+	}
+	if remote.Rejected(err) || gateway.IsNotFound(err) || err == nil && !answer.FromInPlace() {
 		e.owners.Release(candidate)
 		return false, nil
 	}

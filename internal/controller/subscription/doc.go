@@ -69,6 +69,7 @@ limitations under the License.
 //	takeover  the provider config's ownership is Exclusive   it is the application's only one observeTakeover
 //
 // renamed.go has this kind's part in a rename, which package successor carries out.
+// rollback.go has the token confirmed again if a legacy gateway follows an in-place one.
 // former.go takes a withdrawal to a replaced subscription that a restore has brought back.
 //
 // Observe can run again within one reconcile, in three ways:

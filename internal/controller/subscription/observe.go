@@ -169,6 +169,8 @@ func (e *external) observeGone(ctx context.Context, in spec.Inputs) (*observatio
 
 // observeExisting runs the phases for an owned subscription that exists.
 func (e *external) observeExisting(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (o *observation, err error) {
+	e.observeRollback(live)
+	defer func() { e.reportUnconfirmed(in) }()
 	if e.owners.ReportUnowned(live) {
 		// A restore of the gateway may have brought back a subscription that a user had deleted to end a leak.
 		leak.Record(e.CR.Status.Leaks).ReopenUnlocated()

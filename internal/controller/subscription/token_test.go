@@ -431,8 +431,9 @@ func TestLegacyToken(t *testing.T) {
 		w := newWorld(t, emulator.Legacy, tokenSecret("tok", secretToken), subscription("s", never))
 		w.declare(configv1alpha1.GatewayGenerationLegacy)
 		w.settle("s")
-		// The generation is not declared, and the gateway applies the token.
+		// The gateway applies the token, and its answer hides that.
 		w.SetGeneration(emulator.InPlace)
+		w.Inject(emulator.FailOnce(emulator.Match{Method: http.MethodPut}, emulator.SetField("externalRefId", nil)))
 		w.setToken("tok", otherToken)
 		cr, err := w.reconcile("s")
 		wantRefused(t, cr, err, v1alpha1.ReasonLegacyGateway)

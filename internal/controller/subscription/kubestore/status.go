@@ -113,7 +113,10 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 	if at.Origin == "" && Imported(in.Baseline) {
 		at.Origin = v1alpha1.OriginImported
 	}
-	at.ID, at.ExternalRefID, at.ApplicationID = s.ID, s.ExternalRefID, s.ApplicationID
+	if at.ID != s.ID {
+		at.ExternalRefID = ""
+	}
+	at.ID, at.ApplicationID = s.ID, s.ApplicationID
 	at.APIID, at.APIInternalID = in.Desired.APIID, s.APIID
 	if in.Baseline != nil {
 		// The spec may have a refused edit.
@@ -133,6 +136,10 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 // ReportMutable writes the status and plan of a subscription into the resource's status.
 func (w Writer) ReportMutable(ctx context.Context, d spec.Desired, s *gateway.Subscription) {
 	at := &w.CR.Status.AtProvider
+	if s.ID == at.ID {
+		// A legacy gateway's answer leaves the field, which shows that an update may have changed the token.
+		at.ExternalRefID = cmp.Or(s.ExternalRefID, at.ExternalRefID)
+	}
 	at.Status, at.SubscriptionPlanID, at.SubscriptionPlanName = s.Status, s.SubscriptionPlanID, w.planName(ctx, d, s.SubscriptionPlanID)
 }
 

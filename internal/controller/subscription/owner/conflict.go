@@ -39,7 +39,7 @@ import (
 // DecideConflict says whether a create that got a 409 has collided with this resource's own subscription.
 func (j *Judge) DecideConflict(in spec.Inputs, there Obstacles) Verdict {
 	return Decide(in.Desired, there.Listed, there.taken.Has, collision{
-		Policy: j.AdoptionPolicy(), Exclusive: j.Gateway.Exclusive(), Generation: j.Gateway.Generation(),
+		Policy: j.AdoptionPolicy(), Exclusive: j.Gateway.Exclusive(), Generation: j.Gateway.ExpectedGeneration(),
 		RequestedID: in.Attempt.RequestedID, RequestedExists: there.IDTaken,
 	})
 }

@@ -19,6 +19,7 @@ package remote
 import (
 	"fmt"
 	"net/http"
+	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
@@ -26,6 +27,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
 // ProblemOf translates a failed request into the reason and message of the condition Applied.
@@ -57,6 +59,19 @@ func (e *Env) describeAPI() string {
 		return fmt.Sprintf("RestApi %q", p.APIIDRef.Name)
 	}
 	return "the RestApi that spec.forProvider.apiIdSelector selects"
+}
+
+// retryInAnotherWay is short, because the end of an overlap may have left the published token without a subscription.
+const retryInAnotherWay = 100 * time.Millisecond
+
+// CheckInPlace takes the result of an update that only an in-place gateway carries out. It turns the 200 of a legacy
+// gateway into an error. That answer has shown the generation, so the retry takes a legacy gateway's way.
+func CheckInPlace(answer *gateway.Subscription, err error) error {
+	if err != nil || answer.FromInPlace() {
+		return err
+	}
+	return scheduling.RetryAfter(rules.Problemf(v1alpha1.ReasonLegacyGateway, "a gateway before 2026.10.0 has answered an update of subscription %q, and cannot change its token or plan; "+
+		"the provider retries; if this lasts, check that all replicas of the gateway have the same version", answer.ID), retryInAnotherWay)
 }
 
 // Rejected reports whether the gateway definitely refused the content of a request.

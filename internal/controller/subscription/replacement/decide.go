@@ -17,6 +17,8 @@ limitations under the License.
 package replacement
 
 import (
+	"slices"
+
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 )
@@ -50,7 +52,10 @@ const (
 	stepDeleteSecond stepKind = "the overlap is over, or the replacement is abandoned"
 	stepMoveToken    stepKind = "the in-place overlap is over" //nolint:gosec // The text is a reason, not a token.
 
+	stepFallBack stepKind = "a legacy gateway answers during an in-place overlap"
+
 	// These steps refuse a replacement.
+	stepKeepsID          stepKind = "a legacy gateway answers during an in-place overlap, and the ID must stay"
 	stepNotAllowed       stepKind = "the management policies lack Create or Delete"
 	stepUnknownToken     stepKind = "a new plan needs the token, which is unknown"
 	stepAwaitOverlap     stepKind = "the current token of an overlap is lost, and callers may have either token"
@@ -75,6 +80,9 @@ type replacementFacts struct {
 	// Wanted is the result of Replacer.Wanted, and AllowDowntime is true under that spec.replacementPolicy.
 	// Allowed is true if the management policies include Create and Delete.
 	Wanted, AllowDowntime, Allowed bool
+
+	// MayChangeID is true if a rotation or a leak may give the resource another subscription.
+	MayChangeID bool
 
 	// Blocked is true if a problem keeps plan and token from being sent.
 	Blocked bool
@@ -116,9 +124,22 @@ type replacementFacts struct {
 	Published bool
 }
 
-// decideReplacement returns the next step. Statuses go first, so that no replacement delays a
-// revocation.
+// decideReplacement returns the next step that the gateway can take.
 func decideReplacement(f replacementFacts) stepKind {
+	step := decideStep(f)
+	// The token of phase Rotating came with an update, which the gateway may have lost in a rollback.
+	restsOnUpdate := step == stepPublish && !f.Published || slices.Contains([]stepKind{stepMoveToken, stepRotateOwned, stepReplaceCurrent, stepPlan}, step)
+	switch {
+	case !f.UpdatesOnlyStatus || !f.bridging() || !restsOnUpdate:
+		return step
+	case f.MayChangeID || f.SecondGone:
+		return stepFallBack
+	}
+	return stepKeepsID
+}
+
+// decideStep sends statuses first, so that no replacement delays a revocation.
+func decideStep(f replacementFacts) stepKind {
 	switch {
 	case f.MustRevoke && (f.Phase != "" || f.Create != createNone || decideStart(f) == stepCreate):
 		return stepStatus

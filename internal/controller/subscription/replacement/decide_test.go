@@ -36,6 +36,7 @@ func drawReplacementFacts(t *rapid.T) replacementFacts {
 		Create: spectest.OneOf(t, "create", createNone, createNone, createNone, createUnanswered, createFound, createOver),
 		Phase:  spectest.OneOf(t, "phase", "", "", v1alpha1.ReplacementPropagating, v1alpha1.ReplacementRetiring, v1alpha1.ReplacementBridging, v1alpha1.ReplacementRotating),
 	}
+	f.MayChangeID = flag("mayChangeID")
 	f.DeletesFirst = f.Create != createNone && flag("deletesFirst")
 	if !f.Gone {
 		f.StatusDiffers, f.PlanDiffers = flag("status"), flag("plan")
@@ -58,7 +59,7 @@ func TestDecideReplacement(t *testing.T) {
 		for range 50 {
 			f := drawReplacementFacts(t)
 			got := decideReplacement(f)
-			leavesToUpdate := got == stepNone || got == stepAwaitOverlap || refusalOf(got) != nil
+			leavesToUpdate := got == stepNone || got == stepAwaitOverlap || got == stepKeepsID || refusalOf(got) != nil
 			overlapRuns := f.Phase != "" && !token.Unpublished(f.Phase) && !f.Due && !f.SecondGone
 			for rule, broken := range map[string]bool{
 				"a revocation goes first":                   f.MustRevoke && got != stepStatus && !leavesToUpdate,
@@ -74,6 +75,7 @@ func TestDecideReplacement(t *testing.T) {
 				"an overlap is not cut short":               got == stepDeleteSecond && f.Phase == v1alpha1.ReplacementRetiring && !f.Due && !f.Gone && !f.SecondGone,
 				"a lost token ends no overlap":              f.TokenLost && overlapRuns && (got == stepCreate || got == stepRotateOwned),
 				"only a known token moves":                  got == stepMoveToken && !f.SecondGone && f.Token != token.Applied,
+				"a legacy gateway gets no in-place step":    f.UpdatesOnlyStatus && (got == stepMoveToken || got == stepRotateOwned || got == stepPlan),
 				"a create that may still land is not ended": got == stepForgetCreate && f.Create == createUnanswered,
 			} {
 				if broken {

@@ -36,6 +36,9 @@ limitations under the License.
 // On a legacy gateway the two subscriptions swap their roles at publish, so the ID changes. A new plan under
 // the same token has no state there: the subscription is deleted and created again in one step.
 //
+// If a legacy gateway answers in Bridging or Rotating, as during a rolling upgrade, the two subscriptions swap their
+// roles before the next in-place write, and the state becomes Retiring: see fallback.go.
+//
 // Writing the new token to the connection Secret commits a replacement. Before that write, a lost token or an edit
 // abandons the replacement. Afterwards consumers have the new token, so the step is finished in any case.
 //

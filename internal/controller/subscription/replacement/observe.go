@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/replaceable"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -76,8 +77,12 @@ func (r *Replacer) Observe(ctx context.Context, in spec.Inputs, live *gateway.Su
 		r.updater.AcceptUpdatedAt(live)
 	}
 	r.oldPlanLasts = f.keepsOldPlan() && step.second.Status == gateway.SubscriptionActive
-	if in.Refusal = refusalOf(next); next == stepAwaitOverlap {
+	switch in.Refusal = refusalOf(next); next {
+	case stepAwaitOverlap:
 		in.Refusal = r.awaitOverlap(ctx)
+	case stepKeepsID:
+		in.Refusal = r.keepsID()
+	default:
 	}
 	if next == stepCreate && r.expectsConflict(step) {
 		if err := r.tokens.RefusePasted(ctx, step.Token, step.Baseline); err != nil && !errors.As(err, &in.Refusal) {
@@ -123,6 +128,8 @@ func (r *Replacer) gatherFacts(ctx context.Context, in spec.Inputs, live *gatewa
 		UpdatesOnlyStatus: r.Gateway.UpdatesOnlyStatus(), Gone: live == nil,
 		Wanted: r.Wanted(ctx, in, live), AllowDowntime: r.CR.Spec.ReplacementPolicy == v1alpha1.ReplaceAllowDowntime,
 		Allowed: r.Policies.ShouldCreate() && r.Policies.ShouldDelete(),
+
+		MayChangeID: replaceable.OnRequest(r.CR) || r.leaks.State().Replaces || r.leaks.State().EndsPhase,
 
 		LeakSparesOldToken: spec.GeneratesToken(r.CR) && r.leaks.State().PublishedLeaked && !r.leaks.State().EndsPhase,
 

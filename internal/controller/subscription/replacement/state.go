@@ -40,7 +40,7 @@ import (
 
 // save stores a new state of a replacement, which may be nil.
 func (r *Replacer) save(ctx context.Context, b *record.Baseline, state *v1alpha1.Replacement) error {
-	if was := r.CR.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !slices.Contains(b.FormerIDs, was.SecondID) {
+	if was := r.CR.Status.Replacement; was != nil && was.Phase != v1alpha1.ReplacementPropagating && (state == nil || state.SecondID != was.SecondID) && !b.HasID(was.SecondID) {
 		// Record the ended subscription's ID: a restore of the gateway's database can bring it back, with a leaked token.
 		ended := *b
 		ended.FormerIDs = record.WithFormerID(b.FormerIDs, was.SecondID, meta.GetExternalName(r.CR))

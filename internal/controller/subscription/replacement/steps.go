@@ -29,11 +29,13 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/verdict"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/events"
@@ -69,6 +71,8 @@ func (r *Replacer) Take(ctx context.Context, step Step) (err error) {
 		err = r.replaceCurrent(ctx, step)
 	case stepDeleteSecond:
 		err = r.endReplacement(ctx, step)
+	case stepFallBack:
+		err = r.fallBack(ctx, step)
 	case stepMoveToken:
 		err = r.moveTokenToOwned(ctx, step)
 	}
@@ -107,7 +111,7 @@ func (r *Replacer) putPlans(ctx context.Context, step Step) error {
 		if s.ID == step.Live.ID {
 			r.updater.ExpectUpdatedAt(s, err)
 		}
-		if err != nil {
+		if err := remote.CheckInPlace(after, err); err != nil {
 			return err
 		}
 		if p := update.CheckIgnored(false, spec.DiffersBeyondStatus(step.Desired, after), token.Applied, ""); p != nil {
@@ -126,14 +130,18 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 	next.SecondStatus = state.SecondStatus
 	switch {
 	case state.Phase == v1alpha1.ReplacementRotating:
-	case r.Gateway.UpdatesToken() && second.ExternalRefID != "":
-		// A provider config can declare a generation that the gateway does not have.
+	case r.Gateway.UpdatesToken() && second.FromInPlace():
 		next.Phase = v1alpha1.ReplacementBridging
 	default:
 		ownedID, next.SecondID, next.SecondCreationStamp = second.ID, b.ID, r.CR.Status.AtProvider.CreationStamp
 		next.SecondStatus = r.CR.Status.AtProvider.Status
 	}
-	if next.Phase == v1alpha1.ReplacementRetiring && spec.Overlaps(r.CR) {
+	overlaps := spec.Overlaps(r.CR)
+	if r.tokens.WasPublished(ctx, t) {
+		// Callers have switched before, so a token that a rollback has brought back gets no second overlap.
+		overlaps, next.Since = false, r.sinceOfEndedOverlap()
+	}
+	if next.Phase == v1alpha1.ReplacementRetiring && overlaps {
 		next.SecondChecksum = r.tokens.ChecksumBefore(ctx, t)
 	}
 
@@ -157,7 +165,7 @@ func (r *Replacer) publishSent(ctx context.Context, step Step) error {
 		secrets.MarkRotated(r.CR, state)
 	}
 	r.Options.Metrics.Rotated()
-	r.Recorder.Event(r.CR, events.Rotated("token", spec.Overlaps(r.CR) && !r.leaks.State().PublishedLeaked))
+	r.Recorder.Event(r.CR, events.Rotated("token", overlaps && !r.leaks.State().PublishedLeaked))
 	return r.save(ctx, b, next)
 }
 
@@ -168,7 +176,7 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 	if err != nil {
 		return err
 	}
-	_, err = r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value})
+	err = remote.CheckInPlace(r.updater.Put(ctx, step.Baseline.ID, gateway.SubscriptionUpdate{SubscriptionToken: t.Value}))
 	if gateway.IsConflict(err) && t.State == token.Unknown {
 		// If the Secret was edited but has the same token, the 409 comes from the second subscription.
 		if v, traceErr := r.tokens.Trace(ctx, t.Value, step.second); v != verdict.Has {
@@ -191,15 +199,16 @@ func (r *Replacer) rotateOwned(ctx context.Context, step Step) error {
 // token goes on working. Until the new token is published the Secret has the leaked token or none, so after a
 // crash the step is repeated.
 func (r *Replacer) replaceCurrent(ctx context.Context, step Step) (err error) {
-	if !r.Gateway.UpdatesOnlyStatus() && !token.PublishedInSecond(r.CR.Status.Replacement.Phase) {
+	inSecond := token.PublishedInSecond(r.CR.Status.Replacement.Phase)
+	if !r.Gateway.UpdatesOnlyStatus() && !inSecond {
 		_, err = r.updater.PutAll(ctx, step.Change)
 		return err
 	}
 	if step.Token, err = r.tokens.ToSend(ctx, step.Baseline, step.Token, false); err != nil {
 		return err
 	}
-	if !r.Gateway.UpdatesOnlyStatus() {
-		if _, err := r.updater.Put(ctx, step.second.ID, gateway.SubscriptionUpdate{SubscriptionToken: step.Token.Value}); err != nil {
+	if inSecond {
+		if err := remote.CheckInPlace(r.updater.Put(ctx, step.second.ID, gateway.SubscriptionUpdate{SubscriptionToken: step.Token.Value})); err != nil {
 			return err
 		}
 		return r.tokens.PublishAfterUpdate(ctx, step.Baseline, step.Token)
@@ -235,6 +244,10 @@ func (r *Replacer) deleteSecond(ctx context.Context, step Step) error {
 		r.Recorder.Event(r.CR, overlapEnded())
 	}
 	return nil
+}
+
+func lacksNewToken(b *record.Baseline) string {
+	return fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", b.ID)
 }
 
 func overlapEnded() event.Event {
@@ -288,13 +301,19 @@ func (r *Replacer) moveTokenToOwned(ctx context.Context, step Step) (err error) 
 	}
 	// Keep the present plan: if the gateway refused a new plan, the published token would not be applied either.
 	step.Desired.Plan, step.Desired.Status = spec.Plan{ID: step.Live.SubscriptionPlanID}, step.status
-	if r.leaks.State().ClosesOwned && !r.leaks.State().ClosesSecond {
-		// The subscription was suspended for the token that it now loses.
-		step.Desired.Status = step.secondStatus
-	}
 	if _, err := r.updater.PutAll(connection.ForRestore(ctx), step.Change); err != nil {
-		r.Found.Unready = fmt.Sprintf("the overlap has ended, and subscription %q does not have the new token yet", step.Baseline.ID)
+		r.Found.Unready = lacksNewToken(step.Baseline)
 		return err
+	}
+	if r.leaks.State().ClosesOwned && !r.leaks.State().ClosesSecond && step.secondStatus != step.status {
+		// The subscription was suspended for the token that it has now lost. In one update with the new token, a
+		// legacy replica would apply only the status, and let the leaked token pass again.
+		after, err := r.updater.Put(connection.ForRestore(ctx), step.Baseline.ID, gateway.SubscriptionUpdate{Status: step.secondStatus})
+		if err != nil {
+			return err
+		}
+		r.updater.AcceptUpdatedAt(after)
+		r.records.ReportMutable(ctx, step.Desired, after)
 	}
 	r.Recorder.Event(r.CR, overlapEnded())
 	return r.save(ctx, step.Baseline, nil)

@@ -199,8 +199,7 @@ func (k *Keeper) trace(ctx context.Context, q Question, hasRivals bool) (answer,
 		return answer{Answer: verdict.Taken}, nil
 	case len(own) == 1 && !hasRivals:
 		return answer{verdict.Here, own[0].ID}, nil
-	case !mayUpdate || q.Owned.ExternalRefID == "":
-		// A gateway without externalRefId ignores the token of an update, whatever its provider config declares.
+	case !mayUpdate:
 		return answer{Answer: verdict.Untraceable}, nil
 	}
 	return k.traceByUpdate(ctx, q.Token, own)
@@ -219,7 +218,7 @@ func (k *Keeper) Trace(ctx context.Context, value gateway.Secret, s *gateway.Sub
 func (k *Keeper) traceByUpdate(ctx context.Context, value gateway.Secret, own []*gateway.Subscription) (answer, error) {
 	for _, s := range own {
 		// The token is taken, so the gateway accepts it only for the subscription that has it.
-		_, err := k.Gateway.UpdateSubscription(ctx, s.ID, gateway.SubscriptionUpdate{SubscriptionToken: value})
+		err := remote.CheckInPlace(k.Gateway.UpdateSubscription(ctx, s.ID, gateway.SubscriptionUpdate{SubscriptionToken: value}))
 		if gateway.IsConflict(err) {
 			continue
 		}

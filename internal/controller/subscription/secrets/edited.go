@@ -120,7 +120,7 @@ func (k *Keeper) needsEditCheck(ctx context.Context, t token.Token, live *gatewa
 		k.EndEditCheck()
 	case k.isRecalled(t):
 		// This is a preview by diff, and the cluster's Secret has this token already. So the commit causes no check.
-	case t.State == token.Unknown:
+	case t.State == token.Unknown && !k.Ledger.IsUnconfirmed():
 		// A published copy of the former token saves the request. If the copy differs, CheckPublished reports that
 		// for an active subscription. It also reports a failed read.
 		published, _ := k.readCopy(ctx)

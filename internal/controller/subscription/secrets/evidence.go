@@ -117,7 +117,9 @@ func (k *Keeper) Weigh(ctx context.Context, in spec.Inputs, seen Seen) (v Verdic
 		}
 	}
 	verdict.Narrow(&v.Spec.Holders, &v.Published.Holders, &v.Previous.Holders)
-	v.Overwritten = spec.GeneratesToken(k.CR) && !replaceable.Always(k.CR) && k.describesOwned(secret, seen.Owned) && v.Spec.Owned == verdict.Lacks
+	// A gateway that has lost an update lacks the Secret's token too.
+	lacksSpec := v.Spec.Owned == verdict.Lacks && !k.Ledger.IsUnconfirmed()
+	v.Overwritten = spec.GeneratesToken(k.CR) && !replaceable.Always(k.CR) && k.describesOwned(secret, seen.Owned) && lacksSpec
 	return v, nil
 }
 

@@ -56,6 +56,7 @@ import (
 //	Verified                                         yes
 //	OtherSubscription                       cleared  no
 //	Unknown                        cleared  cleared  no
+//	Unconfirm                      marked   cleared
 //
 // A lost first create leaves only the annotation of Sending. Once its subscription is found, OtherSubscription follows. A
 // legacy gateway got no other token meanwhile, so the annotation stays. An in-place gateway may have got a repeated
@@ -174,6 +175,21 @@ func (l Ledger) OtherSubscription() { *l.memory = ledgerMemory{} }
 
 // Unknown is for a subscription that may have any token.
 func (l Ledger) Unknown() { *l.memory, l.cr.Status.AtProvider.Token = ledgerMemory{}, nil }
+
+// Unconfirm is for a token that an update may have applied, if a legacy gateway may now have an earlier token. Status
+// keeps the Secret without its resource version, so that no version counts as applied until the token is Accepted again.
+func (l Ledger) Unconfirm() {
+	l.memory.mac, l.memory.checksum = nil, ""
+	if applied := l.cr.Status.AtProvider.Token; applied != nil {
+		l.setStatus(&v1alpha1.TokenVersion{UID: applied.UID, Key: applied.Key})
+	}
+}
+
+// IsUnconfirmed reports whether Unconfirm was the last event in status.
+func (l Ledger) IsUnconfirmed() bool {
+	applied := l.cr.Status.AtProvider.Token
+	return applied != nil && applied.ResourceVersion == ""
+}
 
 // SentVersion returns the version in the annotation, or nil.
 func (l Ledger) SentVersion() *v1alpha1.TokenVersion {

@@ -95,5 +95,7 @@ func (k *Keeper) OwnedHas(ctx context.Context, t token.Token, owned *gateway.Sub
 			f.Edited = f.Edited && published != t.Value
 		}
 	}
+	// The provider has given the subscription this token, and only asks whether the gateway has lost that update.
+	f.Published = f.Published || k.Ledger.IsUnconfirmed() && !f.Overlaps && !f.OtherPublished
 	return decideOwned(f)
 }

@@ -32,6 +32,9 @@ func (k *Keeper) MayReplace(ctx context.Context, in spec.Inputs, live *gateway.S
 	switch {
 	case replaceable.Always(k.CR):
 		return true
+	case k.Ledger.IsUnconfirmed():
+		// If the gateway lacks this token, it has lost a rotation that was requested.
+		return replaceable.OnRequest(k.CR)
 	case spec.GeneratesToken(k.CR):
 		return asksForGenerated(k.CR, in) && replaceable.OnRequest(k.CR)
 	}
@@ -62,6 +65,15 @@ func (k *Keeper) IsOverwritten(ctx context.Context, in spec.Inputs, live *gatewa
 	}
 	t, err := k.Observe(ctx, in, live, true)
 	return err == nil && t.State == token.Changed && !t.Rotate
+}
+
+// WasPublished reports whether the connection Secret has a token that the gateway had, and has lost.
+func (k *Keeper) WasPublished(ctx context.Context, t token.Token) bool {
+	if !k.Ledger.IsUnconfirmed() || t.Rotate {
+		return false
+	}
+	published, _ := k.readCopy(ctx) // The publication reports the error.
+	return spec.GeneratesToken(k.CR) || published == t.Value
 }
 
 // AdviseReplacement says how to have a new token applied on a legacy gateway.

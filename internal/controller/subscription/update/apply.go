@@ -72,14 +72,14 @@ func Request(d spec.Desired, status string, value gateway.Secret) gateway.Subscr
 // PutAll sends status, plan and token in one request. If the token cannot be read or published, or
 // the gateway refuses plan or token, the status is sent alone.
 func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, error) {
-	t, err := u.tokens.ToSend(ctx, c.Baseline, c.Token, u.Gateway.UpdatesOnlyStatus())
+	t, err := u.tokens.ToSend(ctx, c.Baseline, c.Token, c.expectsLegacy)
 	if err != nil {
 		return u.PutStatus(ctx, c, err)
 	}
 	after, err := u.Put(ctx, c.Baseline.ID, Request(c.Desired, c.Desired.Status, t.Value))
 	if err != nil {
 		u.ExpectUpdatedAt(&c.Live, err)
-		if !u.Gateway.UpdatesOnlyStatus() && (t.State == token.Changed || t.State == token.Unknown) {
+		if !c.expectsLegacy && (t.State == token.Changed || t.State == token.Unknown) {
 			u.tokens.NoteInDoubt(err)
 		}
 		if retryStatusAlone(err, c.Desired) {
@@ -101,15 +101,21 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	}
 	u.records.ReportMutable(ctx, c.Desired, after)
 
-	if !u.Gateway.UpdatesOnlyStatus() && t.State != token.Unmanaged {
+	ignored := !after.FromInPlace()
+	if ignored && !c.expectsLegacy {
+		// The update was also meant to repair the token, which an unseen restore or another client may have changed.
+		u.tokens.Ledger.Unconfirm()
+		return remote.CheckInPlace(after, nil)
+	}
+	if !ignored && t.State != token.Unmanaged {
 		// A token that was ignored before the gateway's upgrade would otherwise be sent at each retry of a failing publication.
 		u.ForgetIgnored()
 		if err := u.tokens.PublishAfterUpdate(ctx, c.Baseline, t); err != nil {
 			return err
 		}
 	}
-	if p := CheckIgnored(u.Gateway.UpdatesOnlyStatus(), spec.DiffersBeyondStatus(c.Desired, after), t.State, u.adviseReplacement(c.Inputs, t)); p != nil {
-		if u.Gateway.UpdatesOnlyStatus() {
+	if p := CheckIgnored(ignored, spec.DiffersBeyondStatus(c.Desired, after), t.State, u.adviseReplacement(c.Inputs, t)); p != nil {
+		if ignored {
 			u.CR.Status.AtProvider.IgnoredUpdate = requestedChange(u.CR, c.Desired, c.Token)
 			u.tokens.MarkIgnored(t)
 		}

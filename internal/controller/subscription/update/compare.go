@@ -63,6 +63,8 @@ type Change struct {
 	Token token.Token
 
 	decision decision
+	// expectsLegacy is true if the decision was made for a gateway that ignores plan and token.
+	expectsLegacy bool
 }
 
 // Blocked reports whether a problem keeps plan and token from being sent.
@@ -97,7 +99,7 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		u.tokens.Ledger.Unknown()
 	}
 
-	d, now := in.Desired, u.Now()
+	d, now, legacy := in.Desired, u.Now(), u.Gateway.UpdatesOnlyStatus()
 	decided := decideUpdate(updateFacts{
 		Desired:           d,
 		Observed:          *live,
@@ -110,12 +112,12 @@ func (u *Updater) Compare(ctx context.Context, in spec.Inputs, live *gateway.Sub
 		PlanPendingFor:    u.memory.plans.pendingFor(u.Previous, d.Plan, now),
 		Urgent:            len(leak.Record(u.CR.Status.Leaks).Open()) > 0 || spec.Expired(u.CR, now) || u.Veto.Cause != "",
 		ResentRecently:    u.memory.updates.resentRecently(now),
-		UpdatesOnlyStatus: u.Gateway.UpdatesOnlyStatus(),
+		UpdatesOnlyStatus: legacy,
 		KeepsBeingUndone:  u.Contests.FieldsPaused(u.CR.GetGeneration(), spec.Differs(d, *live), now),
 		AllowToken:        u.adviseReplacement(in, t),
 		SentAlready:       equality.Semantic.DeepEqual(u.CR.Status.AtProvider.IgnoredUpdate, requestedChange(u.CR, d, t)),
 	})
-	c := Change{Inputs: in, Live: *live, Token: t, decision: decided}
+	c := Change{Inputs: in, Live: *live, Token: t, decision: decided, expectsLegacy: legacy}
 
 	if changed := drifted(d, u.CR.Status.AtProvider, *live, decided.Action); len(changed) > 0 && u.Previous.SawSpec && u.Policies.ShouldUpdate() {
 		u.Recorder.Event(u.CR, events.Drifted(changed))

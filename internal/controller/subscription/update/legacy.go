@@ -60,9 +60,9 @@ func legacyProblem(planDiffers bool, t token.State, allowToken string) *rules.Pr
 	return rules.Problemf(v1alpha1.ReasonLegacyGateway, "this legacy gateway cannot change %s of a subscription; %s, or %s", what, allow, undo)
 }
 
-// adviseReplacement returns the advice for a token that a legacy gateway ignores, and "" for any other token.
+// adviseReplacement returns the advice for a new token, should a legacy gateway ignore it, and "" for any other token.
 func (u *Updater) adviseReplacement(in spec.Inputs, t token.Token) string {
-	if t.State != token.Changed || !u.Gateway.UpdatesOnlyStatus() {
+	if t.State != token.Changed {
 		return ""
 	}
 	return secrets.AdviseReplacement(u.CR, in)

@@ -142,6 +142,10 @@ func (u *Updater) Assume(in spec.Inputs) *gateway.Subscription {
 	if b == nil || at.CreationStamp == nil || u.Gateway.Generation() == connection.GenerationUnknown {
 		return nil
 	}
+	if u.Gateway.UpdatesOnlyStatus() && at.ExternalRefID != "" {
+		// The write would overwrite the updatedAt that reveals a rollback: see MayHaveLostToken.
+		return nil
+	}
 	s := kubestore.InStatus(u.CR)
 	s.UpdatedAt = u.AcceptedUpdatedAt()
 	if !decideAssume(assumeFacts{

@@ -97,6 +97,14 @@ func updatedAtInStatus(cr *v1alpha1.Subscription) time.Time {
 	return ptr.Deref(cr.Status.AtProvider.UpdatedAt, metav1.MicroTime{}).Time
 }
 
+// MayHaveLostToken reports whether a subscription that an in-place gateway has served may have another token now, while
+// a legacy gateway answers. HistoryOf takes a legacy gateway's tokens for fixed, and no update can repair them.
+func (u *Updater) MayHaveLostToken(live *gateway.Subscription) bool {
+	wasInPlace := u.CR.Status.AtProvider.ExternalRefID != "" || live.FromInPlace()
+	isLegacy := u.Gateway.UpdatesOnlyStatus() || !live.FromInPlace()
+	return wasInPlace && isLegacy && verdict.HistoryOf(u.AcceptedUpdatedAt(), live, false).Changed()
+}
+
 // HistoryOf compares the owned subscription with the updatedAt that the provider has accepted.
 func (u *Updater) HistoryOf(live *gateway.Subscription) verdict.History {
 	return verdict.HistoryOf(u.AcceptedUpdatedAt(), live, u.Gateway.UpdatesOnlyStatus())
