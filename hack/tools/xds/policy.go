@@ -17,6 +17,7 @@ limitations under the License.
 package main
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"fmt"
@@ -45,13 +46,17 @@ type chain struct {
 	// BasePaths has the path of each upstream that a policy can select, by name.
 	BasePaths map[string]string `json:"basePaths,omitempty"`
 	Policies  json.RawMessage   `json:"policies"`
+
+	// policiesKey names the chain that has the policies, if that is not the route's own.
+	policiesKey string
 }
 
 type owner struct {
 	Kind   string `json:"kind"`
 	Handle string `json:"handle"`
 	// UUID is the apiId of the owner's subscriptions and keys.
-	UUID string `json:"uuid"`
+	UUID  string `json:"uuid"`
+	Vhost string `json:"vhost"`
 }
 
 // resource has the fields of all four types.
@@ -70,6 +75,11 @@ type resource struct {
 	} `json:"default_upstream"`
 	Cluster   string            `json:"default_upstream_cluster"`
 	BasePaths map[string]string `json:"upstream_definition_paths"`
+
+	Resolver       string `json:"resolver_name"`
+	ResolverConfig struct {
+		Operation string `json:"operation"`
+	} `json:"resolver_config"`
 
 	Subscriptions []json.RawMessage `json:"subscriptions"`
 	Keys          []json.RawMessage `json:"apiKeys"`
@@ -92,7 +102,23 @@ func readPolicyEngine(ctx context.Context, address string, out *output) error {
 			out.add(r)
 		}
 	}
+	for key, c := range out.Chains {
+		if c.policiesKey != "" {
+			c.Policies = out.Chains[c.policiesKey].Policies
+			out.Chains[key] = c
+		}
+	}
 	return nil
+}
+
+// policiesKey returns the chain that the policy engine selects for a route of an MCP proxy or an agent, or "".
+// A call to an agent's JSON-RPC endpoint names its operation in the body, and counts as a SendMessage.
+func (r resource) policiesKey() string {
+	operation := map[string]string{"mcp": "mcp", "a2a": cmp.Or(r.ResolverConfig.Operation, "SendMessage")}[r.Resolver]
+	if operation == "" {
+		return ""
+	}
+	return strings.Join([]string{r.Owner.UUID, r.Owner.Vhost, operation}, "\x1f")
 }
 
 func (out *output) add(r resource) {
@@ -104,6 +130,7 @@ func (out *output) add(r resource) {
 	if r.Key != "" {
 		c := out.Chains[r.Key]
 		c.owner, c.Upstream, c.Cluster, c.BasePaths = r.Owner, r.Upstream.URL, r.Cluster, r.BasePaths
+		c.policiesKey = r.policiesKey()
 		out.Chains[r.Key] = c
 	}
 	out.Subscriptions = append(out.Subscriptions, r.Subscriptions...)

@@ -184,6 +184,8 @@ func (s *Snapshots) run(p chainedPolicy, api string, header http.Header) int {
 		for _, h := range p.Parameters.Request.Headers {
 			header.Set(h.Name, h.Value)
 		}
+	case "oauth2-generator":
+		header.Set("Authorization", "Bearer "+cmp.Or(p.Parameters.BearerToken, emulator.OAuth2Token(p.Parameters.ClientID, p.Parameters.ClientSecret)))
 	case "respond":
 		return p.Parameters.StatusCode
 	}

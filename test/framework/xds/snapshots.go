@@ -92,6 +92,8 @@ type chainedPolicy struct {
 	Parameters               struct {
 		Key, ValuePrefix, Host string
 		SubscriptionKeyHeader  string
+		ClientID, ClientSecret string
+		BearerToken            string
 		StatusCode             int
 		Request                struct {
 			Headers []struct{ Name, Value string }
