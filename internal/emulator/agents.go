@@ -28,8 +28,7 @@ import (
 // Agents is the kind of A2A agents.
 const Agents Kind = "agents"
 
-// agentKind follows the manual of gateway 2026.09.24 and sources from before that release. It does
-// not check a managed card's content, and its router does not ask for the header A2A-Version.
+// agentKind does not check a managed card's content, and its router does not ask for the header A2A-Version.
 var agentKind = &artifactKind{
 	collection: Agents, list: "agents", noun: "Agent", plural: "agents",
 	operations: agentOperations, hasKeys: true, newer: true, keepsCertificates: true, resolvesContext: true, rendering: renderThenPaste,

@@ -41,7 +41,7 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 	providers, auth := providerRoutes(b)
 	switch a := value(spec.Upstream).Auth; {
 	case a == nil:
-	case a.PolicyParams != nil && a.Type != authNone:
+	case a.hasParams() && a.Type != authNone:
 		auth = []step{a.policyStep()}
 	case a.Type == authAPIKey, !of.llm && !b.version.newer():
 		auth = []step{setHeader(a.Header, a.Value)}
@@ -58,7 +58,7 @@ func artifactRoutes(kind Kind, b build) (routes []route) {
 		}
 		r.timeouts = r.timeouts.with(spec.Resilience)
 		r.tls = upstreamTLS(value(spec.Upstream).upstream, spec.UpstreamDefinitions)
-		r.unpriced = b.version.since2026100() && !b.template.priced
+		r.unpriced = b.version.newer() && !b.template.priced
 		r.chain = slices.Concat(globalSteps(spec.GlobalPolicies), r.chain, auth)
 		routes = append(routes, r.under(value(spec.Vhost))...)
 		if backends.Sandbox != nil {
@@ -82,7 +82,7 @@ func providerRoutes(b build) (routes []providerRoute, auth []step) {
 		routes = append(routes, r)
 		var s step
 		switch a := value(p.Auth); {
-		case a.PolicyParams != nil && a.Type != authNone:
+		case a.hasParams() && a.Type != authNone:
 			s = a.policyStep()
 		case a.Type == authAPIKey:
 			s = setHeader(a.Header, strings.TrimLeft(strings.TrimSpace(b.providers[i].valuePrefix)+" "+a.Value, " "))

@@ -41,7 +41,7 @@ type artifactKind struct {
 	// llm kinds are listed from memory, and send only a credential of type api-key.
 	llm bool
 	// newer kinds came with gateway 2026.09.24. A create honours deploymentState, an update neither
-	// renames nor keeps an auth that it leaves out, and a failing database makes an object 404.
+	// renames nor keeps an auth that it leaves out or whose backend changes, and a failing database makes an object 404.
 	newer bool
 	// since2026100 kinds are newer too, but answer 500 while the database fails.
 	since2026100 bool
@@ -98,7 +98,7 @@ func (a *artifactRow) document(k *artifactKind, v Version) artifactDoc {
 	doc := recast[artifactDoc](a.doc)
 	for _, slot := range doc.Spec.authSlots() {
 		if *slot.auth != nil && !v.before120() {
-			(*slot.auth).Value = ""
+			(*slot.auth).Value, (*slot.auth).PolicyParams = "", nil
 		}
 	}
 	if k.resolvesContext && doc.Spec.Context != nil {
@@ -203,10 +203,11 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 	if err != nil {
 		return row, &writeFailure{causeInvalid, "failed to parse configuration: " + err.Error()}
 	}
+	g.dropFutureField(doc.Spec.Resilience)
 	if update && h.kind.newer && doc.Metadata.Name != r.PathValue("id") {
 		return row, &writeFailure{causeInvalid, "the handle in the body is not the one in the path"}
 	}
-	if row = value(old); !g.store.version.before120() && (!h.kind.newer || value(doc.Spec.Upstream).Auth != nil) {
+	if row = value(old); !g.store.version.before120() && (!h.kind.newer || doc.Spec.keepsBackendOf(row.doc.Spec)) {
 		doc.Spec.inherit(row.doc.Spec)
 	}
 	row.doc = doc

@@ -18,7 +18,6 @@ package emulator
 
 import (
 	"encoding/json"
-	"fmt"
 	"maps"
 	"net/http"
 	"slices"
@@ -193,48 +192,6 @@ func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc
 		doc.Spec.dropSince2026100()
 	}
 	return doc, nil
-}
-
-// An authSlot is a place for a credential in a spec.
-type authSlot struct {
-	// path is the slot's in the spec. An update inherits from the slot with the same key.
-	path, key string
-	auth      **auth
-}
-
-func (s *artifactSpec) authSlots() (slots []authSlot) {
-	if s.Upstream != nil {
-		slots = append(slots, authSlot{"upstream.auth", "upstream", &s.Upstream.Auth})
-	}
-	if s.Provider != nil {
-		slots = append(slots, authSlot{"provider.auth", "provider/" + s.Provider.ID, &s.Provider.Auth})
-	}
-	additional := value(s.AdditionalProviders)
-	for i, p := range additional {
-		slots = append(slots, authSlot{fmt.Sprintf("additionalProviders[%d].auth", i), "additional/" + p.ID, &additional[i].Auth})
-	}
-	listed := value(s.Providers)
-	for i, p := range listed {
-		slots = append(slots, authSlot{fmt.Sprintf("providers[%d].auth", i), "listed/" + p.ID, &listed[i].Auth})
-	}
-	return slots
-}
-
-// inherit gives an update the stored credentials that it leaves out, whatever else it changes.
-func (s *artifactSpec) inherit(stored artifactSpec) {
-	kept := map[string]auth{}
-	for _, slot := range stored.authSlots() {
-		kept[slot.key] = value(*slot.auth)
-	}
-	for _, slot := range s.authSlots() {
-		switch a, old := *slot.auth, kept[slot.key]; {
-		case old.Value == "":
-		case a == nil:
-			*slot.auth = &old
-		case a.Type != authNone && a.Type == old.Type && a.Value == "":
-			a.Value = old.Value
-		}
-	}
 }
 
 // providers returns the providers of an LLM proxy, the default one first.

@@ -177,7 +177,7 @@ type Gateway struct {
 	closed  chan struct{}
 	close   sync.Once
 
-	databaseDown atomic.Bool
+	databaseDown, storesFutureField atomic.Bool
 }
 
 var _ http.Handler = &Gateway{}

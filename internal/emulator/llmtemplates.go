@@ -228,7 +228,7 @@ func (g *Gateway) readTemplate(w http.ResponseWriter, r *http.Request) (llmTempl
 		return doc, false
 	}
 	doc.Status = nil
-	if !g.store.version.since2026100() {
+	if !g.store.version.newer() {
 		doc.Spec.dropPriceFields()
 	}
 	if s := &doc.Spec; g.store.version.before120() {

@@ -33,25 +33,11 @@ func (v Version) artifactKinds() []*artifactKind {
 	})
 }
 
-// retry is in no release, but in https://github.com/wso2/api-platform/pull/3172. It stands for the
-// fields that a client does not know. The router ignores it.
-type retry struct {
-	NumRetries  *int  `json:"numRetries,omitempty"`
-	StatusCodes []int `json:"statusCodes"`
-}
-
-func (v Version) dropRetry(r *resilience) {
-	if r != nil && !v.newer() {
-		r.Retry = nil
-	}
-}
-
 // dropNewer removes the fields that came after 1.2.0, unless the version has them.
 func (v Version) dropNewer(spec *artifactSpec) {
 	if v.newer() {
 		return
 	}
-	v.dropRetry(spec.Resilience)
 	spec.Providers, spec.SpecVersions = nil, nil
 	if p := spec.Provider; p != nil {
 		p.As, p.Transformer = nil, nil
@@ -71,9 +57,9 @@ func (r *report) newerAuth(field string, a auth) {
 	case a.Type == authNone:
 	case a.Type == authOther && a.PolicyName == "":
 		r.add(field+".policyName", "Auth policyName is required when auth type is 'other'")
-	case a.PolicyParams == nil && a.Type == authAPIKey:
+	case !a.hasParams() && a.Type == authAPIKey:
 		r.credential(field, a)
-	case a.PolicyParams == nil:
+	case !a.hasParams():
 		r.add(field+".policyParams", "Auth policyParams is required when auth type is '%s'", a.Type)
 	case a.Type == authAPIKey && a.Header+a.Value != "":
 		r.add(field+".policyParams", "Auth policyParams cannot be combined with header and value")
@@ -108,6 +94,8 @@ func (r *report) specVersions(spec artifactSpec) {
 	}
 }
 
+const policyOAuth2 = "oauth2-generator"
+
 // OAuth2Token is the token that the router sends for an auth of the type oauth2. It asks no token
 // endpoint, so the token shows the client's credentials.
 func OAuth2Token(clientID, clientSecret string) string {
@@ -117,7 +105,10 @@ func OAuth2Token(clientID, clientSecret string) string {
 // policyStep returns the step of an auth that has policyParams.
 func (a auth) policyStep() step {
 	s := step{name: cmp.Or(a.PolicyName, policySetHeaders), params: *a.PolicyParams}
-	if a.Type != authOAuth2 {
+	if a.Type == authOAuth2 {
+		s.name = cmp.Or(a.PolicyName, policyOAuth2)
+	}
+	if s.name != policyOAuth2 {
 		return s
 	}
 	return setHeader("Authorization", "Bearer "+cmp.Or(s.text("bearerToken"), OAuth2Token(s.text("clientId"), s.text("clientSecret"))))

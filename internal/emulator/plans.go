@@ -44,8 +44,6 @@ type planRequest struct {
 	Status             *string             `json:"status"`
 }
 
-const messageHalfALimit = "throttleLimitCount and throttleLimitUnit must be provided together"
-
 type planResponse struct {
 	BillingPlan        *string    `json:"billingPlan,omitempty"`
 	CreatedAt          time.Time  `json:"createdAt"`
@@ -78,7 +76,7 @@ func checkPlan(req planRequest) string {
 	unit := value(req.ThrottleLimitUnit.value) != ""
 	switch {
 	case count != unit:
-		return messageHalfALimit
+		return "throttleLimitCount and throttleLimitUnit must be provided together"
 	case count && *req.ThrottleLimitCount.value <= 0:
 		return "throttleLimitCount must be positive"
 	case count && !slices.Contains([]string{"Day", "Hour", "Min", "Month"}, *req.ThrottleLimitUnit.value):
@@ -213,12 +211,13 @@ func (g *Gateway) updatePlan(w http.ResponseWriter, r *http.Request) {
 	if !g.bind(w, r, &req) {
 		return
 	}
-	if wrong := checkPlan(req); wrong != "" {
-		fail(w, http.StatusBadRequest, wrong)
+	clearsUnit := req.ThrottleLimitUnit.null || req.ThrottleLimitUnit.value != nil && *req.ThrottleLimitUnit.value == ""
+	if g.clearsPlanNulls() && req.ThrottleLimitCount.null != clearsUnit {
+		fail(w, http.StatusBadRequest, "throttleLimitCount and throttleLimitUnit must be set or cleared together")
 		return
 	}
-	if g.clearsPlanNulls() && req.ThrottleLimitCount.null != req.ThrottleLimitUnit.null {
-		fail(w, http.StatusBadRequest, messageHalfALimit)
+	if wrong := checkPlan(req); wrong != "" {
+		fail(w, http.StatusBadRequest, wrong)
 		return
 	}
 	name := p.planName

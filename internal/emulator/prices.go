@@ -22,7 +22,7 @@ import (
 )
 
 // priceFields are the fields of a template and of its resource mappings that only the policy llm-cost
-// reads. The emulator has them from 2026.10.0 on; a real gateway may have them from 2026.09.24 on.
+// reads. They came with gateway 2026.09.24.
 type priceFields struct {
 	AudioInputTokens   *extraction `json:"audioInputTokens,omitempty"`
 	AudioOutputTokens  *extraction `json:"audioOutputTokens,omitempty"`
@@ -60,7 +60,7 @@ func (r *report) providerFields(fields map[string]extraction) {
 }
 
 // pricesCalls reports whether llm-cost finds tokens and a model through the template. Otherwise every
-// call costs nothing on gateway 2026.10.0. The emulator does not evaluate the identifiers, and has none
+// call costs nothing since gateway 2026.09.24. The emulator does not evaluate the identifiers, and has none
 // for the built-in templates, which all have prices.
 func (t *templateRow) pricesCalls() bool {
 	var tokens, model bool

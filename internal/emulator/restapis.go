@@ -297,6 +297,7 @@ func (g *Gateway) deleteAPI(w http.ResponseWriter, r *http.Request) {
 // valid reports whether the API is valid, and otherwise writes the error response.
 func (g *Gateway) valid(w http.ResponseWriter, row *apiRow) bool {
 	g.store.version.dropUnknown(&row.doc.Spec)
+	g.dropFutureField(row.doc.Spec.Resilience)
 	doc := row.doc
 	var err error
 	if doc.Spec, err = rendered(g.store, doc.Spec); err != nil {

@@ -31,12 +31,10 @@ const (
 
 	Version120 Version = "1.2.0"
 
-	// Version20260924 follows that release's schemas and later sources, and was never compared with
-	// a build of it. See newer.go.
+	// Version20260924 adds agents, price fields and the policy of an auth. See newer.go.
 	Version20260924 Version = "2026.09.24"
 
-	// Version2026100 has all of Version20260924, and adds mutual TLS, GraphQL APIs and fault
-	// policies. It follows that release's OpenAPI and manual, and was never compared with a build.
+	// Version2026100 has all of Version20260924, and adds mutual TLS, GraphQL APIs and fault policies.
 	Version2026100 Version = "2026.10.0"
 )
 
@@ -94,10 +92,6 @@ func (g *Gateway) version() Version {
 func (v Version) dropUnknown(spec *apiSpec) {
 	if !v.since2026100() {
 		spec.dropSince2026100()
-	}
-	v.dropRetry(spec.Resilience)
-	for _, o := range spec.Operations {
-		v.dropRetry(o.Resilience)
 	}
 	if !v.before120() {
 		return

@@ -46,7 +46,7 @@ type LLMProviderTemplateSpec struct {
 
 	ResourceMappings *ResourceMappings `json:"resourceMappings,omitempty"`
 
-	ProviderFields map[string]Extraction `json:"providerFields,omitempty" since:"2026.10.0"`
+	ProviderFields map[string]Extraction `json:"providerFields,omitempty" since:"2026.09.24"`
 }
 
 // Extractions say where token counts and model names are.
@@ -58,15 +58,15 @@ type Extractions struct {
 	RequestModel     *Extraction `json:"requestModel,omitempty"`
 	ResponseModel    *Extraction `json:"responseModel,omitempty"`
 
-	CachedTokens       *Extraction `json:"cachedTokens,omitempty" since:"2026.10.0"`
-	CacheWriteTokens   *Extraction `json:"cacheWriteTokens,omitempty" since:"2026.10.0"`
-	CacheWrite1hTokens *Extraction `json:"cacheWrite1hTokens,omitempty" since:"2026.10.0"`
-	ReasoningTokens    *Extraction `json:"reasoningTokens,omitempty" since:"2026.10.0"`
-	AudioInputTokens   *Extraction `json:"audioInputTokens,omitempty" since:"2026.10.0"`
-	AudioOutputTokens  *Extraction `json:"audioOutputTokens,omitempty" since:"2026.10.0"`
-	ServiceTier        *Extraction `json:"serviceTier,omitempty" since:"2026.10.0"`
+	CachedTokens       *Extraction `json:"cachedTokens,omitempty" since:"2026.09.24"`
+	CacheWriteTokens   *Extraction `json:"cacheWriteTokens,omitempty" since:"2026.09.24"`
+	CacheWrite1hTokens *Extraction `json:"cacheWrite1hTokens,omitempty" since:"2026.09.24"`
+	ReasoningTokens    *Extraction `json:"reasoningTokens,omitempty" since:"2026.09.24"`
+	AudioInputTokens   *Extraction `json:"audioInputTokens,omitempty" since:"2026.09.24"`
+	AudioOutputTokens  *Extraction `json:"audioOutputTokens,omitempty" since:"2026.09.24"`
+	ServiceTier        *Extraction `json:"serviceTier,omitempty" since:"2026.09.24"`
 	// CacheAccounting is inclusive or additive.
-	CacheAccounting string `json:"cacheAccounting,omitempty" since:"2026.10.0"`
+	CacheAccounting string `json:"cacheAccounting,omitempty" since:"2026.09.24"`
 }
 
 // Extraction locates a value in a request or response.
@@ -75,8 +75,8 @@ type Extraction struct {
 	Location   string `json:"location"`
 	Identifier string `json:"identifier"`
 
-	FallbackIdentifiers []string          `json:"fallbackIdentifiers,omitempty" since:"2026.10.0"`
-	ValueMap            map[string]string `json:"valueMap,omitempty" since:"2026.10.0"`
+	FallbackIdentifiers []string          `json:"fallbackIdentifiers,omitempty" since:"2026.09.24"`
+	ValueMap            map[string]string `json:"valueMap,omitempty" since:"2026.09.24"`
 }
 
 // ResourceMappings override a template's extractions for single paths.

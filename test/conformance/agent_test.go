@@ -27,7 +27,7 @@ import (
 // agents skips the test if the gateway lacks the kind.
 func (g *gatewayUnderTest) agents(t *testing.T) artifacts {
 	t.Helper()
-	if g.do(t, request{method: http.MethodGet, url: "/agents"}).status == http.StatusNotFound {
+	if !g.since20260924 {
 		t.Skip("the gateway has no Agents")
 	}
 	return artifacts{g, "Agent", "/agents", "agents", "spec.upstream.auth", func(spec obj) {
@@ -81,6 +81,16 @@ func agentChecks() []check {
 			g.refused(t, http.StatusBadRequest, "failed to resolve secret", http.MethodPut, a.path+"/"+handle, a.doc(handle, withAuth(hidden)))
 			wantEqual(t, "auth", nil, field(a.put(t, handle), a.authPath))
 		}},
+		{fact: "a PUT without the value of auth sends no credential to another backend", router: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			a := g.agents(t)
+			handle := a.create(t, withAuth(keyAuth("former")))
+			sent := func() string {
+				return g.call(t, emulator.Call{Path: "/" + handle + "/v1/tasks"}).UpstreamHeader.Get("X-Key")
+			}
+			wantEqual(t, "at first", "former", sent())
+			a.put(t, handle, with("upstream", obj{"url": "http://other.example.com"}), withAuth(obj{"type": "api-key", "header": "X-Key"}))
+			wantEqual(t, "at the other backend", "", sent())
+		}},
 		{fact: "the client reads back every field that it writes", run: func(t *testing.T, g *gatewayUnderTest) {
 			roundTrip(t, g.agents(t), specOf[gateway.AgentSpec](t, g, `{`+commonFields+`,`+upstreamFields+`,"a2a":{"protocolVersion":"1.0",
 				"operationConfigs":{"transports":[{"protocolBinding":"JSONRPC","pathPrefix":"/rpc"}],"policies":`+policyList+`,
@@ -89,7 +99,7 @@ func agentChecks() []check {
 					"protected":{"mode":"managed","signing":{"enabled":false},
 						"content":{"name":"n","supportedInterfaces":[{"protocolBinding":"JSONRPC","protocolVersion":"1.0","url":"https://ai.example.com/NAME/rpc"}]}}}}}`))
 		}},
-		{fact: "a key opens the operations in both bindings until it is deleted, and the public card needs none", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a key opens the operations in both bindings until it is deleted, and the public card needs none", router: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			a, key := g.agents(t), token()
 			handle := a.create(t, func(spec obj) {
 				field(spec, "a2a.operationConfigs").(obj)["policies"] = []any{obj{"name": "api-key-auth", "version": "v1", "params": obj{"key": "X-Key", "in": "header"}}}
@@ -97,7 +107,7 @@ func agentChecks() []check {
 			statuses := func() (all []int) {
 				for _, c := range []emulator.Call{{Method: http.MethodPost}, {Path: "/v1/tasks/1"}, {Path: "/.well-known/agent-card.json"}} {
 					c.Path, c.Header = "/"+handle+c.Path, http.Header{"X-Key": {key}}
-					all = append(all, g.emulator.Call(c).Status)
+					all = append(all, g.call(t, c).Status)
 				}
 				return all
 			}

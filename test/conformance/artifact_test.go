@@ -185,15 +185,15 @@ func roundTrip[S gateway.ArtifactSpec[S]](t *testing.T, a artifacts, spec S) {
 	succeeded(t, err)
 	listed, err := calls.List(t.Context())
 	succeeded(t, err)
-	want := spec.WithAuth(func(_ string, auth *gateway.Auth) *gateway.Auth { return auth.WithoutValue() })
+	want := spec.WithAuth(func(_ string, auth *gateway.Auth) *gateway.Auth { return auth.AsShown() })
 	wantEqual(t, "specs", []S{want, want, want, want}, []S{created.Spec, updated.Spec, got.Spec, listed[0].Spec})
 	wantEqual(t, "annotations", w.Annotations, got.Metadata.Annotations)
 
-	if g.emulator != nil {
-		g.emulator.SetDatabaseDown(true)
+	if g.emulator != nil || g.databaseCommand != "" {
+		start := g.stopDatabase(t)
 		_, createErr := calls.Create(t.Context(), w)
 		_, updateErr := calls.Update(t.Context(), handle, w)
-		g.emulator.SetDatabaseDown(false)
+		start()
 		failed(t, createErr, gateway.ReasonUnavailable, "")
 		failed(t, updateErr, gateway.ReasonUnavailable, "")
 	}

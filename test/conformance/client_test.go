@@ -187,7 +187,7 @@ func clientChecks() []check {
 				t.Errorf("DeleteSubscriptionPlan(...): want not found, got %v", err)
 			}
 		}},
-		{fact: "limit and expiry are removed one at a time, where the gateway can", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "limit and expiry are removed one at a time, where the gateway can", run: func(t *testing.T, g *gatewayUnderTest) {
 			c, clears := g.typed(t, g.admin), g.inPlace && !g.ignoresPlanNulls
 			id := g.plan(t, with("throttleLimitCount", 5), with("throttleLimitUnit", "Hour"), with("expiryTime", "2031-01-01T00:00:00Z"))["id"].(string)
 			p, err := c.UpdateSubscriptionPlan(t.Context(), id, gateway.SubscriptionPlanWrite{ClearLimit: true})
@@ -284,11 +284,9 @@ func clientChecks() []check {
 			_, err = c.UpdateSubscription(ctx, id, gateway.SubscriptionUpdate{Plan: gateway.SetPlan(g.name())})
 			failed(t, err, gateway.ReasonMissingDependency, gateway.SubjectPlan)
 		}},
-		{fact: "a read-only gateway", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			handle := g.api(t)
-			g.emulator.SetImmutable(true)
-			defer g.emulator.SetImmutable(false)
-			failed(t, g.typed(t, g.admin).DeleteRestAPI(t.Context(), handle), gateway.ReasonReadOnly, "")
+		{fact: "a read-only gateway", run: func(t *testing.T, g *gatewayUnderTest) {
+			g = g.immutable(t)
+			failed(t, g.typed(t, g.admin).DeleteRestAPI(t.Context(), g.name()), gateway.ReasonReadOnly, "")
 		}},
 	}
 }

@@ -23,14 +23,13 @@ import (
 
 func databaseChecks() []check {
 	return []check{
-		{fact: "with the database down one REST API is 404, and all else 500", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "with the database down one REST API is 404, and all else 500", run: func(t *testing.T, g *gatewayUnderTest) {
 			handle := g.api(t)
 			api := "/rest-apis/" + handle
 			plan := "/subscription-plans/" + g.plan(t)["id"].(string)
 			subscription := "/subscriptions/" + g.subscribe(t, obj{"apiId": handle, "subscriptionToken": token()})["id"].(string)
 
-			g.emulator.SetDatabaseDown(true)
-			defer g.emulator.SetDatabaseDown(false)
+			start := g.stopDatabase(t)
 			for _, method := range []string{http.MethodGet, http.MethodPut, http.MethodDelete} {
 				g.refused(t, http.StatusNotFound, "RestAPI with handle '"+handle+"' not found", method, api, g.apiDoc(handle))
 				g.refused(t, http.StatusInternalServerError, "Failed to get subscription", method, subscription, obj{})
@@ -54,7 +53,7 @@ func databaseChecks() []check {
 				g.refused(t, http.StatusInternalServerError, r.text, r.method, r.path, r.body)
 			}
 
-			g.emulator.SetDatabaseDown(false)
+			start()
 			for _, path := range []string{api, plan, subscription} {
 				g.get(t, path)
 			}

@@ -38,6 +38,11 @@ limitations under the License.
 //	                    once it answers again
 //	GATEWAY_KEY_POLICY_FILE  the controller's definition of api-key-auth. One check
 //	                    renames it for a while, which turns off all key checks
+//	GATEWAY_DATABASE    a shell command that gets the argument stop or start, and
+//	                    does that to the gateway's PostgreSQL server
+//	GATEWAY_BEARER      a JWT with the role admin
+//	GATEWAY_IMMUTABLE_URL  a second gateway with the same user, in immutable mode
+//	GATEWAY_OPEN_URL    a third gateway, without authentication
 //	GATEWAY_EVENT_POLL  the controller's event_hub.poll_interval, if that is 3s or more
 //
 // With GATEWAY_XDS, the router's checks read the controller's snapshots through

@@ -58,8 +58,13 @@ type target struct {
 	emulator *emulator.Server
 	// xds has the addresses of a real gateway's snapshots, and restartCommand restarts it.
 	xds, restartCommand string
+	// databaseCommand stops and starts a real gateway's database.
+	databaseCommand string
+	// bearerToken has the role admin.
+	bearerToken string
 
-	// ignoresPlanNulls is only known of the emulator.
+	// version and ignoresPlanNulls are only known of the emulator.
+	version          emulator.Version
 	ignoresPlanNulls bool
 }
 
@@ -74,8 +79,8 @@ type gatewayUnderTest struct {
 	basePath string
 	// hasUsages is true if certificates have a usage: since 2026.10.0, and on the update level 1.2.0.9.
 	hasUsages bool
-	// is2026100 is true from 2026.10.0 on.
-	is2026100 bool
+	// since20260924 is true from 2026.09.24 on, and is2026100 from 2026.10.0 on.
+	since20260924, is2026100 bool
 
 	prefix string
 	client *http.Client
@@ -125,7 +130,7 @@ func runOnEmulator(t *testing.T, o emulator.Options, l emulator.Listen) {
 		{Name: consumer.name, Password: consumer.password, Roles: []emulator.Role{emulator.RoleConsumer}},
 	}
 	o.BearerTokens = map[string][]emulator.Role{"b3arer": {emulator.RoleAdmin}}
-	o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}, "mtls-auth": {"v1"}, "host-rewrite": {"v1"}, "cors": {"v1"}}
+	o.Policies = map[string][]string{"anything": {"v1"}, "subscription-validation": {"v1"}, "api-key-auth": {"v1"}, "set-headers": {"v1"}, "mtls-auth": {"v1"}, "host-rewrite": {"v1"}, "cors": {"v1"}, "oauth2-generator": {"v0"}}
 	s, err := emulator.New(o).Serve(t.Context(), l)
 	if err != nil {
 		t.Fatal(err)
@@ -138,6 +143,7 @@ func runOnEmulator(t *testing.T, o emulator.Options, l emulator.Listen) {
 	run(t, target{
 		url: s.URL(), inPlace: o.Generation == emulator.InPlace, ignoresPlanNulls: o.IgnorePlanNulls, admin: admin,
 		others: map[string]login{"developer": developer, "consumer": consumer}, policy: "anything", emulator: s,
+		bearerToken: "b3arer", version: o.Version,
 	})
 }
 
@@ -153,6 +159,7 @@ func TestGateway(t *testing.T) {
 		others: map[string]login{},
 		policy: os.Getenv("GATEWAY_POLICY"),
 		xds:    os.Getenv("GATEWAY_XDS"), restartCommand: os.Getenv("GATEWAY_RESTART"),
+		databaseCommand: os.Getenv("GATEWAY_DATABASE"), bearerToken: os.Getenv("GATEWAY_BEARER"),
 	}
 	switch g := os.Getenv("GATEWAY_GENERATION"); g {
 	case "", "legacy", "2026.09.24":
@@ -183,9 +190,7 @@ type check struct {
 	// usages and noUsages restrict the check to gateways whose certificates have a usage, or have none.
 	usages, noUsages bool
 
-	// emulator restricts the check to the emulator, as it needs a set-up that a
-	// real gateway has only after a restart, or a look inside, or is about
-	// something on which the description of gateways is silent.
+	// emulator restricts the check to the emulator, because it upgrades the gateway or keeps it from starting.
 	emulator bool
 	// router marks a check that calls the router.
 	router bool
@@ -207,6 +212,7 @@ func newGatewayUnderTest(t *testing.T, to target) *gatewayUnderTest {
 		g.basePath = pathOf110
 	}
 	g.hasUsages = g.do(t, request{method: http.MethodGet, url: certificatesPath + "?usage=bad"}).status == http.StatusBadRequest
+	g.since20260924 = g.do(t, request{method: http.MethodGet, url: "/agents"}).status == http.StatusOK
 	g.is2026100 = g.hasUsages && g.do(t, request{method: http.MethodGet, url: "/graphql-apis"}).status == http.StatusOK
 	return g
 }

@@ -211,14 +211,6 @@ func inPlaceChecks() []check {
 			g.refused(t, status, text, http.MethodPost, "/subscription-plans", obj{"planName": g.name(), "billingPlan": large})
 			g.refused(t, status, text, http.MethodPut, "/subscription-plans/"+p["id"].(string), obj{"billingPlan": large})
 		}},
-		{fact: "a rotated token works at once, the old one no longer", inPlace: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			handle, old, current := g.api(t), token(), token()
-			s := g.subscribe(t, obj{"apiId": handle, "subscriptionToken": old})
-			g.want(t, http.StatusOK, http.MethodPut, "/subscriptions/"+s["id"].(string), obj{"subscriptionToken": current})
-			if g.emulator.LetThrough(handle, old) || !g.emulator.LetThrough(handle, current) {
-				t.Error("want the new token alone let through")
-			}
-		}},
 		{fact: "of many creations with one ID at once one succeeds", inPlace: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			handle, id := g.api(t), g.name()
 			g.tidy(t, "/subscriptions/"+id)

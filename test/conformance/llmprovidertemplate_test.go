@@ -186,10 +186,9 @@ func templateUseChecks() []check {
 				wantEqual(t, path, want, g.do(t, request{method: http.MethodGet, url: path, as: &developer}).status)
 			}
 		}},
-		{fact: "with the database down one template is 500, and lists come from memory", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "with the database down one template is 500, and lists come from memory", run: func(t *testing.T, g *gatewayUnderTest) {
 			handle, path := g.template(t, nil)
-			g.emulator.SetDatabaseDown(true)
-			defer g.emulator.SetDatabaseDown(false)
+			g.stopDatabase(t)
 			for _, method := range []string{http.MethodGet, http.MethodPut, http.MethodDelete} {
 				g.refused(t, http.StatusInternalServerError, "LLM provider template", method, path, g.templateDoc(handle, nil))
 			}

@@ -61,7 +61,7 @@ func onPaths(policies []any) func(obj) {
 	return with("operationFaultPolicies", policies)
 }
 
-// newFieldChecks are about the additions of gateway 2026.10.0 other than mutual TLS and GraphQL.
+// newFieldChecks are about the additions since gateway 1.2.0 other than agents, auth policies, mutual TLS and GraphQL.
 func newFieldChecks() []check {
 	return []check{
 		{fact: "fault policies are stored and validated since 2026.10.0, and dropped before", run: func(t *testing.T, g *gatewayUnderTest) {
@@ -87,10 +87,7 @@ func newFieldChecks() []check {
 				func(p []any) func(obj) { return set("a2a", "agentCard", obj{"public": obj{"faultPolicies": p}}) },
 			)
 		}},
-		{fact: "a template has fields for prices on 2026.10.0, and 1.2.0 drops them", run: func(t *testing.T, g *gatewayUnderTest) {
-			if !g.is2026100 && g.emulator == nil && g.do(t, request{method: http.MethodGet, url: "/agents"}).status == http.StatusOK {
-				t.Skip("it is not known whether gateway 2026.09.24 has the fields")
-			}
+		{fact: "a template has fields for prices since 2026.09.24, and 1.2.0 drops them", run: func(t *testing.T, g *gatewayUnderTest) {
 			sent := obj{"cacheAccounting": "additive", "promptTokens": obj{"location": "payload", "identifier": "$.a", "fallbackIdentifiers": []any{"$.b"}, "valueMap": obj{"c": ""}}}
 			for name := range strings.FieldsSeq("cachedTokens cacheWriteTokens cacheWrite1hTokens reasoningTokens audioInputTokens audioOutputTokens serviceTier") {
 				sent[name] = inPayload("$." + name)
@@ -103,7 +100,7 @@ func newFieldChecks() []check {
 			sent["providerFields"] = obj{"speed": inPayload("$.speed")}
 			_, path := g.template(t, sent)
 			want, got := old, g.get(t, path)
-			if g.is2026100 {
+			if g.since20260924 {
 				want = sent
 			}
 			for name := range sent {
@@ -111,8 +108,8 @@ func newFieldChecks() []check {
 			}
 		}},
 		{fact: "an invalid field for prices is 400", run: func(t *testing.T, g *gatewayUnderTest) {
-			if !g.is2026100 {
-				t.Skip("about gateway 2026.10.0 and later")
+			if !g.since20260924 {
+				t.Skip("about gateway 2026.09.24 and later")
 			}
 			handle, path := g.template(t, nil)
 			for name, value := range (obj{

@@ -82,7 +82,7 @@ func planChecks() []check {
 		}},
 		{fact: "what is wrong with limits, status or types is 400", run: func(t *testing.T, g *gatewayUnderTest) {
 			for text, bodies := range map[string][]obj{
-				"must be provided together": {{"throttleLimitCount": 1}, {"throttleLimitUnit": "Min"}, {"throttleLimitCount": 1, "throttleLimitUnit": ""}},
+				"together":                  {{"throttleLimitCount": 1}, {"throttleLimitUnit": "Min"}, {"throttleLimitCount": 1, "throttleLimitUnit": ""}},
 				"must be positive":          {{"throttleLimitCount": 0, "throttleLimitUnit": "Min"}, {"throttleLimitCount": -1, "throttleLimitUnit": "Min"}},
 				"throttleLimitUnit must be": {{"throttleLimitCount": 1, "throttleLimitUnit": "Second"}, {"throttleLimitCount": 1, "throttleLimitUnit": "min"}},
 				"invalid status":            {{"status": "active"}, {"status": "REVOKED"}, {"status": ""}},

@@ -55,6 +55,13 @@ func tokenChecks() []check {
 			g.want(t, http.StatusNoContent, http.MethodDelete, path, nil)
 			g.wantCall(t, "deleted", http.StatusForbidden, c)
 		}, "RestApi")},
+		{fact: "a token that a PUT has replaced is refused, and the new one passes", inPlace: true, run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
+			handle, old, path := subscribed(t, r)
+			current := token()
+			g.want(t, http.StatusOK, http.MethodPut, path, obj{"subscriptionToken": current})
+			g.wantCall(t, "the old token", http.StatusForbidden, r.getWith(handle, tokenHeader, old))
+			g.wantCall(t, "the new token", http.StatusOK, r.getWith(handle, tokenHeader, current))
+		}, "RestApi")},
 		{fact: "a token and a key may hold any punctuation", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
 			handle, value := r.create(t, r.withPolicies(checksTokens(), checksKeys())), token()+`%'"\{{ x }}`
 			g.subscribe(t, obj{"apiId": handle, "subscriptionToken": value})
@@ -84,7 +91,7 @@ func tokenChecks() []check {
 			g.wantCall(t, "the added token", http.StatusOK, r.getWith(handle, tokenHeader, added))
 			g.wantCall(t, "the revoked token", http.StatusForbidden, r.getWith(handle, tokenHeader, revoked))
 		}, "RestApi")},
-		{fact: "any later subscription event makes up for a lost one", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
+		{fact: "a write that reuses a correlation ID loses its event, and any later subscription event makes up for that", run: forKinds(func(t *testing.T, g *gatewayUnderTest, r routed) {
 			handle, value, path := subscribed(t, r)
 			c, id := r.getWith(handle, tokenHeader, value), g.name()
 			g.sendWithID(t, id, http.MethodPut, path, obj{"status": "ACTIVE"})

@@ -18,7 +18,6 @@ package conformance
 
 import (
 	"net/http"
-	"os/exec"
 	"slices"
 	"testing"
 
@@ -67,9 +66,7 @@ func (g *gatewayUnderTest) restart(t *testing.T) {
 	case g.restartCommand == "":
 		t.Skip("the rest needs GATEWAY_RESTART")
 	default:
-		if out, err := exec.CommandContext(t.Context(), "sh", "-c", g.restartCommand).CombinedOutput(); err != nil {
-			t.Fatalf("GATEWAY_RESTART: %v: %s", err, out)
-		}
+		runCommand(t, "GATEWAY_RESTART", g.restartCommand)
 		g.client.CloseIdleConnections()
 		g.snapshots.Store(nil)
 	}

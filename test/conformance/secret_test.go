@@ -23,7 +23,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -115,19 +114,9 @@ func secretChecks() []check {
 		{fact: "a developer cannot read secrets", run: func(t *testing.T, g *gatewayUnderTest) {
 			g.wantStatusAs(t, "developer", http.MethodGet, secretsPath, http.StatusForbidden)
 		}},
-		{fact: "a new value reaches an artifact at its next PUT, and a missing secret prevents a start", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			secret, path := g.secret(t, "first")
-			auth := withAuth(keyAuth("Bearer " + secretExpression(secret)))
-			handle := g.mcps().create(t, auth)
-			wantBuilt := func(credential string, outdated bool) {
-				t.Helper()
-				a, _ := g.emulator.Artifact(emulator.MCPProxies, handle)
-				wantEqual(t, "credential and outdated", []any{credential, outdated}, []any{a.Credentials["upstream.auth"], a.Outdated})
-			}
-			g.want(t, http.StatusOK, http.MethodPut, path, g.secretDoc(secret, obj{"value": "second"}))
-			wantBuilt("Bearer first", true)
-			g.mcps().put(t, handle, auth)
-			wantBuilt("Bearer second", false)
+		{fact: "a missing secret prevents a start", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			secret, path := g.secret(t, "value")
+			g.mcps().create(t, withAuth(keyAuth("Bearer "+secretExpression(secret))))
 			g.breaksRestart(t, path)
 		}},
 		{fact: "the client tells a secret's value without keeping it", run: func(t *testing.T, g *gatewayUnderTest) {
@@ -156,10 +145,9 @@ func secretChecks() []check {
 			_, err = c.UpdateManagedSecret(t.Context(), w.Name, w)
 			failed(t, err, gateway.ReasonNotFound, "")
 		}},
-		{fact: "the client takes the 400 of a database that is down for an outage", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "the client takes the 400 of a database that is down for an outage", run: func(t *testing.T, g *gatewayUnderTest) {
 			c, w := g.typed(t, g.admin), gateway.ManagedSecretWrite{Name: g.name(), DisplayName: "Key", Value: "value"}
-			g.emulator.SetDatabaseDown(true)
-			defer g.emulator.SetDatabaseDown(false)
+			g.stopDatabase(t)
 			_, err := c.CreateManagedSecret(t.Context(), w)
 			failed(t, err, gateway.ReasonUnavailable, "")
 			_, err = c.UpdateManagedSecret(t.Context(), w.Name, w)

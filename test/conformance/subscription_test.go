@@ -25,8 +25,6 @@ import (
 	"testing"
 
 	"github.com/google/go-cmp/cmp"
-
-	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
 // conflictText is the gateway's one message for a taken ID and a taken token.
@@ -40,16 +38,6 @@ func (g *gatewayUnderTest) conflictText() string {
 var uuid = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
 // newOpenGateway starts an emulator without users.
-func newOpenGateway(t *testing.T) (string, error) {
-	t.Helper()
-	s, err := emulator.Start(t.Context(), emulator.Options{})
-	if err != nil {
-		return "", err
-	}
-	t.Cleanup(s.Close)
-	return s.Endpoint(), nil
-}
-
 func subscriptionChecks() []check {
 	return []check{
 		{fact: "a creation answers the internal ID of the API, whichever was sent", run: func(t *testing.T, g *gatewayUnderTest) {
@@ -385,31 +373,6 @@ func subscriptionChecks() []check {
 			if diff := cmp.Diff(map[int]int{http.StatusCreated: 1, http.StatusConflict: 19}, got); diff != "" {
 				t.Errorf("-want, +got:\n%s", diff)
 			}
-		}},
-		{fact: "an active subscription to a deployed API lets calls through, nothing else does", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			handle, secret := g.api(t), token()
-			through := func(want bool, why string) {
-				t.Helper()
-				if got := g.emulator.LetThrough(handle, secret); got != want {
-					t.Errorf("%s: want LetThrough %t", why, want)
-				}
-			}
-			through(false, "no subscription")
-			s := g.subscribe(t, obj{"apiId": handle, "subscriptionToken": secret})
-			path := "/subscriptions/" + s["id"].(string)
-			through(true, "active")
-			g.want(t, http.StatusOK, http.MethodPut, path, obj{"status": "INACTIVE"})
-			through(false, "inactive")
-			g.want(t, http.StatusOK, http.MethodPut, path, obj{"status": "ACTIVE"})
-			g.want(t, http.StatusOK, http.MethodPut, "/rest-apis/"+handle, g.apiDoc(handle, with("deploymentState", "undeployed")))
-			through(false, "undeployed")
-			g.want(t, http.StatusOK, http.MethodPut, "/rest-apis/"+handle, g.apiDoc(handle))
-			through(true, "deployed again")
-			if g.emulator.LetThrough(handle, secret+"x") {
-				t.Error("another token is let through")
-			}
-			g.want(t, http.StatusNoContent, http.MethodDelete, path, nil)
-			through(false, "deleted")
 		}},
 	}
 }

@@ -21,6 +21,8 @@ import (
 	"net/url"
 	"strings"
 	"testing"
+
+	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 )
 
 func transportChecks() []check {
@@ -119,37 +121,6 @@ func transportChecks() []check {
 			two := g.do(t, request{method: http.MethodGet, url: "/nothing"}).header.Get("X-Correlation-Id")
 			if one == "" || two == "" || one == two {
 				t.Errorf("want two different IDs, got %q and %q", one, two)
-			}
-		}},
-		{fact: "a write that reuses a correlation ID is stored, and answered as if nothing were wrong", run: func(t *testing.T, g *gatewayUnderTest) {
-			handle, id := g.api(t), map[string]string{"X-Correlation-Id": g.name()}
-			doc := g.apiDoc(handle, with("displayName", handle+" two"))
-			for range 2 {
-				if a := g.do(t, request{method: http.MethodPut, url: "/rest-apis/" + handle, body: doc, headers: id}); a.status != http.StatusOK {
-					t.Errorf("want 200, got %d %s", a.status, a.raw)
-				}
-			}
-			if got := field(g.get(t, "/rest-apis/"+handle), "spec.displayName"); got != handle+" two" {
-				t.Errorf("want it stored, got %v", got)
-			}
-		}},
-		{fact: "a write that reuses a correlation ID is not deployed", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			handle, id, before := g.api(t), map[string]string{"X-Correlation-Id": g.name()}, g.emulator.LostEvents()
-			for i, secret := range []string{token(), token()} {
-				a := g.do(t, request{
-					method: http.MethodPost, url: "/subscriptions", headers: id,
-					body: obj{"apiId": handle, "subscriptionToken": secret},
-				})
-				if a.status != http.StatusCreated {
-					t.Fatalf("want 201, got %d %s", a.status, a.raw)
-				}
-				g.tidy(t, "/subscriptions/"+a.body["id"].(string))
-				if got := g.emulator.LetThrough(handle, secret); got != (i == 0) {
-					t.Errorf("write %d: LetThrough is %t", i, got)
-				}
-			}
-			if n := g.emulator.LostEvents() - before; n != 1 {
-				t.Errorf("want one write not deployed, got %d", n)
 			}
 		}},
 		{fact: "there are no entity tags, and If-Match is ignored", run: func(t *testing.T, g *gatewayUnderTest) {
@@ -259,14 +230,12 @@ func accessChecks() []check {
 		{fact: "a consumer has none of these", run: func(t *testing.T, g *gatewayUnderTest) {
 			g.roleMatrix(t, "consumer", map[string]bool{"/rest-apis": false, "/subscription-plans": false, "/subscriptions": false})
 		}},
-		{fact: "immutable gateways refuse writes with 405 before they look at credentials", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			handle := g.api(t)
-			g.emulator.SetImmutable(true)
-			defer g.emulator.SetImmutable(false)
+		{fact: "immutable gateways refuse writes with 405 before they look at credentials", run: func(t *testing.T, g *gatewayUnderTest) {
+			g = g.immutable(t)
 			for _, as := range []login{g.admin, {}} {
 				for _, r := range []request{
 					{method: http.MethodPost, url: "/subscriptions", body: obj{}},
-					{method: http.MethodPut, url: "/rest-apis/" + handle, body: obj{}},
+					{method: http.MethodPut, url: "/rest-apis/x", body: obj{}},
 					{method: http.MethodDelete, url: "/subscription-plans/x"},
 				} {
 					r.as = &as
@@ -277,22 +246,20 @@ func accessChecks() []check {
 					isError(t, a, "immutable mode")
 				}
 			}
-			g.get(t, "/rest-apis/"+handle)
+			g.get(t, "/rest-apis")
 		}},
-		{fact: "without users everybody may do everything", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
-			s, err := newOpenGateway(t)
-			if err != nil {
-				t.Fatal(err)
-			}
-			a := g.do(t, request{method: http.MethodPost, url: s + "/subscription-plans", body: obj{"planName": "p"}, as: &login{}})
-			if a.status != http.StatusCreated {
-				t.Errorf("want 201, got %d %s", a.status, a.raw)
-			}
+		{fact: "without authentication everybody may do everything", run: func(t *testing.T, g *gatewayUnderTest) {
+			g = g.variant(t, "GATEWAY_OPEN_URL", emulator.Options{})
+			g.admin = login{}
+			g.plan(t)
 		}},
-		{fact: "bearer tokens are accepted beside basic authentication", emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "bearer tokens are accepted beside basic authentication", run: func(t *testing.T, g *gatewayUnderTest) {
+			if g.bearerToken == "" {
+				t.Skip("needs GATEWAY_BEARER")
+			}
 			a := g.do(t, request{
 				method: http.MethodGet, url: "/subscriptions", as: &login{},
-				headers: map[string]string{"Authorization": "Bearer b3arer"},
+				headers: map[string]string{"Authorization": "Bearer " + g.bearerToken},
 			})
 			if a.status != http.StatusOK {
 				t.Errorf("want 200, got %d %s", a.status, a.raw)

@@ -324,6 +324,7 @@ func TestManyObjectsStayReadable(t *testing.T) {
 func TestUnknownFields(t *testing.T) {
 	f := newFixture(t, emulator.Options{Version: emulator.Version20260924})
 	f.addAPI("plain", "/plain", nil)
+	f.gw.StoreFutureField()
 	f.addAPI("retrying", "/retrying", fields{"resilience": fields{"retry": fields{"statusCodes": []int{503}}}})
 	_, lines := f.check(1)
 	f.want(lines, "fields warning retrying")

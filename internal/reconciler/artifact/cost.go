@@ -38,7 +38,7 @@ func (a Adapter[M, P, S]) CheckCost(ctx context.Context, mg M, d *lifecycle.Desi
 	// Poll, because no watch event reports a change of a template that has no managed resource.
 	scheduling.KeepPolling(ctx)
 	note := fmt.Sprintf("the template %q does not say where to find both the tokens and the model of a call, so the budget in dollars counts nothing "+
-		"with llm-cost v1.2.0 or later, as on gateway 2026.10.0; set promptTokens, completionTokens and responseModel in the template", template)
+		"with llm-cost v1.2.0 or later, as on gateway 2026.09.24; set promptTokens, completionTokens and responseModel in the template", template)
 	// If the template cannot be read, keep the last verdict. Returning the error would block writes, such
 	// as that of a rotated key, and dropping the warning would make the condition flap.
 	warn := mg.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonCostNotCounted

@@ -35,7 +35,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
 )
 
-// unknownPath is a field of the emulated newer gateway, and unknownValue a part of its value.
+// unknownPath is a field that no release has, and unknownValue a part of its value.
 const unknownPath, unknownValue = "spec.resilience.retry", 587
 
 // RunUnknownFields runs the scenarios of artifacts on a gateway with a field that the provider lacks.
@@ -55,6 +55,7 @@ func (f *Fixture[T]) startNewer(t *testing.T, mg T) *Scenario[T] {
 
 func (s *Scenario[T]) addUnknownField() {
 	s.t.Helper()
+	s.Gateway.StoreFutureField()
 	s.editByHand(s.f.Name, func(doc fields) {
 		// An API's default hosts would be a difference once an update has stored them.
 		unstructured.RemoveNestedField(doc, "spec", "vhosts")
