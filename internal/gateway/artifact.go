@@ -120,59 +120,6 @@ func (c Common) summary(upstream AuthenticatedUpstream, definitions []UpstreamDe
 	}
 }
 
-// Types of Auth. On gateway 1.2.0, an MCP proxy sends its header whatever the type.
-const (
-	AuthAPIKey = "api-key"
-	AuthOAuth2 = "oauth2"
-	AuthOther  = "other"
-	AuthNone   = "none"
-)
-
-// Auth is the credential that an artifact sends to its backend.
-type Auth struct {
-	Type   string `json:"type"`
-	Header string `json:"header,omitempty"`
-	// Value is a template expression that names a secret, never the credential itself. It is empty
-	// in every response: gateway 1.2.0 hides it, and the client drops the value that 1.1.0 shows.
-	Value string `json:"value,omitempty"`
-
-	// The policy that authenticates, since gateway 2026.09.24. Responses do not hide its params.
-	PolicyName    string `json:"policyName,omitempty"`
-	PolicyVersion string `json:"policyVersion,omitempty"`
-	PolicyParams  Params `json:"policyParams,omitempty"`
-}
-
-// HasPolicy reports whether an auth names or configures a policy. It is false for nil.
-func (a *Auth) HasPolicy() bool {
-	return a != nil && (a.PolicyName != "" || a.PolicyVersion != "" || len(a.PolicyParams) > 0)
-}
-
-// IsBareOther reports whether an auth has the type other and no policy. Gateway 1.2.0 takes that for
-// none, and later gateways refuse it.
-func (a *Auth) IsBareOther() bool { return a != nil && a.Type == AuthOther && !a.HasPolicy() }
-
-// Auths returns the auths that a spec has, by path.
-func Auths[S ArtifactSpec[S]](spec S) map[string]*Auth {
-	all := map[string]*Auth{}
-	spec.WithAuth(func(path string, a *Auth) *Auth {
-		if a != nil {
-			all[path] = a
-		}
-		return a
-	})
-	return all
-}
-
-// WithoutValue returns a copy without the value, or nil for nil.
-func (a *Auth) WithoutValue() *Auth {
-	if a == nil {
-		return nil
-	}
-	out := *a
-	out.Value = ""
-	return &out
-}
-
 // AuthenticatedUpstream is a backend with the credential for it.
 type AuthenticatedUpstream struct {
 	Upstream
@@ -200,19 +147,7 @@ func (w ArtifactWrite[S]) wire(at Endpoint) any {
 	return Artifact[S]{
 		APIVersion: at.apiVersion(), Kind: string(kind),
 		Metadata: Metadata{Name: w.Name, Labels: w.Labels, Annotations: w.Annotations},
-		Spec: w.Spec.WithAuth(func(_ string, a *Auth) *Auth {
-			switch {
-			case at.is110() && (a == nil || a.Type != AuthAPIKey):
-				// Gateway 1.1.0 knows no other type, and takes absence for no credential.
-				return nil
-			case a == nil && kind != KindMCP:
-				// Gateway 1.2.0 would keep the stored credential, and send it to a changed URL.
-				return &Auth{Type: AuthNone}
-			case a.IsBareOther() && kind != KindMCP:
-				return &Auth{Type: AuthNone}
-			}
-			return a
-		}),
+		Spec:     w.Spec.WithAuth(func(_ string, a *Auth) *Auth { return a.onWire(kind, at) }),
 	}
 }
 
@@ -250,7 +185,7 @@ func artifacts[S ArtifactSpec[S]]() resource[Artifact[S]] {
 
 func withoutValues[S ArtifactSpec[S]](a *Artifact[S], err error) (*Artifact[S], error) {
 	if a != nil {
-		a.Spec = a.Spec.WithAuth(func(_ string, auth *Auth) *Auth { return auth.WithoutValue() })
+		a.Spec = a.Spec.WithAuth(func(_ string, auth *Auth) *Auth { return auth.AsShown() })
 	}
 	return a, err
 }

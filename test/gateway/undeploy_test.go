@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/sandbox"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
 	"github.com/crossplane-contrib/provider-apiplatform/test/life"
 )
@@ -49,18 +50,7 @@ type backendUser struct {
 
 // contract: O6
 func TestUndeployBesideMissingSecret(t *testing.T) {
-	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
-	t.Cleanup(stop)
-	w := &world{t: t, ctx: ctx, prefix: "test-gateway-" + strings.ToLower(secure.Text()[:6])}
-	var users []backendUser
-	t.Cleanup(func() { w.tidyBackendUsers(users) }) // This runs after the provider has stopped.
-	w.start(optionsFromEnvironment(t))
-	w.configure(w.Gateway.URL)
-	users = w.backendUsers()
-	w.writeSecret("backend", "token", "stolen")
-	for _, u := range users {
-		framework.Create(w.t, w.kube, u.mg)
-	}
+	w, users := startWithBackendUsers(t, optionsFromEnvironment(t))
 	// The first LLM provider stays, so that only its own undeploy can close the proxy.
 	closing := users[1:]
 	w.wantBackendKey(closing, "stolen")
@@ -84,6 +74,22 @@ func TestUndeployBesideMissingSecret(t *testing.T) {
 	w.writeSecret("backend", "token", "renewed")
 	w.setDeploymentState(closing, v1alpha1.DeploymentStateDeployed)
 	w.wantBackendKey(closing, "renewed")
+}
+
+// startWithBackendUsers applies the backendUsers, and a Secret with the value "stolen".
+func startWithBackendUsers(t *testing.T, o sandbox.Options) (w *world, users []backendUser) {
+	ctx, stop := signal.NotifyContext(t.Context(), os.Interrupt)
+	t.Cleanup(stop)
+	w = &world{t: t, ctx: ctx, prefix: "test-gateway-" + strings.ToLower(secure.Text()[:6])}
+	t.Cleanup(func() { w.tidyBackendUsers(users) }) // This runs after the provider has stopped.
+	w.start(o)
+	w.configure(w.Gateway.URL)
+	users = w.backendUsers()
+	w.writeSecret("backend", "token", "stolen")
+	for _, u := range users {
+		framework.Create(w.t, w.kube, u.mg)
+	}
+	return w, users
 }
 
 func (u backendUser) call() emulator.Call {

@@ -27,6 +27,7 @@ import (
 // contract: U4
 func TestUnknownFields(t *testing.T) {
 	gw := startGateway(t, emulator.Options{Version: emulator.Version20260924})
+	gw.StoreFutureField()
 	clitest.Fill(t, gw.Do, `- {path: /rest-apis, body: {kind: RestApi, metadata: {name: books}, spec: {displayName: books, version: v1.0, context: /books,
    upstream: {main: {url: "http://backend.example.com"}}, operations: [{method: GET, path: /}], resilience: {retry: {statusCodes: [587]}}}}}`)
 	for spec, want := range map[string]string{
@@ -46,11 +47,11 @@ func TestAuthPolicyIsMasked(t *testing.T) {
 	gw := startGateway(t, emulator.Options{Version: emulator.Version20260924})
 	clitest.Fill(t, gw.Do, `- {path: /mcp-proxies, body: {kind: Mcp, metadata: {name: tools}, spec: {displayName: Tools, version: v1, context: /tools,
    upstream: {url: "http://backend", auth: {type: oauth2, policyParams: {clientId: gateway, clientSecret: SECRET}}}}}}`)
-	for _, auth := range []string{"", ", auth: {type: oauth2, policyParams: {clientId: gateway}}"} {
+	for auth, changed := range map[string]string{"": "upstream.auth", ", auth: {type: oauth2, policyParams: {clientId: gateway}}": "credentials"} {
 		manifest := resourceYAML("Mcp", "a", "tools", `forProvider: {displayName: Tools, version: v1, context: /tools, upstream: {url: "http://backend"`+auth+`}}`)
 		r := clitest.Run[Command](t, clitest.Options{Stdin: manifest}, "-f", "-", "--endpoint", gw.URL())
-		if !strings.Contains(r.Stdout, "clientSecret") || strings.Contains(r.Stdout+r.Stderr, "SECRET") {
-			t.Errorf("want the param without its value, got %+v", r)
+		if !strings.Contains(r.Stdout, changed) || strings.Contains(r.Stdout+r.Stderr, "SECRET") {
+			t.Errorf("want a change of %s without the params, got %+v", changed, r)
 		}
 	}
 }

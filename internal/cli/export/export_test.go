@@ -250,6 +250,7 @@ func TestFolder(t *testing.T) {
 func TestUnknownFields(t *testing.T) {
 	gw := must(emulator.Start(t.Context(), emulator.Options{Version: emulator.Version20260924}))
 	t.Cleanup(gw.Close)
+	gw.StoreFutureField()
 	clitest.Fill(t, gw.Do, api("retrying", "", backend+"resilience: {retry: {statusCodes: [587]}}"))
 	r := run(t, gw, clitest.Options{}, 0, "--manage")
 	contains(t, r.Stderr, "spec.resilience.retry", "is only observed")
@@ -266,8 +267,8 @@ func TestAuthPolicy(t *testing.T) {
 	clitest.Fill(t, gw.Do, `- {path: /mcp-proxies, body: {kind: Mcp, metadata: {name: tools}, spec: {displayName: Tools, version: v1, context: /tools, specVersions: ["2026-07-28"],
    upstream: {url: "http://backend", auth: {type: oauth2, policyParams: {clientId: gateway, clientSecret: hidden-secret}}}}}}`)
 	r := run(t, gw, clitest.Options{}, 0)
-	contains(t, r.Stderr, "upstream.auth.policyParams.clientSecret looks like a secret")
-	contains(t, r.Stdout, "type: oauth2", "clientId: gateway", "specVersions:")
+	contains(t, r.Stdout, "the gateway does not return the policyParams of an auth", "type: oauth2", "policyParams: {}", "specVersions:")
+	contains(t, run(t, gw, clitest.Options{}, 0, "--manage").Stdout, "- Observe")
 }
 
 // contract: E3

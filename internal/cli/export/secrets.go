@@ -26,19 +26,30 @@ import (
 	"strings"
 
 	corev1 "k8s.io/api/core/v1"
+	"k8s.io/apimachinery/pkg/runtime"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/manifest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
 // secretName is the Secret in which the user is to put the credentials of a resource.
 func (d *draft) secretName() string { return d.name + "-" + strings.ToLower(string(d.kind)) }
 
 // nameCredential points an auth, whose value the gateway hides, at a Secret that does not exist
-// yet. The provider does not read the Secret while the resource only observes.
+// yet. The provider does not read the Secret while the resource only observes. Hidden params stay empty.
 func (d *draft) nameCredential(auth *v1alpha1.Auth, key string) {
-	if auth == nil || auth.Type != v1alpha1.AuthTypeAPIKey || auth.PolicyParams != nil {
+	if auth == nil {
+		return
+	}
+	if shown := (gateway.Auth{Type: string(auth.Type), Header: auth.Header, PolicyName: auth.PolicyName}); shown.HasParams() {
+		// The CRDs demand the field, and the provider writes nothing while it is empty.
+		auth.Header, auth.PolicyParams = "", &runtime.RawExtension{Raw: []byte("{}")}
+		d.needf("the gateway does not return the policyParams of an auth; write those of the %s into the manifest, each secret as {valueFrom: {secretKeyRef: {name: …, key: …}}}", strings.ReplaceAll(key, "-", " "))
+		return
+	}
+	if auth.Type != v1alpha1.AuthTypeAPIKey {
 		return
 	}
 	auth.Type, auth.ValueSecretRef = "", &v1alpha1.SecretKeyReference{Name: d.secretName(), Key: key}

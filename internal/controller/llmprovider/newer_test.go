@@ -87,7 +87,7 @@ func TestOAuth2(t *testing.T) {
 	moveTo(t, s, mg, vendorB, keyOfB)
 	s.SettleReady(mg)
 	wantVendor(t, s, vendorB, emulator.OAuth2Token("gateway", keyOfB))
-	// The auth hides no value, so the former secret is deleted and not just overwritten.
+	// The annotation lists the secrets of the hidden params, so the former secret is deleted and not just overwritten.
 	if secrets := s.Gateway.Secrets(); len(secrets) != 1 {
 		t.Errorf("the gateway has %d secrets, want 1", len(secrets))
 	}

@@ -150,7 +150,7 @@ func tree[S gateway.ArtifactSpec[S]](s S) (any, error) {
 		if a != nil && a.Type == gateway.AuthNone {
 			return nil
 		}
-		return a.WithoutValue()
+		return a.AsShown()
 	}))
 	return prune("", v), err
 }

@@ -42,7 +42,7 @@ func HasAuthPolicy[S gateway.ArtifactSpec[S]](spec S) bool {
 }
 
 // ClearAuthSecret returns the first field in the policyParams of an auth that has a secret in clear
-// text, or "". The gateway would show it to everybody who may read the object.
+// text, or "". The gateway would store it unencrypted.
 func ClearAuthSecret[S gateway.ArtifactSpec[S]](spec S) string {
 	auths := gateway.Auths(spec)
 	for _, path := range slices.Sorted(maps.Keys(auths)) {

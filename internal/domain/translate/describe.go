@@ -19,6 +19,7 @@ package translate
 import (
 	"encoding/json"
 	"maps"
+	"reflect"
 	"slices"
 	"strings"
 
@@ -93,7 +94,7 @@ func describeChanges(changes []Change) (w writeplan.Write) {
 			}
 		case join("metadata.annotations", v1alpha1.AnnotationInputs):
 			desired, observed := inputsIn(c.Desired), inputsIn(c.Observed)
-			if !maps.Equal(desired.Secrets, observed.Secrets) || !slices.Equal(desired.Auth, observed.Auth) {
+			if !maps.Equal(desired.Secrets, observed.Secrets) || !slices.Equal(desired.Auth, observed.Auth) || !reflect.DeepEqual(desired.AuthParams, observed.AuthParams) {
 				w.Changes = append(w.Changes, writeplan.Secret("credentials"))
 			}
 			for _, name := range slices.Sorted(maps.Keys(desired.Objects)) {

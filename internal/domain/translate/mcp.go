@@ -52,7 +52,7 @@ func MCPAuth(s gateway.MCPSpec) *gateway.Auth {
 	case a == nil, a.Type == gateway.AuthNone && (a.Header == "" || a.Header == noCredentialHeader):
 		return nil
 	case a.HasPolicy():
-		return a.WithoutValue()
+		return a.AsShown()
 	}
 	return &gateway.Auth{Type: gateway.AuthAPIKey, Header: a.Header}
 }

@@ -35,6 +35,8 @@ type Inputs struct {
 	Secrets map[string]string `json:"secrets,omitempty"`
 	// Auth repeats the value of each auth, which the gateway hides.
 	Auth []AuthInput `json:"auth,omitempty"`
+	// AuthParams stands for the policyParams of each auth, which the gateway hides too.
+	AuthParams []ParamsInput `json:"authParams,omitempty"`
 	// Objects has the version of each other input, such as a template.
 	Objects map[string]string `json:"objects,omitempty"`
 }
@@ -56,7 +58,7 @@ func ReadInputs(annotations map[string]string) Inputs {
 
 // String returns the value of the annotation, which is empty if there are no inputs.
 func (in Inputs) String() string {
-	if len(in.Secrets)+len(in.Objects) == 0 {
+	if len(in.Secrets)+len(in.AuthParams)+len(in.Objects) == 0 {
 		return ""
 	}
 	raw, _ := json.Marshal(in) //nolint:errchkjson // Strings always encode.
@@ -94,7 +96,7 @@ type secretUses struct {
 	handles []string
 	// computed is true if the name of a secret is not a literal.
 	computed bool
-	// hiddenAuths counts the auth values that neither the gateway nor the annotation shows.
+	// hiddenAuths counts the auths whose value or params neither the gateway nor the annotation shows.
 	hiddenAuths int
 
 	// foreign is true if the provider did not write the object.
@@ -109,10 +111,14 @@ func usesOf(d gateway.Document) secretUses {
 	}
 	u.inValue(spec, false)
 	if u.hiddenAuths > 0 {
-		for _, a := range ReadInputs(d.Metadata.Annotations).Auth {
+		inputs := ReadInputs(d.Metadata.Annotations)
+		for _, a := range inputs.Auth {
 			u.handles = append(u.handles, a.Secret)
-			u.hiddenAuths--
 		}
+		for _, p := range inputs.AuthParams {
+			u.handles, u.computed = append(u.handles, p.Secrets...), u.computed || p.Computed
+		}
+		u.hiddenAuths -= len(inputs.Auth) + len(inputs.AuthParams)
 	}
 	return u
 }
@@ -140,12 +146,12 @@ func (u *secretUses) mayHideValue(auth map[string]any) bool {
 	switch {
 	case auth["value"] != nil: // Gateway 1.1.0 shows the value.
 		return false
-	case auth["policyParams"] != nil && header == "": // Its secrets are in the params, which are shown.
+	case auth["policyParams"] != nil && header == "": // A write that is yet to be sent has its params.
 		return false
 	case auth["type"] == gateway.AuthNone: // An MCP proxy sends its header whatever the type.
 		return header != "" && header != noCredentialHeader
 	case auth["type"] == gateway.AuthOther:
-		return header != "" || u.foreign
+		return header != "" || auth["policyName"] != nil || u.foreign
 	default:
 		return true
 	}

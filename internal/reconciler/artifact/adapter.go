@@ -193,7 +193,10 @@ func (a Adapter[M, P, S]) Validate(ctx context.Context, mg M, desired gateway.Ar
 		}
 	}
 	if path := translate.ClearAuthSecret(desired.Spec); path != "" {
-		return rules.Problemf(v1alpha1.ReasonRefused, "%s looks like a secret, which the gateway would show to its readers; put the value into a Secret, and write {valueFrom: {secretKeyRef: {name: …, key: …}}}", path)
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s looks like a secret, which the gateway would store unencrypted; put the value into a Secret, and write {valueFrom: {secretKeyRef: {name: …, key: …}}}", path)
+	}
+	if path := translate.EmptyAuthParams(desired.Spec); path != "" {
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s is empty; write all parameters of the login there, because the gateway does not return those that it has", path)
 	}
 	if err := gatewaysecrets.CheckExpressions(a.Env, mg, a.Fields(mg).ForProvider); err != nil {
 		return err

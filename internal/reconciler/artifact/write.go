@@ -41,10 +41,11 @@ func trialOf[S gateway.ArtifactSpec[S]](w gateway.ArtifactWrite[S]) gateway.Arti
 			return nil
 		}
 		// The trial has to show whether the gateway keeps the auth's policy.
-		if a = a.WithoutValue(); a.Header != "" {
-			a.Value = "trial"
+		trial := *a
+		if trial.Header != "" {
+			trial.Value = "trial"
 		}
-		return a
+		return &trial
 	}).WithVhost(translate.NewPrivateHost())
 	return w
 }
@@ -122,14 +123,23 @@ func (a Adapter[M, P, S]) checkKept(desired gateway.ArtifactWrite[S], written *g
 }
 
 func (a Adapter[M, P, S]) replaceTrial(ctx context.Context, desired gateway.ArtifactWrite[S], trial *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
-	// The gateway answers 200 to a second write within one millisecond, and ignores it.
-	time.Sleep(time.Millisecond)
+	awaitNextWrite()
 	return a.put(ctx, desired, trial)
 }
+
+// awaitNextWrite separates two writes. The gateway answers 200 to a second write within one millisecond, and ignores it.
+func awaitNextWrite() { time.Sleep(time.Millisecond) }
 
 func (a Adapter[M, P, S]) put(ctx context.Context, w gateway.ArtifactWrite[S], observed *gateway.Artifact[S]) (*gateway.Artifact[S], error) {
 	if a.BeforeUpdate != nil {
 		w = a.BeforeUpdate(w, observed)
 	}
-	return a.calls().Update(ctx, w.Name, translate.KeepArtifactID(w, observed))
+	w = translate.KeepArtifactID(w, observed)
+	if first, needed := translate.ReplacingParams(w, observed.Spec); needed {
+		if _, err := a.calls().Update(ctx, w.Name, first); err != nil {
+			return nil, err
+		}
+		awaitNextWrite()
+	}
+	return a.calls().Update(ctx, w.Name, w)
 }

@@ -94,18 +94,24 @@ func resolve[S gateway.ArtifactSpec[S]](s *Set, body gateway.ArtifactWrite[S]) (
 		}
 	}
 	spares := slices.DeleteFunc(s.handles(), func(h string) bool { return !strings.HasSuffix(h, spareSuffix) })
+	var err error
+	body.Spec, err = withSpares(body.Spec, spares)
+	inputs.AuthParams = translate.AuthParamsOf(body.Spec)
+	return body, inputs, err
+}
+
+func withSpares[S gateway.ArtifactSpec[S]](spec S, spares []string) (S, error) {
 	if len(spares) == 0 {
-		return body, inputs, nil
+		return spec, nil
 	}
-	raw, err := json.Marshal(body.Spec)
+	raw, err := json.Marshal(spec)
 	if err != nil {
-		return body, inputs, errors.Wrap(err, "cannot encode the spec")
+		return spec, errors.Wrap(err, "cannot encode the spec")
 	}
 	for _, handle := range spares {
 		raw = bytes.ReplaceAll(raw, []byte(otherHandle(handle)), []byte(handle))
 	}
-	var spec S
-	err = json.Unmarshal(raw, &spec)
-	body.Spec = spec
-	return body, inputs, errors.Wrap(err, "cannot decode the spec")
+	var out S
+	err = json.Unmarshal(raw, &out)
+	return out, errors.Wrap(err, "cannot decode the spec")
 }
