@@ -76,7 +76,7 @@ var providerKind = &artifactKind{
 var proxyKind = &artifactKind{
 	collection: LLMProxies, list: "proxies", noun: "LLM proxy", plural: "LLM proxies",
 	operations: llmOperations, hasKeys: true, llm: true, rendering: renderTwice,
-	fields:   []string{"provider", "additionalProviders", "providers", "globalPolicies", "operationPolicies", "globalFaultPolicies", "operationFaultPolicies"},
+	fields:   []string{"provider", "additionalProviders", "providers", "inboundTemplate", "globalPolicies", "operationPolicies", "globalFaultPolicies", "operationFaultPolicies"},
 	validate: validateProxy,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch missing := f.cause == causeAbsent || f.cause == causeDependency; {

@@ -43,6 +43,7 @@ type artifactSpec struct {
 	FaultPolicies          *[]policy             `json:"faultPolicies,omitempty"`
 	GlobalFaultPolicies    *[]policy             `json:"globalFaultPolicies,omitempty"`
 	GlobalPolicies         *[]policy             `json:"globalPolicies,omitempty"`
+	InboundTemplate        string                `json:"inboundTemplate,omitempty"`
 	OperationFaultPolicies *[]pathPolicy         `json:"operationFaultPolicies,omitempty"`
 	OperationPolicies      *[]pathPolicy         `json:"operationPolicies,omitempty"`
 	Policies               *[]pathPolicy         `json:"policies,omitempty"`

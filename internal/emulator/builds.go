@@ -17,6 +17,7 @@ limitations under the License.
 package emulator
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"maps"
@@ -34,7 +35,7 @@ type build struct {
 	spec artifactSpec
 	// version is that of the gateway that made the build.
 	version Version
-	// template is the one of an LLM provider, or of an LLM proxy's default provider.
+	// template is the one of an LLM provider. An LLM proxy has its inboundTemplate, or that of its default provider.
 	template templateSettings
 	// providers are those of an LLM proxy.
 	providers []providerSettings
@@ -115,7 +116,7 @@ func (s *store) build(spec artifactSpec) (build, error) {
 			return b, fmt.Errorf("failed to look up provider '%s': configuration not found: handle=%[1]s", p.ID)
 		}
 		if b.providers = append(b.providers, settingsOf(row.doc.Spec)); i == 0 {
-			template = row.doc.Spec.Template
+			template = cmp.Or(strings.TrimSpace(spec.InboundTemplate), row.doc.Spec.Template)
 		}
 	}
 	if template == "" {

@@ -39,6 +39,7 @@ func (v Version) dropNewer(spec *artifactSpec) {
 		return
 	}
 	spec.Providers, spec.SpecVersions = nil, nil
+	spec.InboundTemplate = ""
 	if p := spec.Provider; p != nil {
 		p.As, p.Transformer = nil, nil
 	}

@@ -102,7 +102,7 @@ func providerChecks() []check {
 }
 
 func proxyChecks() []check {
-	return append(llmChecks(func(t *testing.T, g *gatewayUnderTest) artifacts { return g.proxies(t) }), []check{
+	return slices.Concat(llmChecks(func(t *testing.T, g *gatewayUnderTest) artifacts { return g.proxies(t) }), proxyFormChecks(), []check{
 		{fact: "an unknown LLM provider is 404, also for a PUT, which the client sees through", run: func(t *testing.T, g *gatewayUnderTest) {
 			a, unknown := g.proxies(t), with("provider", obj{"id": g.name()})
 			handle := a.create(t)
@@ -156,5 +156,5 @@ func proxyChecks() []check {
 			roundTrip(t, a, specOf[gateway.LLMProxySpec](t, g, `{`+commonFields+`,`+llmPolicyFields+`,"provider":{"id":"`+provider+`",`+authField+`},
 				"additionalProviders":[{"id":"`+provider+`","as":"again",`+authField+`,"transformer":{"type":"POLICY","version":"v1","params":{"a":1}}}]}`))
 		}},
-	}...)
+	})
 }

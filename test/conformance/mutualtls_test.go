@@ -111,10 +111,12 @@ func mutualTLSChecks() []check {
 			g.invalidAPI(t, "spec.policies[0]", acceptAll)
 			_, first := g.certificate(t, "downstream", nil)
 			name, last := g.certificate(t, "downstream", nil)
+			_, relay := g.certificate(t, "downstream", obj{"role": "relay"})
 			handle := g.api(t, acceptAll)
 			wantEqual(t, "referencedByApis", 0.0, g.listedCertificate(t, "", name)["referencedByApis"])
 			g.want(t, http.StatusOK, http.MethodDelete, first, nil)
 			g.keptBy(t, last, handle)
+			g.want(t, http.StatusOK, http.MethodDelete, relay, nil)
 		}},
 		{fact: "an invalid mtls-auth is 400, and names the field", usages: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			clients, _ := g.certificate(t, "downstream", nil)

@@ -21,9 +21,11 @@ import (
 	"maps"
 	"net/http"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/certtest"
 )
 
@@ -183,11 +185,31 @@ func usageChecks() []check {
 			name, _ := g.certificate(t, "upstream", nil)
 			g.refused(t, http.StatusConflict, "already exists", http.MethodPost, certificatesPath, g.upload("identity", obj{"name": name}))
 		}},
-		// A real gateway would present the default identity to the backends of other people's APIs.
-		{fact: "a second default identity is 409, and a PUT keeps the role", usages: true, emulator: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a second default identity is 409, and a PUT keeps the role", usages: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			for path := range g.inventory(t) {
+				if g.emulator == nil && !strings.HasPrefix(path, templatesPath) {
+					t.Skip("needs an empty gateway, or other people's backends would get this identity")
+				}
+			}
 			name, path := g.certificate(t, "identity", obj{"role": "default"})
 			g.refused(t, http.StatusConflict, "role: default", http.MethodPost, certificatesPath, g.upload("identity", obj{"name": name, "role": "default"}))
 			wantEqual(t, "role", "default", g.want(t, http.StatusOK, http.MethodPut, path, g.upload("identity", nil)).body["role"])
+		}},
+		{fact: "the client uploads one CA as two relays, and reads each match", usages: true, run: func(t *testing.T, g *gatewayUnderTest) {
+			c := g.typed(t, g.admin)
+			certificate, _ := shortLived()
+			for _, match := range []*gateway.CertificateMatch{nil, {DNSSANs: []string{"b.example.com", "a.example.com"}, URISANs: []string{"urn:lb"}}} {
+				created, err := c.CreateCertificate(t.Context(), gateway.CertificateWrite{
+					Name: g.name(), PEM: certificate, Usage: gateway.UsageDownstream, Role: gateway.RoleRelay, Match: match,
+				})
+				succeeded(t, err)
+				g.tidy(t, certificatesPath+"/"+created.ID)
+				all, err := c.ListCertificates(t.Context())
+				succeeded(t, err)
+				listed := all[slices.IndexFunc(all, func(l gateway.Certificate) bool { return l.ID == created.ID })]
+				wantEqual(t, "role", gateway.RoleRelay, listed.Role)
+				wantEqual(t, "match", match, listed.Match)
+			}
 		}},
 		{fact: "a PUT renews an identity under its ID and name, and no other usage", usages: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			name, path := g.certificate(t, "identity", nil)

@@ -38,7 +38,12 @@ const FaultPolicies = `[{"name": "log-message", "version": "v1"}]`
 // RunOptInField runs the scenarios of a field of gateway 2026.10.0 that is unknown until a spec sets it.
 // The path is relative to spec.forProvider, and the value is JSON.
 func (f *Fixture[T]) RunOptInField(t *testing.T, path, value string) {
-	field := optInField{path: path, value: value}
+	f.RunOptInFieldSince(t, "2026.10.0", path, value)
+}
+
+// RunOptInFieldSince is RunOptInField for a field that another release of the gateway has added.
+func (f *Fixture[T]) RunOptInFieldSince(t *testing.T, since, path, value string) {
+	field := optInField{since: since, path: path, value: value}
 	for name, run := range map[string]func(*testing.T, optInField){
 		"SetAndRemoved": f.optInSetAndRemoved, "SetAtGateway": f.optInSetAtGateway, "TakenIntoSpec": f.optInTakenIntoSpec,
 		"Import": f.optInImport, "OlderGateway": f.optInOnOlderGateway, "DroppedFieldWaits": f.droppedOptInWaits,
@@ -47,7 +52,7 @@ func (f *Fixture[T]) RunOptInField(t *testing.T, path, value string) {
 	}
 }
 
-type optInField struct{ path, value string }
+type optInField struct{ since, path, value string }
 
 func (o optInField) atGateway() string { return "spec." + o.path }
 
@@ -155,7 +160,7 @@ func (f *Fixture[T]) optInOnOlderGateway(t *testing.T, o optInField) {
 	s.setInSpec(mg, o, o.value)
 	s.wantNotTrue(s.WantSuccess(mg), xpv2.TypeReady)
 	s.Advance(time.Minute)
-	s.WantRefused(mg, v1alpha1.ReasonRefused, o.inSpec(), "2026.10.0")
+	s.WantRefused(mg, v1alpha1.ReasonRefused, o.inSpec(), o.since)
 
 	s.Gateway.SetVersion(emulator.Version2026100)
 	s.SettleReady(mg)
