@@ -55,4 +55,7 @@ limitations under the License.
 //
 // GATEWAY_OPENAPI names a copy of the gateway's management-openapi.yaml. With it,
 // TestOpenAPI compares the responses of the emulated 2026.10.0 with that file.
+// TestOpenAPICoverage takes the file of any release from 1.2.0 on, and fails for each
+// operation, parameter and field that the provider's client neither handles nor
+// lists as left out.
 package conformance

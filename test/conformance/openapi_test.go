@@ -53,47 +53,68 @@ type openAPIFile struct {
 }
 
 type openAPIOperation struct {
-	Responses map[string]struct {
-		Content map[string]struct{ Schema schema }
-	}
+	Parameters  []struct{ Name, In string }
+	RequestBody openAPIBody `yaml:"requestBody"`
+	Responses   map[string]openAPIBody
 }
 
-// An audit compares responses with an OpenAPI file.
-type audit struct {
+type openAPIBody struct {
+	Content map[string]struct{ Schema schema }
+}
+
+func (b openAPIBody) schema() schema { return b.Content["application/json"].Schema }
+
+// An openAPI is a parsed OpenAPI file.
+type openAPI struct {
 	schemas schemas
 	// routes finds a request's key in operations.
 	routes     *http.ServeMux
 	operations map[string]openAPIOperation
+}
+
+// gatewayOpenAPI returns the file that the environment names, or ends the test.
+func gatewayOpenAPI(t *testing.T) openAPI {
+	t.Helper()
+	path := os.Getenv("GATEWAY_OPENAPI")
+	if path == "" {
+		t.Skip("GATEWAY_OPENAPI names no file")
+	}
+	text, err := os.ReadFile(path)
+	succeeded(t, err)
+	return parseOpenAPI(t, text)
+}
+
+func parseOpenAPI(t *testing.T, text []byte) openAPI {
+	t.Helper()
+	var file openAPIFile
+	succeeded(t, yaml.Unmarshal(text, &file))
+	api := openAPI{schemas: file.Components.Schemas, routes: http.NewServeMux(), operations: map[string]openAPIOperation{}}
+	for path, item := range file.Paths {
+		for _, method := range []string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodPatch, http.MethodDelete} {
+			if node, ok := item[strings.ToLower(method)]; ok {
+				var op openAPIOperation
+				succeeded(t, node.Decode(&op))
+				pattern := method + " " + currentPath + path
+				api.operations[pattern] = op
+				api.routes.Handle(pattern, http.NotFoundHandler())
+			}
+		}
+	}
+	if len(api.operations) == 0 {
+		t.Fatal("the OpenAPI file has no operations")
+	}
+	return api
+}
+
+// An audit compares responses with an OpenAPI file.
+type audit struct {
+	openAPI
 
 	mu         sync.Mutex
 	compared   int
 	violations map[string]bool
 	// unlisted are the error statuses that the file leaves out, as it does with many that gateways send.
 	unlisted map[string]bool
-}
-
-func newAudit(t *testing.T, path string) *audit {
-	t.Helper()
-	text, err := os.ReadFile(path)
-	succeeded(t, err)
-	var file openAPIFile
-	succeeded(t, yaml.Unmarshal(text, &file))
-	a := &audit{
-		schemas: file.Components.Schemas, routes: http.NewServeMux(), operations: map[string]openAPIOperation{},
-		violations: map[string]bool{}, unlisted: map[string]bool{},
-	}
-	for path, item := range file.Paths {
-		for _, method := range []string{http.MethodGet, http.MethodPost, http.MethodPut, http.MethodDelete} {
-			if node, ok := item[strings.ToLower(method)]; ok {
-				var op openAPIOperation
-				succeeded(t, node.Decode(&op))
-				pattern := method + " " + currentPath + path
-				a.operations[pattern] = op
-				a.routes.Handle(pattern, http.NotFoundHandler())
-			}
-		}
-	}
-	return a
 }
 
 func (a *audit) watch(next http.Handler) http.Handler {
@@ -120,7 +141,7 @@ func (a *audit) compare(r *http.Request, status int, body []byte) {
 		// A body that is no JSON counts as null.
 		var value any
 		_ = json.Unmarshal(body, &value)
-		for _, v := range a.schemas.violations(at+" ", response.Content["application/json"].Schema, value) {
+		for _, v := range a.schemas.violations(at+" ", response.schema(), value) {
 			a.violations[v] = true
 		}
 	case status < http.StatusMultipleChoices:
@@ -133,11 +154,7 @@ func (a *audit) compare(r *http.Request, status int, body []byte) {
 // TestOpenAPI runs all checks on the emulated 2026.10.0, and compares each response with the
 // gateway's OpenAPI file.
 func TestOpenAPI(t *testing.T) {
-	path := os.Getenv("GATEWAY_OPENAPI")
-	if path == "" {
-		t.Skip("GATEWAY_OPENAPI names no file")
-	}
-	a := newAudit(t, path)
+	a := &audit{openAPI: gatewayOpenAPI(t), violations: map[string]bool{}, unlisted: map[string]bool{}}
 	runOnEmulator(t, emulator.Options{Version: emulator.Version2026100, Generation: emulator.InPlace}, emulator.Listen{Middleware: a.watch})
 	a.mu.Lock()
 	defer a.mu.Unlock()

@@ -41,6 +41,11 @@ type schema struct {
 	Properties           map[string]schema
 	AdditionalProperties *schema  `yaml:"additionalProperties"`
 	AllOf                []schema `yaml:"allOf"`
+
+	// Only fields reads these.
+	ReadOnly bool     `yaml:"readOnly"`
+	OneOf    []schema `yaml:"oneOf"`
+	AnyOf    []schema `yaml:"anyOf"`
 }
 
 // UnmarshalYAML also reads the schemas true, which every value fits, and false, which none fits.
