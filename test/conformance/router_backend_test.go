@@ -44,7 +44,7 @@ func backendChecks() []check {
 		{fact: "the backend gets no calls on a host that only another API names", run: checkTakenHost},
 		{fact: "the backend gets no longer idle timeout from a timeout", run: forKinds(checkIdleTimeout, withBackends...)},
 		{fact: "the backend gets an LLM proxy's timeouts, if they are shorter than its provider's", run: checkProxyTimeouts},
-		{fact: "the backend gets no calls of some APIs between a restart and the next write", legacy: true, run: checkRoutesAfterRestart},
+		{fact: "the backend gets no calls of some APIs between a restart and the next write", run: checkRoutesAfterRestart},
 		{fact: "an unfinished URL and a condition that does not compile are accepted", run: func(t *testing.T, g *gatewayUnderTest) {
 			r, policy := g.routed(t, "RestApi"), setsHeader("X-Key", "a")
 			policy["executionCondition"] = `request.method == "POST"`
@@ -221,48 +221,4 @@ func checkProxyTimeouts(t *testing.T, g *gatewayUnderTest) {
 	r.wantTimeouts(t, handle, time.Minute, 5*time.Minute, "does not inherit")
 	r.put(t, handle, provider, waitsLong())
 	r.wantTimeouts(t, handle, 15*time.Minute, 10*time.Minute, "")
-}
-
-func checkRoutesAfterRestart(t *testing.T, g *gatewayUnderTest) {
-	calls := map[string]emulator.Call{}
-	add := func(r routed, field, host string, change func(obj)) {
-		handle := r.create(t, change)
-		r.wantNote(t, handle, field+" makes calls fail")
-		c := r.getWith(handle, "X-Version", "2")
-		c.Host = host
-		calls[r.kind+" with "+field] = c
-	}
-	r, backend := g.routed(t, "RestApi"), obj{"url": "http://b.test"}
-	add(r, "upstream.sandbox", "", with("upstream", obj{"main": backend, "sandbox": backend}))
-	add(r, "vhosts.main", "one.test", r.withHost("one.test;two.test"))
-	add(r, "match.headers", "", with("operations", []obj{{"match": obj{"method": "GET", "path": obj{"value": r.operation}, "headers": []obj{{"name": "X-Version", "value": "2"}}}}}))
-	add(g.routed(t, "LlmProxy"), "additionalProviders", "", with("additionalProviders", []obj{{"id": g.providers().create(t), "as": "other"}}))
-	for _, kind := range []string{"RestApi", "Mcp", "LlmProvider"} {
-		add(g.routed(t, kind), "upstreamDefinitions", "", with("upstreamDefinitions", []obj{{"name": "pool", "upstreams": []obj{backend}}}))
-	}
-	plain := r.create(t)
-	for what, c := range calls {
-		g.wantCall(t, what, http.StatusOK, c)
-	}
-	if g.restartCommand == "" {
-		t.Skip("the rest needs GATEWAY_RESTART; the emulator lacks this fault")
-	}
-
-	// A starting controller replays the events of the last two minutes, and those would rebuild the routes.
-	time.Sleep(2*time.Minute + 5*time.Second)
-	g.restart(t)
-	broken := g.readSnapshots(t)
-	wantEqual(t, "a plain API", http.StatusOK, broken.Call(r.get(plain)).Status)
-	for what, c := range calls {
-		if broken.Call(c).Status == http.StatusOK {
-			t.Errorf("the %s has survived the restart", what)
-		}
-	}
-
-	annotated := r.doc(plain)
-	annotated["metadata"] = obj{"name": plain, "annotations": obj{"restarted-at": "now"}}
-	g.want(t, http.StatusOK, http.MethodPut, r.path+"/"+plain, annotated)
-	for _, c := range calls {
-		g.awaitPassage(t, c) // Unlike wantCall, this makes no write of its own.
-	}
 }

@@ -21,9 +21,12 @@ import (
 	"net/http"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/capacity"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework"
+	"github.com/crossplane-contrib/provider-apiplatform/test/framework/xds"
 )
 
 func sizeChecks() []check {
@@ -46,7 +49,34 @@ func sizeChecks() []check {
 				}
 			})
 		}
-	}}}
+	}}, {fact: "a controller with Agents sends snapshots up to the provider's limit, and no larger ones", run: checkSizeLimit}}
+}
+
+// checkSizeLimit cannot see the limit of an older gateway, which only its policy engine has.
+func checkSizeLimit(t *testing.T, g *gatewayUnderTest) {
+	if g.emulator != nil || !g.since20260924 {
+		t.Skip("about the real controller of gateway 2026.09.24 and later")
+	}
+	// Each operation's chain repeats the policy.
+	addShare := func(t *testing.T, percent int) {
+		operations := make([]obj, percent)
+		for i := range operations {
+			operations[i] = obj{"method": "GET", "path": fmt.Sprint("/", i)}
+		}
+		g.api(t, with("operations", operations), with("policies", []obj{setsHeader("X-Large", strings.Repeat("x", int(capacity.LargeLimit)/100))}))
+	}
+	addShare(t, 97)
+	g.settledSnapshots(t)
+	t.Run("Above", func(t *testing.T) {
+		addShare(t, 4)
+		framework.Eventually(t, framework.Wait{Timeout: time.Minute}, "the controller refuses to send the chains", func() error {
+			if _, err := xds.Read(t.Context(), g.xds); err == nil || !strings.Contains(err.Error(), fmt.Sprint(int(capacity.LargeLimit))) {
+				return fmt.Errorf("want an error that names the limit, got %q", fmt.Sprint(err))
+			}
+			return nil
+		})
+	})
+	g.awaitValidSnapshots(t)
 }
 
 func sizeSamples(g *gatewayUnderTest) map[string]func(t *testing.T) {
@@ -127,5 +157,5 @@ func (g *gatewayUnderTest) sizes(t *testing.T) (measured, estimated map[string]i
 		succeeded(t, err)
 		s = s.Plus(capacity.Sum(keys, capacity.OfAPIKey))
 	}
-	return measured, map[string]int{"RouteConfig": s.Routes, "PolicyChainConfig": s.Policies, "SubscriptionState": s.Subscriptions, "APIKeyState": s.Keys}
+	return measured, map[string]int{"RouteConfig": s.RoutesUnder(capacity.LimitOf(g.since20260924)), "PolicyChainConfig": s.Policies, "SubscriptionState": s.Subscriptions, "APIKeyState": s.Keys}
 }
