@@ -17,7 +17,10 @@ limitations under the License.
 package specnote
 
 import (
+	"os"
 	"testing"
+
+	"sigs.k8s.io/yaml"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -49,5 +52,18 @@ func TestOfRestart(t *testing.T) {
 	}
 	if got := OfRestart(api(unused), true); len(got) != 2 {
 		t.Errorf("without its expression the spec still fails on gateway 1.2.0, so want two notes, got %q", got)
+	}
+}
+
+func TestExampleOfExpressionsSurvivesRestart(t *testing.T) {
+	var example struct {
+		Spec struct{ ForProvider gateway.RestAPISpec }
+	}
+	text, err := os.ReadFile("../../../examples/restapi/template.yaml")
+	if err == nil {
+		err = yaml.Unmarshal(text, &example)
+	}
+	if spec := example.Spec.ForProvider; err != nil || spec.Upstream.Main.URL == "" || len(OfRestart(spec, true)) > 0 {
+		t.Errorf("got %q, %v", OfRestart(spec, true), err)
 	}
 }
