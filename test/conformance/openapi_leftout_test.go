@@ -38,6 +38,9 @@ var leftOut = []struct {
 	{"The gateway stores only the name of a secret's metadata, and has no warnings for secrets.", []string{
 		"request Metadata.annotations", "request Metadata.labels", "answer Metadata.annotations", "answer Metadata.labels", "answer ResourceStatus.warnings",
 	}},
+	{"The gateway hides them, and the client drops any that it gets, because they hold credentials.", []string{
+		"answer LLMUpstreamAuth.policyParams", "answer UpstreamAuth.auth.policyParams",
+	}},
 	{"The answer repeats the token that was sent, and the client keeps none.", []string{"answer SubscriptionResponse.subscriptionToken"}},
 	{"It repeats the request or the HTTP status.", []string{
 		"answer body.message", "answer APIKey.apiId", "answer APIKeyCreationResponse.message", "answer APIKeyCreationResponse.status",
