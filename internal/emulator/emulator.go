@@ -177,7 +177,7 @@ type Gateway struct {
 	closed  chan struct{}
 	close   sync.Once
 
-	databaseDown, storesFutureField atomic.Bool
+	databaseDown atomic.Bool
 }
 
 var _ http.Handler = &Gateway{}

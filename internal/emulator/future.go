@@ -23,10 +23,14 @@ type retry struct {
 }
 
 // StoreFutureField makes the gateway store spec.resilience.retry, which every release drops.
-func (g *Gateway) StoreFutureField() { g.storesFutureField.Store(true) }
+func (g *Gateway) StoreFutureField() {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	g.store.hasFutureField = true
+}
 
 func (g *Gateway) dropFutureField(r *resilience) {
-	if r != nil && !g.storesFutureField.Load() {
+	if r != nil && !g.store.hasFutureField {
 		r.Retry = nil
 	}
 }

@@ -125,6 +125,8 @@ type store struct {
 	artifacts map[Kind]map[string]*artifactRow
 	// unknownFields are fields of an artifact's spec that the gateway drops.
 	unknownFields []string
+	// hasFutureField is set by StoreFutureField.
+	hasFutureField bool
 
 	// env has the values of the template function env.
 	env map[string]string
