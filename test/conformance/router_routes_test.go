@@ -137,21 +137,25 @@ func checkAdditionalProviders(t *testing.T, g *gatewayUnderTest) {
 func twinChecks() []check {
 	return []check{
 		{fact: "an object gets the chain of its undeployed twin now and then", run: forEachKind(func(t *testing.T, g *gatewayUnderTest, r routed) {
-			live := r.create(t, r.withPolicies(checksKeys()))
-			twin := r.create(t)
-			r.put(t, twin, with("context", "/"+live), with("deploymentState", "undeployed"), r.withCredential("of the twin"))
-			g.untilEachWins(t, r.get(live), map[string]func(){
-				live: func() { g.wantCall(t, "with its own chain", http.StatusUnauthorized, r.get(live)) },
-				twin: func() { g.wantUpstream(t, "with the twin's chain", r.upstream(), "of the twin", r.get(live)) },
+			g.untilEachWins(t, func() (emulator.Call, map[string]func()) {
+				live := r.create(t, r.withPolicies(checksKeys()))
+				twin := r.create(t)
+				r.put(t, twin, with("context", "/"+live), with("deploymentState", "undeployed"), r.withCredential("of the twin"))
+				return r.get(live), map[string]func(){
+					live: func() { g.wantCall(t, "with its own chain", http.StatusUnauthorized, r.get(live)) },
+					twin: func() { g.wantUpstream(t, "with the twin's chain", r.upstream(), "of the twin", r.get(live)) },
+				}
 			})
 		})},
 		{fact: "deployed twins of two kinds take turns too", run: func(t *testing.T, g *gatewayUnderTest) {
 			r := g.routed(t, "Mcp")
-			mcp := r.create(t, r.withPolicies(checksKeys()))
-			api := g.api(t, with("context", "/"+mcp), with("operations", []obj{{"method": "GET", "path": r.operation}}))
-			g.untilEachWins(t, r.get(mcp), map[string]func(){
-				mcp: func() { g.wantCall(t, "with the MCP proxy's chain", http.StatusUnauthorized, r.get(mcp)) },
-				api: func() { g.wantCall(t, "with the API's chain", http.StatusOK, r.get(mcp)) },
+			g.untilEachWins(t, func() (emulator.Call, map[string]func()) {
+				mcp := r.create(t, r.withPolicies(checksKeys()))
+				api := g.api(t, with("context", "/"+mcp), with("operations", []obj{{"method": "GET", "path": r.operation}}))
+				return r.get(mcp), map[string]func(){
+					mcp: func() { g.wantCall(t, "with the MCP proxy's chain", http.StatusUnauthorized, r.get(mcp)) },
+					api: func() { g.wantCall(t, "with the API's chain", http.StatusOK, r.get(mcp)) },
+				}
 			})
 		}},
 		{fact: "a twin under another host leaves the chain alone, also when it moves there or is deleted", run: forEachKind(func(t *testing.T, g *gatewayUnderTest, r routed) {
@@ -175,22 +179,23 @@ func twinChecks() []check {
 	}
 }
 
-// untilEachWins makes unrelated writes until the call has had the chain of each twin, and runs
-// that twin's check then.
-func (g *gatewayUnderTest) untilEachWins(t *testing.T, c emulator.Call, twins map[string]func()) {
+// untilEachWins makes unrelated writes until the call has had the chain of each twin, and runs that twin's check then.
+// The order of a Go map decides, in which neighbours hardly ever swap places. So it tries several pairs.
+func (g *gatewayUnderTest) untilEachWins(t *testing.T, newTwins func() (emulator.Call, map[string]func())) {
 	t.Helper()
-	for range 100 {
-		winner := g.call(t, c).ChainHandle
-		if check, ok := twins[winner]; ok {
-			check()
-			delete(twins, winner)
+	for range 6 {
+		c, twins := newTwins()
+		for range 16 {
+			winner := g.call(t, c).ChainHandle
+			if check, ok := twins[winner]; ok {
+				check()
+				delete(twins, winner)
+			}
+			if len(twins) == 0 {
+				return
+			}
+			g.api(t)
 		}
-		if len(twins) == 0 {
-			return
-		}
-		g.api(t)
 	}
-	for handle := range twins {
-		t.Errorf("the chain of %s never won", handle)
-	}
+	t.Error("in each pair, one twin's chain always won")
 }
