@@ -45,6 +45,8 @@ type artifactKind struct {
 	newer bool
 	// since2026100 kinds are newer too, but answer 500 while the database fails.
 	since2026100 bool
+	// alwaysDeployed kinds store deploymentState, and ignore it.
+	alwaysDeployed bool
 	// keepsCertificates kinds keep the certificates that they name from deletion.
 	keepsCertificates bool
 	// resolvesContext kinds show no $version in the context of a response.
@@ -177,7 +179,7 @@ func (h artifactHandlers) write(w http.ResponseWriter, r *http.Request, update b
 	}
 	row.updatedAt, row.deployedAt = now, now.Truncate(time.Millisecond)
 	// A create of an older kind deploys, regardless of deploymentState.
-	row.deployed = !update && !h.kind.newer || value(row.doc.Spec.DeploymentState) != stateUndeployed
+	row.deployed = h.kind.alwaysDeployed || !update && !h.kind.newer || value(row.doc.Spec.DeploymentState) != stateUndeployed
 	row.credentialWasLive = row.credentialWasLive || row.deployed && len(row.credentials()) > 0
 	// Another handle in the body of an update renames the artifact.
 	delete(h.rows(), handle)

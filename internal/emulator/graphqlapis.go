@@ -26,10 +26,10 @@ import (
 // GraphQLAPIs is the kind of GraphQL APIs.
 const GraphQLAPIs Kind = "graphql-apis"
 
-// graphQLKind follows the manual of gateway 2026.10.0 and sources from around that release.
+// graphQLKind came with gateway 2026.10.0.
 var graphQLKind = &artifactKind{
 	collection: GraphQLAPIs, list: "graphqlApis", noun: "GraphQLApi", plural: "GraphQL APIs",
-	operations: graphQLOperations, hasKeys: true, newer: true, since2026100: true, twoBackends: true,
+	operations: graphQLOperations, hasKeys: true, newer: true, since2026100: true, twoBackends: true, alwaysDeployed: true,
 	fields:   []string{"upstream", "subscriptionPlans"},
 	lacks:    []string{"vhost", "resilience"},
 	validate: validateGraphQLAPI,
@@ -54,13 +54,10 @@ func validateGraphQLAPI(g *Gateway, doc artifactDoc) string {
 	}
 	r.metadata(doc.Metadata)
 	r.friendlyName("GraphQL API", spec.DisplayName, 100)
-	if spec.Version == "" {
-		r.add("spec.version", "is required")
+	if !templated(spec.Version) && !versionRule.MatchString(spec.Version) {
+		r.add("spec.version", "must look like v1.0")
 	}
-	// Unlike the other kinds, a GraphQL API may have a context of any length.
-	if c := value(spec.Context); !strings.HasPrefix(c, "/") || c != "/" && strings.HasSuffix(c, "/") {
-		r.add("spec.context", "must start with a slash, and not end with one")
-	}
+	r.context(value(spec.Context))
 	r.inlineTLS("spec.upstream.main", value(backends.Main))
 	r.inlineTLS("spec.upstream.sandbox", value(backends.Sandbox))
 	r.upstream("spec.upstream.main", value(backends.Main), nil)

@@ -66,12 +66,16 @@ func (g *Gateway) RestartWithout(policies ...string) {
 
 // skipMissingPolicies leaves the policies that the image lacks out of the chains. A gateway logs
 // an error for each, and serves the route.
-func (s *store) skipMissingPolicies(routes []route) []route {
+func (s *store) skipMissingPolicies(kind Kind, routes []route) []route {
 	if len(s.missingPolicies) == 0 {
 		return routes
 	}
 	for i, r := range routes {
 		routes[i].chain = slices.DeleteFunc(slices.Clone(r.chain), func(p step) bool { return slices.Contains(s.missingPolicies, p.name) })
+		if kind == GraphQLAPIs && len(routes[i].chain) < len(r.chain) {
+			// A controller starts only with skip_invalid_deployments_on_startup then, and leaves the API out.
+			return nil
+		}
 	}
 	return routes
 }

@@ -137,7 +137,7 @@ func (s *store) loadAPI(a *apiRow) {
 	}
 	s.router.serve(&servedArtifact{
 		seq: a.seq, kind: RestAPIs, id: a.uuid, handle: a.handle(), name: spec.DisplayName, deployed: a.deployed,
-		routes: s.skipMissingPolicies(apiRoutes(spec)), certificates: apiCertificates(spec),
+		routes: s.skipMissingPolicies(RestAPIs, apiRoutes(spec)), certificates: apiCertificates(spec),
 	})
 	for _, k := range s.keys {
 		if k.parentID == a.uuid {
@@ -159,7 +159,7 @@ func (s *store) loadArtifact(kind Kind, a *artifactRow) {
 	a.built = built
 	s.router.serve(&servedArtifact{
 		seq: a.seq, kind: kind, id: a.uuid, handle: a.doc.Metadata.Name, name: spec.DisplayName, deployed: a.deployed,
-		routes: s.skipMissingPolicies(artifactRoutes(kind, built)), certificates: artifactCertificates(kind, spec),
+		routes: s.skipMissingPolicies(kind, artifactRoutes(kind, built)), certificates: artifactCertificates(kind, spec),
 	})
 }
 

@@ -144,11 +144,15 @@ func (a *Artifact[S]) AsWrite() ArtifactWrite[S] {
 
 func (w ArtifactWrite[S]) wire(at Endpoint) any {
 	kind := w.Spec.route().kind
-	return Artifact[S]{
+	body := Artifact[S]{
 		APIVersion: at.apiVersion(), Kind: string(kind),
 		Metadata: Metadata{Name: w.Name, Labels: w.Labels, Annotations: w.Annotations},
 		Spec:     w.Spec.WithAuth(func(_ string, a *Auth) *Auth { return a.onWire(kind, at) }),
 	}
+	if api, ok := any(&body).(*GraphQLAPI); ok {
+		park(api)
+	}
+	return body
 }
 
 func (w ArtifactWrite[S]) secrets() []Secret { return nil }
@@ -180,6 +184,11 @@ func artifacts[S ArtifactSpec[S]]() resource[Artifact[S]] {
 		id:          func(a *Artifact[S]) string { return a.Metadata.Name },
 		gatewayInfo: func(*Artifact[S]) Outcome { return Outcome{} },
 		routed:      RoutedOf[S],
+		decoded: func(a *Artifact[S]) {
+			if api, ok := any(a).(*GraphQLAPI); ok {
+				unpark(api)
+			}
+		},
 	}
 }
 

@@ -46,10 +46,11 @@ func missingPolicies(message string, fields []FieldError) map[policyID]bool {
 }
 
 // SkippedPolicies returns the policies of a deployed artifact that the gateway's image lacks, going by the
-// refusal of a write. The gateway serves the routes without them, and no read shows that.
+// refusal of a write. The gateway serves the routes without them, and no read shows that. It does not serve
+// such a GraphQL API at all.
 func (a *Artifact[S]) SkippedPolicies(refusal error) (skipped []string) {
 	e := AsError(refusal)
-	if e == nil || len(e.missingPolicies) == 0 || !a.Routed().Deployed {
+	if e == nil || len(e.missingPolicies) == 0 || !a.Routed().Deployed || KindOf[S]() == KindGraphQLAPI {
 		return nil
 	}
 	for _, o := range a.Spec.Served() {

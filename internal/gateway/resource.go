@@ -39,6 +39,8 @@ type resource[T any] struct {
 	gatewayInfo func(*T) Outcome
 	// routed is set for artifacts.
 	routed func([]T) []Routed
+	// decoded completes each object of a response. Optional.
+	decoded func(*T)
 }
 
 // withRoutes adds the routes of a response's objects to its outcome.
@@ -64,6 +66,9 @@ func listAll[T any](ctx context.Context, c *Client, r resource[T], query url.Val
 	out, err := decodeList[T](resp.body, r.list)
 	if err != nil {
 		return nil, resp.finish(err, Outcome{})
+	}
+	for i := 0; i < len(out) && r.decoded != nil; i++ {
+		r.decoded(&out[i])
 	}
 	var info Outcome
 	for i := 0; i < len(out) && info.GatewayID == ""; i++ {
@@ -135,7 +140,9 @@ func decodeOne[T any](a *response, r resource[T], wantID *string) (*T, error) {
 		return nil, a.finish(err, Outcome{})
 	}
 	out := new(T)
-	fill(out, m)
+	if fill(out, m); r.decoded != nil {
+		r.decoded(out)
+	}
 	switch id := r.id(out); {
 	case id == "":
 		return nil, a.finish(errors.New("the answer contains no ID"), Outcome{})

@@ -83,7 +83,10 @@ type Routed struct {
 	// Name is the display name with the version, which is unique within a kind.
 	Name     string
 	Deployed bool
-	Routes   []Route
+	// IgnoresUndeploy is true for a GraphQL API that the gateway serves although its spec says undeployed. Only
+	// this client's writes end its calls: see park.
+	IgnoresUndeploy bool
+	Routes          []Route
 	// Spellings are the artifact's hosts as the router has them. An undeployed artifact has none.
 	Spellings []string
 }
@@ -101,6 +104,7 @@ func (a *AnyArtifact) Routed() Routed {
 	}
 	if r.Deployed {
 		r.Spellings = Spellings(a.Spec)
+		r.IgnoresUndeploy = r.Kind == KindGraphQLAPI && a.Spec.Summary().DeploymentState == StateUndeployed
 	}
 	return r
 }

@@ -43,7 +43,7 @@ func checkUnmanagedAPIs(out findings, f *facts) {
 	out.needs(f, "the owners of some or all APIs", gateway.RoutedKinds()...)
 	ownIDs, isSoftDeleted, credentials := clusterIDs(f.cluster), f.SoftDeleted(), countCredentials(f)
 	softDeleted := map[gateway.Kind][]Object{}
-	var open, others, unjudged []Object
+	var stillServed, open, others, unjudged []Object
 	for i := range f.Artifacts {
 		a := &f.Artifacts[i]
 		api, created := gateway.APIKeyParent{Kind: a.Kind(), Handle: a.Metadata.Name}, cmp.Or(a.Status, &gateway.ResourceStatus{}).CreatedAt
@@ -54,6 +54,9 @@ func checkUnmanagedAPIs(out findings, f *facts) {
 		named, observers := f.cluster.Get(api.Kind, owner.Namespace, owner.Name), f.cluster.Observers(api.Kind, api.Handle, created)
 		o, exposure := Object{Kind: api.Kind, Name: api.Handle}, exposureOf(a)
 		switch {
+		case isSoftDeleted[api] && a.Routed().Deployed:
+			o.Detail = details(formerResource(owner, ownIDs), credentials[api], exposure)
+			stillServed = append(stillServed, o)
 		case isSoftDeleted[api]:
 			o.Detail = details(formerResource(owner, ownIDs), credentials[api])
 			softDeleted[api.Kind] = append(softDeleted[api.Kind], o)
@@ -72,6 +75,8 @@ func checkUnmanagedAPIs(out findings, f *facts) {
 			}
 		}
 	}
+	out.group(Error, "soft-deleted APIs that the gateway still serves, under the context that its management API shows",
+		"To end an API's calls and keep its keys, apply its manifest in the same namespace with deploymentState: undeployed, wait until the resource is Ready, and delete it again.", stillServed)
 	for _, kind := range gateway.RoutedKinds() {
 		reportSoftDeleted(out, softDeleted[kind])
 	}

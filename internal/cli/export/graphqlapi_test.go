@@ -32,9 +32,20 @@ func TestGraphQLAPI(t *testing.T) {
    upstream: {main: {url: "http://backend"}, sandbox: {url: "http://trial", hostRewrite: manual}}}}}
 - {path: /graphql-apis/countries/api-keys, body: {name: atlas}}
 - {path: /graphql-apis, body: {kind: GraphQLApi, metadata: {name: rivers}, spec: {displayName: Rivers, version: v1, context: /abcdefghijklmnopqrstuvwxyz.invalid/rivers,
-   upstream: {main: {url: "http://backend"}}, deploymentState: undeployed}}}
+   upstream: {main: {url: "http://rivers"}}}}}
 `)
+	clitest.Park(t, gw.Do, "rivers")
 	r := run(t, gw, clitest.Options{}, 0, "--manage")
 	contains(t, strings.Join(names(r), " "), "GraphQLApi/countries", "ApiKey/countries-atlas")
-	contains(t, r.Stdout, "context: /countries/$version", "url: http://trial", "      kind: GraphQLApi\n", "context: /rivers")
+	contains(t, r.Stdout, "context: /countries/$version", "url: http://trial", "      kind: GraphQLApi\n", "context: /rivers", "url: http://rivers", "deploymentState: undeployed")
+	if strings.Contains(r.Stdout, ".invalid") || strings.Contains(r.Stdout, "parked") {
+		t.Errorf("the manifests show how the API is undeployed:\n%s", r.Stdout)
+	}
+
+	clitest.SoftDelete(t, gw.Do, "/graphql-apis/countries", "here/shop/countries", nil)
+	clitest.Park(t, gw.Do, "countries")
+	r = run(t, gw, clitest.Options{}, 0, "--manage")
+	if contains(t, r.Stderr, "is soft-deleted"); strings.Contains(strings.Join(names(r), " "), "countries") {
+		t.Errorf("the soft-deleted API or its key has a manifest: %v", names(r))
+	}
 }

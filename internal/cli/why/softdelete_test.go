@@ -57,6 +57,7 @@ func TestSoftDeletedAPI(t *testing.T) {
 			w.gw.SetVersion(emulator.Version2026100)
 			w.add("/graphql-apis", "GraphQLApi", "countries", `{"displayName":"c","version":"v1","context":"/countries","upstream":{"main":{"url":"http://backend.example.org"}}}`)
 			clitest.SoftDelete(w, w.gw.Do, "/graphql-apis/countries", owner, map[string]any{"context": "/" + private + "/countries"})
+			clitest.Park(w, w.gw.Do, "countries")
 		}},
 	} {
 		t.Run(name, func(t *testing.T) {

@@ -104,7 +104,7 @@ func TestUndeployedFreesRoute(t *testing.T) {
 			if got := s.SettleReady(open).Status.AtProvider.Context; got != path {
 				t.Errorf("status has the context %q", got)
 			}
-			if stored, _ := s.Gateway.Artifact(emulator.GraphQLAPIs, open.Name); !strings.Contains(fmt.Sprint(stored.Stored["context"]), ".invalid") {
+			if stored, _ := s.Gateway.Artifact(emulator.GraphQLAPIs, open.Name); !strings.Contains(fmt.Sprint(stored.Stored["context"]), "/undeployed?") {
 				t.Errorf("the gateway has %v", stored.Stored)
 			}
 			wantQuery(t, s.Gateway, path, http.StatusNotFound)
@@ -150,5 +150,18 @@ func TestGatewayWithoutKind(t *testing.T) {
 			s.SettleReady(mg)
 			wantQuery(t, s.Gateway, endpoint, http.StatusOK)
 		})
+	}
+}
+
+// contract: Q1
+func TestLostPolicyIsNotSkipped(t *testing.T) {
+	mg := fixture.Resource(asksForKey)
+	s := startServing(t, mg)
+	s.Gateway.RestartWithout("api-key-auth")
+	wantQuery(t, s.Gateway, endpoint, http.StatusNotFound)
+	s.Edit(mg, func(mg api) { mg.Spec.ForProvider.DisplayName = "Edited" })
+	s.WantRefused(mg, v1alpha1.ReasonRefused, "api-key-auth")
+	if said := s.Get(mg).GetCondition(v1alpha1.TypeApplied).Message; strings.Contains(said, "unchecked") {
+		t.Errorf("Applied says %q", said)
 	}
 }

@@ -30,8 +30,11 @@ func MarkSoftDeleted[S gateway.ArtifactSpec[S]](observed gateway.Artifact[S], ow
 }
 
 // IsSoftDeleted reports whether the provider has left an artifact at the gateway after the deletion of its resource.
-// That ends when anybody deploys the artifact again.
-func IsSoftDeleted(r gateway.Routed) bool { return hasSoftDeleteMark(r.Metadata) && !r.Deployed }
+// That ends when anybody deploys the artifact again. A GraphQL API that v0.15.0 has left counts too, although the
+// gateway still serves it, or its manifest could not take it back.
+func IsSoftDeleted(r gateway.Routed) bool {
+	return hasSoftDeleteMark(r.Metadata) && (!r.Deployed || r.IgnoresUndeploy)
+}
 
 // IsSoftDeletedArtifact is IsSoftDeleted without the cost of computing every artifact's routes.
 func IsSoftDeletedArtifact[S gateway.ArtifactSpec[S]](a *gateway.Artifact[S]) bool {

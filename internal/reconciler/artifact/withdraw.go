@@ -81,7 +81,8 @@ func Undeploy[S gateway.ArtifactSpec[S], O any](env lifecycle.Env, observed *gat
 		return a
 	})
 	// The gateway refuses its own copy if it has lost a policy or a secret, and gateway 1.1.0 demands each auth's
-	// value. Leaving them out opens nothing: the artifact has no routes, and deploying it sends the whole spec.
+	// value. Leaving them out opens nothing: no call reaches an undeployed artifact's backend, and deploying it
+	// sends the whole spec.
 	bare := observed.Spec.WithoutPolicies().WithAuth(func(string, *gateway.Auth) *gateway.Auth { return nil })
 	return &lifecycle.Withdrawal[O]{Ends: "the deployment", Erases: observed.Unknown, Send: send(whole), SendBare: send(bare)}
 }

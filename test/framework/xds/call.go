@@ -42,7 +42,8 @@ func (s *Snapshots) Call(c emulator.Call) emulator.Answer {
 	for name := range c.Header {
 		header.Set(name, c.Header.Get(name))
 	}
-	// The router's listener merges slashes.
+	// A route is compared with the path before the query. The router's listener merges slashes.
+	c.Path, _, _ = strings.Cut(c.Path, "?")
 	c.Path = slashes.ReplaceAllString(c.Path, "/")
 	route, ok := s.route(c)
 	if !ok {

@@ -117,14 +117,13 @@ func (f *Fixture[T]) droppedOptInWaits(t *testing.T, o optInField) {
 // wantKeptUndeployed checks that an undeploy which another client undoes is sent again within a poll, however
 // long the rest of the spec has been stuck.
 func (s undeployScenario[T]) wantKeptUndeployed() {
-	m := s.Schedule(scenario.Scheduled(s.f.Kind))
+	m, served := s.Schedule(scenario.Scheduled(s.f.Kind)), s.object(s.f.Name)
 	s.set("deploymentState", `"undeployed"`)
 	s.set("displayName", `"Edited"`)
 	m.WantLongBackoff(s.mg)
 	s.wantCall(http.StatusNotFound)
 
-	s.editByHand(s.f.Name, func(doc fields) { s.setJSON(doc, "spec.deploymentState", `"deployed"`) })
-	s.wantCall(http.StatusOK)
+	s.deployByHand(served)
 	m.RunOnePoll()
 	s.wantCall(http.StatusNotFound)
 }

@@ -129,17 +129,29 @@ func (f *Fixture[T]) startUndeploy(t *testing.T, paths ArtifactFields, o emulato
 }
 
 func (s undeployScenario[T]) missingSecret() {
+	served := s.object(s.f.Name)
 	s.deleteSecret()
 	s.set("displayName", `"Edited"`)
 	s.wantUndeployedAlone()
 	s.WantRefused(s.mg, v1alpha1.ReasonValueSecretMissing)
 	s.wantQuiet()
 
-	s.editByHand(s.f.Name, func(doc fields) { s.setJSON(doc, "spec.deploymentState", `"deployed"`) })
-	s.wantCall(http.StatusOK)
+	s.deployByHand(served)
 	s.ReconcileTimes(1, s.mg)
 	s.wantCall(http.StatusNotFound)
 	s.redeploy()
+}
+
+// deployByHand undoes an undeploy. The state of a GraphQL API has no effect, so it gets its served spec back.
+func (s undeployScenario[T]) deployByHand(served object) {
+	s.t.Helper()
+	s.editByHand(s.f.Name, func(doc fields) {
+		if s.f.Collection == emulator.GraphQLAPIs {
+			doc["spec"] = served.field("spec")
+		}
+		s.setJSON(doc, "spec.deploymentState", `"deployed"`)
+	})
+	s.wantCall(http.StatusOK)
 }
 
 func (s undeployScenario[T]) routeConflict() {
@@ -323,7 +335,11 @@ func (s undeployScenario[T]) wantUndeployedAlone() {
 	before := s.object(s.f.Name)
 	s.wantUndeployed()
 	after := s.object(s.f.Name)
-	for _, field := range []string{"metadata", "spec.displayName", "spec.upstream", "spec.provider", "spec." + s.paths.Policies} {
+	kept := []string{"metadata", "spec.upstream", "spec.provider"}
+	if s.f.Collection == emulator.GraphQLAPIs {
+		kept = []string{"metadata.labels"} // Its backends move into an annotation.
+	}
+	for _, field := range append(kept, "spec.displayName", "spec."+s.paths.Policies) {
 		if path := strings.Split(field, "."); !reflect.DeepEqual(before.field(path...), after.field(path...)) {
 			s.t.Errorf("the undeploy has changed %s from %v to %v", field, before.field(path...), after.field(path...))
 		}
