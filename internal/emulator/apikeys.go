@@ -112,6 +112,8 @@ func (g *Gateway) withKeyParent(kind Kind, next func(keyCall)) http.HandlerFunc 
 		switch {
 		case g.databaseDown.Load():
 			c.fail("failed to retrieve API configuration")
+		case id == "" && kind == Agents:
+			fail(w, http.StatusNotFound, "Agent not found")
 		case id == "" && kind == LLMProxies:
 			fail(w, http.StatusNotFound, fmt.Sprintf("LLM proxy '%s' not found", handle))
 		case id == "":
@@ -127,7 +129,7 @@ func (c keyCall) fail(reason string) {
 	if c.kind == RestAPIs {
 		reason = "internal server error"
 	}
-	if c.kind == LLMProxies {
+	if c.kind != RestAPIs && c.kind != LLMProviders {
 		reason = "Failed to " + map[string]string{http.MethodGet: "list API keys", http.MethodPost: "create API key", http.MethodPut: "update API key", http.MethodDelete: "revoke API key"}[c.r.Method]
 	}
 	fail(c.w, http.StatusInternalServerError, reason)
@@ -182,12 +184,24 @@ func (c keyCall) bind() (keyRequest, bool) {
 
 // setValue gives a key the value and expiry of a request, or answers why it cannot.
 func (g *Gateway) setValue(c keyCall, k *keyRow, req keyRequest) bool {
-	hash := hashOf(req.APIKey)
+	const pastExpiry = "failed to generate API key: API key expiration time must be in the future"
+	hash, lengths := hashOf(req.APIKey), g.store.keyLengths
+	expired := req.ExpiresAt != nil && req.ExpiresAt.Before(g.store.now())
+	taken := slices.ContainsFunc(g.store.liveKeys(), func(o *keyRow) bool { return o != k && o.hash == hash })
 	switch {
-	case req.ExpiresAt != nil && req.ExpiresAt.Before(g.store.now()):
-		c.fail("failed to generate API key: API key expiration time must be in the future")
+	case lengths != nil && (len(req.APIKey) < lengths[0] || len(req.APIKey) > lengths[1]):
+		fail(c.w, http.StatusBadRequest, fmt.Sprintf("invalid API key value: it must have %d to %d characters", lengths[0], lengths[1]))
 		return false
-	case slices.ContainsFunc(g.store.liveKeys(), func(o *keyRow) bool { return o != k && o.hash == hash }):
+	case expired && g.store.version.since2026100() && c.kind != Agents:
+		fail(c.w, http.StatusBadRequest, pastExpiry)
+		return false
+	case expired:
+		c.fail(pastExpiry)
+		return false
+	case taken && c.kind == Agents:
+		fail(c.w, http.StatusConflict, "An API key with that name already exists for this Agent")
+		return false
+	case taken:
 		fail(c.w, http.StatusConflict, "failed to save API key to database: configuration already exists: API key value already exists")
 		return false
 	}
@@ -297,6 +311,14 @@ func (g *Gateway) APIKeyWithValue(value string) (APIKey, bool) {
 		}
 	}
 	return APIKey{}, false
+}
+
+// LimitAPIKeyLength makes the gateway refuse values of other lengths from now on, as 2.0.0-alpha does by its settings
+// min_key_length and max_key_length. The earlier releases have those settings, and ignore them.
+func (g *Gateway) LimitAPIKeyLength(least, most int) {
+	g.store.lock()
+	defer g.store.mu.Unlock()
+	g.store.keyLengths = &[2]int{least, most}
 }
 
 // AddAPIKey creates or overwrites a key by hand, under a parent such as /rest-apis/books.

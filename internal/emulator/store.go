@@ -121,6 +121,8 @@ type store struct {
 	keys            []*keyRow
 	templates       map[string]*templateRow
 	secrets         map[string]*secretRow
+	// keyLengths are the least and the most characters of a key's value, if the gateway checks that.
+	keyLengths *[2]int
 	// artifacts are those of artifactKinds, by kind and handle.
 	artifacts map[Kind]map[string]*artifactRow
 	// unknownFields are fields of an artifact's spec that the gateway drops.

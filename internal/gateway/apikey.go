@@ -156,6 +156,18 @@ func HasRoomForHolder(keys []APIKey, user string) bool {
 	return quotaUsed(keys)[user] < defaultAPIKeyQuota/2
 }
 
+// FreesQuota reports whether the deletion of a key lets a gateway user whose quota is full create one. That user has
+// the most keys, because all users have the same quota. So it is certain only if the key's creator has more than any other.
+func FreesQuota(keys []APIKey, key APIKey) bool {
+	used := quotaUsed(keys)
+	for user, n := range used {
+		if user != key.CreatedBy && n >= used[key.CreatedBy] {
+			return false
+		}
+	}
+	return true
+}
+
 // APIKeyWrite creates a key, or overwrites the key with that name.
 type APIKeyWrite struct {
 	Name          string
@@ -208,7 +220,7 @@ func (c *Client) ListAPIKeys(ctx context.Context, p APIKeyParent) ([]APIKey, err
 
 // PostAPIKey creates a key. If the parent has a key with that name, whoever created it, the gateway
 // silently overwrites that key. A conflict means that another key has the value. The gateway answers
-// a full quota, an invalid name and a past expiry with 500, mostly without a reason.
+// a full quota and an invalid name with 500, mostly without a reason, and before 2026.10.0 a past expiry too.
 //
 // The router never learns of an overwritten key, so delete a key before posting it again.
 // A value that the router still has under one name must not be posted under another: the policy engine
@@ -250,6 +262,11 @@ func IsAPIKeyQuotaFull(failure *Error, keys []APIKey) bool {
 		}
 	}
 	return strings.Contains(failure.Message, "API key limit exceeded")
+}
+
+// RefusesAPIKeyLength reports whether a write has failed on the length of its value, which 2.0.0-alpha checks.
+func RefusesAPIKeyLength(failure *Error) bool {
+	return failure.Reason == ReasonInvalid && strings.Contains(failure.Message, "invalid API key value")
 }
 
 func (p APIKeyParent) keysPath() string {

@@ -17,9 +17,11 @@ limitations under the License.
 package conformance
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"net/http"
+	"strings"
 	"testing"
 	"time"
 
@@ -44,11 +46,18 @@ func underEachParent(check func(t *testing.T, g *gatewayUnderTest, p keyParent))
 		proxy := obj{"apiVersion": g.apiVersion(), "kind": "LlmProxy", "metadata": obj{"name": handle}, "spec": obj{
 			"displayName": handle, "version": "v1.0", "context": "/" + handle, "provider": obj{"id": g.provider(t, "openai")},
 		}}
-		for _, p := range []keyParent{
+		parents := []keyParent{
 			{gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: handle}, "/rest-apis", g.apiDoc(handle)},
 			{gateway.APIKeyParent{Kind: gateway.KindLLMProvider, Handle: handle}, providersPath, g.providerDoc(handle, "openai")},
 			{gateway.APIKeyParent{Kind: gateway.KindLLMProxy, Handle: handle}, "/llm-proxies", proxy},
-		} {
+		}
+		if g.hasCollection(t, "/agents") {
+			parents = append(parents, keyParent{gateway.APIKeyParent{Kind: gateway.KindAgent, Handle: handle}, "/agents", g.agents(t).doc(handle)})
+		}
+		if g.hasCollection(t, "/graphql-apis") {
+			parents = append(parents, keyParent{gateway.APIKeyParent{Kind: gateway.KindGraphQLAPI, Handle: handle}, "/graphql-apis", g.graphQLAPIs(t).doc(handle)})
+		}
+		for _, p := range parents {
 			t.Run(string(p.Kind), func(t *testing.T) {
 				g.tidy(t, p.path())
 				g.want(t, http.StatusCreated, http.MethodPost, p.collection, p.doc)
@@ -56,6 +65,11 @@ func underEachParent(check func(t *testing.T, g *gatewayUnderTest, p keyParent))
 			})
 		}
 	}
+}
+
+func (g *gatewayUnderTest) hasCollection(t *testing.T, path string) bool {
+	t.Helper()
+	return g.do(t, request{method: http.MethodGet, url: path}).status != http.StatusNotFound
 }
 
 func (g *gatewayUnderTest) onlyKey(t *testing.T, p keyParent) obj {
@@ -99,17 +113,45 @@ func apiKeyChecks() []check {
 			wantEqual(t, "keys", nil, g.get(t, p.keys())["apiKeys"])
 			g.want(t, http.StatusCreated, http.MethodPost, p.keys(), body)
 		})},
-		{fact: "a bad name and a past expiry are 500, and a short value is accepted", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
-			for _, body := range []obj{{"name": "ab"}, {"name": "a.b"}, {"name": "a--b"}, {"name": "past", "expiresAt": "2020-01-01T00:00:00Z"}} {
-				g.refused(t, http.StatusInternalServerError, "", http.MethodPost, p.keys(), body)
+		{fact: "a bad name is 500, and so is a past expiry before 2026.10.0 or on an Agent", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
+			for _, name := range []string{"ab", "a.b", "a--b"} {
+				g.refused(t, http.StatusInternalServerError, "", http.MethodPost, p.keys(), obj{"name": name})
 			}
-			g.want(t, http.StatusCreated, http.MethodPost, p.keys(), obj{"name": "short", "apiKey": random()})
+			status := http.StatusInternalServerError
+			if g.hasCollection(t, "/graphql-apis") && p.Kind != gateway.KindAgent {
+				status = http.StatusBadRequest
+			}
+			past := obj{"name": "past", "apiKey": token(), "expiresAt": "2020-01-01T00:00:00Z"}
+			g.refused(t, status, "", http.MethodPost, p.keys(), past)
+			g.want(t, http.StatusCreated, http.MethodPost, p.keys(), obj{"name": "past", "apiKey": token()})
+			g.refused(t, status, "", http.MethodPut, p.keys()+"/past", past)
+		})},
+		{fact: "a value may have any length, and the list shows nothing of five characters", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
+			for value, masked := range map[string]string{random()[:5]: "********", random() + "12345": "***12345", strings.Repeat(token(), 5) + "12345": "***12345"} {
+				body := obj{"name": "one", "apiKey": value}
+				g.want(t, http.StatusCreated, http.MethodPost, p.keys(), body)
+				g.want(t, http.StatusOK, http.MethodPut, p.keys()+"/one", body)
+				wantEqual(t, "the value", any(masked), g.onlyKey(t, p)["apiKey"])
+				g.want(t, http.StatusOK, http.MethodDelete, p.keys()+"/one", nil)
+			}
+		})},
+		{fact: "a POST of a taken value is 409 only while the quota has room, and a PUT needs no room", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
+			value := token()
+			g.want(t, http.StatusCreated, http.MethodPost, p.keys(), obj{"name": "one", "apiKey": value})
+			before, second := g.onlyKey(t, p), obj{"name": "two", "apiKey": value}
+			g.refused(t, http.StatusConflict, "already exists", http.MethodPost, p.keys(), second)
+			wantEqual(t, "the key", before, g.onlyKey(t, p))
+			for i := range 9 {
+				g.want(t, http.StatusCreated, http.MethodPost, p.keys(), obj{"name": fmt.Sprint("key", i)})
+			}
+			g.refused(t, http.StatusInternalServerError, "", http.MethodPost, p.keys(), second)
+			g.want(t, http.StatusOK, http.MethodPut, p.keys()+"/one", obj{"apiKey": value})
 		})},
 		{fact: "with ten keys, every POST is 500, and only an LLM provider's says why", run: underEachParent(func(t *testing.T, g *gatewayUnderTest, p keyParent) {
 			for i := range 10 {
 				g.want(t, http.StatusCreated, http.MethodPost, p.keys(), obj{"name": fmt.Sprint("key", i)})
 			}
-			text := map[gateway.Kind]string{gateway.KindRestAPI: "internal server error", gateway.KindLLMProvider: "API key limit exceeded", gateway.KindLLMProxy: "Failed to create API key"}[p.Kind]
+			text := cmp.Or(map[gateway.Kind]string{gateway.KindRestAPI: "internal server error", gateway.KindLLMProvider: "API key limit exceeded"}[p.Kind], "Failed to create")
 			for _, name := range []string{"key0", "another"} {
 				g.refused(t, http.StatusInternalServerError, text, http.MethodPost, p.keys(), obj{"name": name})
 			}

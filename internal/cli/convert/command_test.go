@@ -157,7 +157,7 @@ func TestRefusalsDoNotStopOtherObjects(t *testing.T) {
 		"OtherNamespace": {source("Mcp", "m", fmt.Sprintf(mcp, ", value: hunter2", "{valueFrom: {secretKeyRef: {name: c, key: k, namespace: x}}}")), "copy the Secret there"},
 		"URLPassword":    {source("RestApi", "a", "{upstream: {main: {url: 'http://me:hunter2@b'}}}"), "spec.upstream.main.url has a password in a URL; remove"},
 		"URLExpression":  {source("Mcp", "m", fmt.Sprintf(mcp, ", value: hunter2", `'redis://u:hunter2@h/{{ env "DB" }}'`)), "params.a has a password in a URL"},
-		"ShortKey":       {source("ApiKey", "key", "{parentRef: {name: a}, apiKey: hunter2}"), "spec.apiKey cannot be used"},
+		"NonASCIIKey":    {source("ApiKey", "key", "{parentRef: {name: a}, apiKey: hunter2é}"), "spec.apiKey cannot be used"},
 		"NoPEM":          {source("Certificate", "c", "{certificate: {value: hunter2}}"), "spec.certificate cannot be used"},
 		"Deleting":       {source("LlmProviderTemplate", "t, deletionTimestamp: x", "{displayName: T}"), "is about to delete"},
 		"Twice":          {source("LlmProviderTemplate", "good", "{displayName: T}"), "is already in standard input:2"},

@@ -188,6 +188,8 @@ func (o *object) apiKey() draft {
 	if value, ok := literalOf(input.Field(o.spec, "apiKey")); ok {
 		if err := translate.CheckAPIKeyValue(strings.TrimSpace(value)); err != nil {
 			o.refuse(o.path("apiKey"), "cannot be used: %s", err)
+		} else if o.batch.create && translate.CheckAPIKeyLength(strings.TrimSpace(value)) != nil {
+			o.note(o.path("apiKey"), "does not have the 36 to 128 characters of a new key; to keep it for its callers, give the ApiKey the annotation crossplane.io/external-name: %s", o.handle)
 		}
 	}
 	switch ref := o.secretRef(o.spec, o.path(""), "apiKey", v1alpha1.DefaultAPIKeyKey); {

@@ -172,7 +172,7 @@ func TestImport(t *testing.T) {
 		t.Errorf("status while only observing: %+v", got.Status)
 	}
 	w.Edit(k, policies(xpv2.ManagementActionAll))
-	if w.ready(k, 2) != first {
+	if w.ready(k, importWrites) != first {
 		t.Error("the import changed the value")
 	}
 	w.wantEvents("Adopted", 1)

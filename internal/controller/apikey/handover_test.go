@@ -44,7 +44,7 @@ func startRename(t *testing.T, changes ...func(key)) (w world, old, renamed key)
 	old = newKey(own, externalName("legacy"), expiresIn(30))
 	w = startWith(t, scenario.Options{Unrecorded: true}, old)
 	w.Gateway.AddAPIKey(books, "legacy", first)
-	w.ready(old, 2)
+	w.ready(old, importWrites)
 	w.Advance(time.Hour)
 	w.ready(old, 0)
 

@@ -23,6 +23,7 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
+	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -159,7 +160,7 @@ func (e *external) readValue(ctx context.Context, l location) (v value, err erro
 			return v, errors.Wrapf(err, "cannot read Secret %q", ref.Name)
 		}
 		if _, ok := s.Data[key]; !ok {
-			v.problem = rules.Problemf(unusable, "spec.forProvider.apiKeySecretRef names key %q of Secret %q, which does not exist in namespace %q; create it with a value of 36 to 128 characters", key, ref.Name, e.cr.Namespace)
+			v.problem = rules.Problemf(unusable, "spec.forProvider.apiKeySecretRef names key %q of Secret %q, which does not exist in namespace %q; create it with the key's value, which for a new key has 36 to 128 characters", key, ref.Name, e.cr.Namespace)
 			return v, nil
 		}
 	case !v.publishes:
@@ -203,7 +204,10 @@ func (e *external) withValueOf(s *corev1.Secret, key string, l location, v value
 			err = savedtext.ErrPlaceholder
 		}
 	}
-	switch err = cmp.Or(err, translate.CheckAPIKeyValue(text)); {
+	if err = cmp.Or(err, translate.CheckAPIKeyValue(text)); err == nil && !leaked {
+		err = e.checkLength(secret, l, v)
+	}
+	switch {
 	case err != nil:
 		v.problem = rules.Problemf(v1alpha1.ReasonTokenSecretMissing, "key %q of Secret %q (spec.forProvider.apiKeySecretRef, or the connection Secret) holds no usable API key: %s",
 			key, s.Name, remedy.Or(err.Error(), "put the key there"))
@@ -213,6 +217,26 @@ func (e *external) withValueOf(s *corev1.Secret, key string, l location, v value
 		v.secret = secret
 	}
 	return v
+}
+
+// checkLength refuses a new value that is easy to guess or was cut off. A value that a customer has already may have
+// any length, or nothing could end it.
+func (e *external) checkLength(secret gateway.Secret, l location, v value) error {
+	err := translate.CheckAPIKeyLength(secret.Reveal())
+	if err == nil {
+		return nil
+	}
+	v.secret = secret
+	switch keys := decideKeys(l, v, cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum])); {
+	case keys.desired != nil, l.action == adopt: // mayImport compares the value with the key.
+		return nil
+	case keys.isNew, len(keys.old) > 0:
+		return err
+	case meta.GetExternalName(e.cr) != "", v.stored(keyValue) == secret:
+		// The gateway has no key during a suspension, after half of an update, or after it has lost its data.
+		return nil
+	}
+	return errors.Errorf("%s, or, for a key that a customer has already, set the annotation crossplane.io/external-name to the key's name", err)
 }
 
 // isInUse reports whether a value from the Secret source is the one that consumers have. The old key of an

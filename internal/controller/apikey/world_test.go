@@ -56,6 +56,8 @@ const (
 	// ownValueWrites are those for a user's new value without spec.rotation: the PUT that tries the value, and
 	// the update.
 	ownValueWrites = 2
+	// importWrites are the POST that tries the value, the update, and the repair of the key's name.
+	importWrites = 3
 )
 
 // A world has the API books, and a Secret "own" with the first value.

@@ -133,9 +133,12 @@ func (e *external) send(ctx context.Context, s step) (unknown bool, err error) {
 		}
 	}
 	if s.sendsValueFirst {
-		if s, unknown, err = e.tryValue(ctx, s, secret); err != nil {
-			return unknown, err
-		}
+		s, unknown, err = e.tryValue(ctx, s, secret)
+	} else if key := e.keyAtRisk(s, secret); key != nil {
+		s, unknown, err = e.checkRecreation(ctx, s, *key, secret)
+	}
+	if err != nil {
+		return unknown, err
 	}
 	if err = e.explain(ctx, s, e.deleteKeys(ctx, s)); err == nil && s.name != "" {
 		unknown, err = e.post(ctx, s, secret)
@@ -219,6 +222,9 @@ func (e *external) explain(ctx context.Context, s step, err error) error {
 	case failure.Reason == gateway.ReasonConflict:
 		scheduling.RetryAtEachPoll(ctx)
 		return rules.Problemf(v1alpha1.ReasonConflict, "another key at the gateway has the same value; put another value into the Secret%s", e.valueHolder(ctx))
+	case gateway.RefusesAPIKeyLength(failure):
+		scheduling.RetryAtEachPoll(ctx)
+		return rules.Problemf(v1alpha1.ReasonRefused, "%s; change the gateway's api_key.min_key_length or api_key.max_key_length, or give the key a new value", failure.Refusal(noun))
 	case failure.Reason == gateway.ReasonInvalid:
 		return rules.Refused(failure, noun)
 	case failure.Envelope && failure.HTTPStatus == http.StatusInternalServerError && failure.Verb.Writes():

@@ -176,10 +176,14 @@ func DiffAPIKey(desired gateway.APIKeyWrite, observed *gateway.APIKey, withRecor
 	return fields
 }
 
-// EndsLikeAPIKey reports whether a value ends in the five characters that the gateway shows of a key.
+// EndsLikeAPIKey reports whether a value ends in the five characters that the gateway shows of a key. Of a value
+// that has no more than five, the gateway shows only that it is so short.
 func EndsLikeAPIKey(value gateway.Secret, key *gateway.APIKey) bool {
 	v := value.Reveal()
-	return len(v) > 5 && key.Masked.Reveal() == "***"+v[len(v)-5:]
+	if len(v) <= 5 {
+		return v != "" && key.Masked.Reveal() == "********"
+	}
+	return key.Masked.Reveal() == "***"+v[len(v)-5:]
 }
 
 var apiKeyName = regexp.MustCompile(`^[a-z0-9]+([_-][a-z0-9]+)*$`)
@@ -189,12 +193,21 @@ func IsAPIKeyName(name string) bool {
 	return len(name) >= 3 && len(name) <= 63 && apiKeyName.MatchString(name)
 }
 
-// CheckAPIKeyValue returns an error, which quotes nothing of the value, unless the value has the
-// length that the gateway documents and can be sent in a header. Gateway 1.2.0 accepts any value.
+// CheckAPIKeyValue returns an error, which quotes nothing of the value, unless the value can be sent in a header.
 func CheckAPIKeyValue(value string) error {
 	switch {
+	case value == "":
+		return errors.New("it is blank; put the key there")
 	case strings.ContainsFunc(value, func(r rune) bool { return r < ' ' || r > '~' }):
-		return errors.New("it has characters outside ASCII; use 36 to 128 printable ASCII characters")
+		return errors.New("it has characters outside ASCII; use only printable ASCII characters")
+	}
+	return nil
+}
+
+// CheckAPIKeyLength returns an error unless a value has the length that the gateway documents. Only 2.0.0-alpha
+// enforces that length, so customers may have other keys.
+func CheckAPIKeyLength(value string) error {
+	switch {
 	case len(value) < 36:
 		return errors.New("it is too short; use 36 to 128 characters")
 	case len(value) > 128:
