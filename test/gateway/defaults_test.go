@@ -42,7 +42,7 @@ import (
 // With default settings, an ordinary commit must not lose a credential, open another API with it, or revive it. And a
 // credential that status or the plugin calls ended must be refused.
 //
-// contract: S25, S44, S50, R18, A14
+// contract: S25, S44, S50, R18, A14, Q5, Y17
 func TestDefaults(t *testing.T) {
 	o := optionsFromEnvironment(t)
 	generations := nightly.AllOr(map[string]emulator.Generation{"Legacy": emulator.Legacy, "InPlace": emulator.InPlace}, "Legacy")
@@ -52,17 +52,22 @@ func TestDefaults(t *testing.T) {
 	for name, generation := range generations {
 		t.Run(name, func(t *testing.T) {
 			stories := map[string]func(*world){
-				"DeletedLlmProviderIsKept": func(w *world) { w.keepDeletedAPI(gateway.KindLLMProvider, life.Keys) },
-				"DeletedAPIKeepsImport":    (*world).deleteAPIOfImport,
-				"RenamedExportedPlan":      (*world).renameExportedPlans,
-				"ImportWithOtherToken":     (*world).replaceImportWithOtherToken,
-				"RevokedBesideOtherAPI":    (*world).replaceRevokedByOtherAPI,
-				"RevokedAndRenamed":        (*world).renameRevoked,
-				"RotatedOnRequest":         (*world).rotateOnRequest,
-				"RotatedOwnToken":          (*world).rotateOwnToken,
-				"RevokedBesideUnowned":     (*world).revokeBesideUnowned,
-				"RevokedBesidePendingPlan": func(w *world) { w.withdrawBesidePendingPlan(false) },
-				"LeakBesidePendingPlan":    func(w *world) { w.withdrawBesidePendingPlan(true) },
+				"DeletedLlmProviderIsKept":   func(w *world) { w.keepDeletedAPI(gateway.KindLLMProvider, life.Keys) },
+				"DeletedGraphQLApiIsKept":    (*world).keepDeletedGraphQLAPI,
+				"UndeployedGraphQLApi":       (*world).undeployGraphQLAPI,
+				"GraphQLApiOfEarlierRelease": (*world).closeGraphQLAPIOfEarlierRelease,
+				"ShortKey":                   func(w *world) { w.importShortKey(0) },
+				"ShortKeyAtTheQuota":         func(w *world) { w.importShortKey(9) },
+				"DeletedAPIKeepsImport":      (*world).deleteAPIOfImport,
+				"RenamedExportedPlan":        (*world).renameExportedPlans,
+				"ImportWithOtherToken":       (*world).replaceImportWithOtherToken,
+				"RevokedBesideOtherAPI":      (*world).replaceRevokedByOtherAPI,
+				"RevokedAndRenamed":          (*world).renameRevoked,
+				"RotatedOnRequest":           (*world).rotateOnRequest,
+				"RotatedOwnToken":            (*world).rotateOwnToken,
+				"RevokedBesideUnowned":       (*world).revokeBesideUnowned,
+				"RevokedBesidePendingPlan":   func(w *world) { w.withdrawBesidePendingPlan(false) },
+				"LeakBesidePendingPlan":      func(w *world) { w.withdrawBesidePendingPlan(true) },
 			}
 			for name, story := range map[string]func(*world, life.Kind){
 				"SelectorAfterRemoval":        (*world).removeSelectedAPI,

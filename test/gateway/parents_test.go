@@ -36,7 +36,7 @@ import (
 
 const revisionHeader = "X-Revision"
 
-// A parent is a REST API or an LLM provider that asks for one kind of credential.
+// A parent is a REST API, a GraphQL API or an LLM provider that asks for one kind of credential.
 type parent struct {
 	gateway.APIKeyParent
 
@@ -64,6 +64,9 @@ func (p *parent) invocation() v1alpha1.Invocation {
 
 func (p *parent) call(route int, credential string) emulator.Call {
 	c := emulator.Call{Path: p.invocation().Path + pathOf(route), Header: http.Header{}}
+	if p.Kind == gateway.KindGraphQLAPI {
+		c.Method, c.Path = http.MethodPost, p.invocation().Path
+	}
 	c.Header.Set(p.invocation().Header, credential)
 	return c
 }
@@ -107,6 +110,9 @@ func (p *parent) manifest() v1alpha1.Managed {
 	name := metav1.ObjectMeta{Namespace: namespace, Name: p.Handle}
 	if p.Kind == gateway.KindLLMProvider {
 		return &v1alpha1.LlmProvider{ObjectMeta: name, Spec: v1alpha1.LlmProviderSpec{ForProvider: p.llmProvider()}}
+	}
+	if p.Kind == gateway.KindGraphQLAPI {
+		return &v1alpha1.GraphQLApi{ObjectMeta: name, Spec: v1alpha1.GraphQLApiSpec{ForProvider: p.graphQLAPI()}}
 	}
 	return &v1alpha1.RestApi{ObjectMeta: name, Spec: v1alpha1.RestApiSpec{ForProvider: p.restAPI()}}
 }

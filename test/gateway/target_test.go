@@ -160,6 +160,8 @@ func (w *world) tidy() {
 		remove := w.client.DeleteRestAPI
 		if p.Kind == gateway.KindLLMProvider {
 			remove = w.client.LLMProviders().Delete
+		} else if p.Kind == gateway.KindGraphQLAPI {
+			remove = w.graphQLAPIs().Delete
 		}
 		if err := remove(ctx, p.Handle); err != nil && !gateway.IsNotFound(err) {
 			w.t.Errorf("the %s is left at the gateway: %v", p, err)
