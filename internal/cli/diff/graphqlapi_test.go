@@ -52,3 +52,24 @@ func TestGraphQLAPI(t *testing.T) {
 	want(api("countries", "context: /nations, deploymentState: undeployed"), "spec.forProvider.context", "/nations")
 	want(api("twin", "context: /countries"), "GraphQLApi default/a: conflict", "POST /countries")
 }
+
+// contract: Q4, Q5
+func TestDiffPredictsTheSoftDeleteOfAGraphQLAPI(t *testing.T) {
+	type want = map[string]string
+	const api = `{kind: GraphQLApi, metadata: {name: countries}, spec: {forProvider: {displayName: Countries, version: v1, context: /countries,
+  upstream: {main: {url: "http://backend.example.com"}}, policies: [{name: api-key-auth, version: v1, params: {key: X-Key, in: header}}]}}}`
+	const key = `{kind: ApiKey, metadata: {name: atlas}, spec: {forProvider: {parent: {kind: GraphQLApi, id: countries}}, writeConnectionSecretToRef: {name: atlas}}}`
+	w, base := newWorldWith(t, emulator.Options{Version: emulator.Version2026100}), documents([]string{api, key})
+	w.sync("", base)
+	w.Gateway.AddAPIKey("/graphql-apis/countries", "by-hand", handMadeKey)
+	w.checkCommits(base,
+		gatedCommit{
+			files: documents([]string{key}), want: want{"GraphQLApi/countries": "delete soft", "ApiKey/atlas": "refused ParentMissing"},
+			says: want{"ApiKey/atlas": "soft-deleted"},
+		},
+		gatedCommit{files: base, want: want{"GraphQLApi/countries": "update resume"}},
+	)
+	if a := w.Gateway.CallWith(emulator.GraphQLAPIs, "countries", handMadeKey); a.UpstreamURL == "" {
+		t.Errorf("after the revert, the customer gets %+v", a)
+	}
+}
