@@ -161,6 +161,17 @@ func (r recording) without(corrected []correction, mayPut map[string]int) record
 	return r
 }
 
+// servedGraphQLAPIs returns the GraphQL APIs that a release up to v0.15.0 has undeployed without effect.
+func (r recording) servedGraphQLAPIs() (found []correction) {
+	for _, d := range r.Documents {
+		context, _ := dig(d.Document, []any{"spec", "context"}).(string)
+		if d.Kind == emulator.GraphQLAPIs && dig(d.Document, []any{"spec", "deploymentState"}) == "undeployed" && strings.Contains(context, ".invalid") {
+			found = append(found, correction{d.Kind, d.Handle})
+		}
+	}
+	return found
+}
+
 // ids returns the IDs, handles and names of all objects.
 func (r recording) ids() map[string]bool {
 	ids := map[string]bool{}
@@ -245,6 +256,9 @@ func (w *world) fill(want recording, r *replay) {
 		events = append(events, event{id: c.ID, add: func() bool { return c.addTo(w.gw) }})
 	}
 	for _, d := range want.Documents {
+		if status, ok := d.Document["status"].(map[string]any); ok && d.Kind == emulator.GraphQLAPIs {
+			status["state"] = "deployed" // The emulator of releases up to v0.15.0 undeployed this kind, which no gateway does.
+		}
 		path := "/" + string(d.Kind)
 		events = append(events, event{d.CreatedAt, "", do(http.MethodPost, path, d.Document)})
 		if !d.UpdatedAt.Equal(d.CreatedAt) {

@@ -211,6 +211,7 @@ func upgrade(t *testing.T, g emulator.Generation, dir string, keepStatus bool) {
 	}
 	w.configure = func(o *manager.Options) { o.ClusterID, o.Clock = recordedCluster, clock }
 	mayPut, corrected := w.mayPut(objects, keepStatus), corrections()[filepath.Base(filepath.Dir(dir))]
+	corrected = append(corrected, recorded.servedGraphQLAPIs()...)
 	before := recordingOf(w.gw, nil).without(corrected, mayPut)
 	leftovers := selected(before.Subscriptions, isOfTokenCheck)
 	before.Subscriptions = slices.DeleteFunc(before.Subscriptions, isOfTokenCheck)

@@ -22,6 +22,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/clitest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -31,6 +32,7 @@ func TestGraphQLAPI(t *testing.T) {
 	const post = "POST to /countries/v1"
 	cases := map[string]struct {
 		fields, method, host, path string
+		parked                     bool
 		status                     int
 		want                       string
 	}{
@@ -41,7 +43,8 @@ func TestGraphQLAPI(t *testing.T) {
 		"Below":      {method: "POST", path: "/graphql", status: 404, want: post},
 		"Preflight":  {method: "OPTIONS", status: 404, want: "the policy cors"},
 		"NamedHost":  {method: "POST", host: "books.", status: 404, want: "call a host that no API names"},
-		"Undeployed": {fields: `"deploymentState":"undeployed",`, method: "POST", status: 404, want: "deploymentState: deployed"},
+		"Undeployed": {parked: true, method: "POST", status: 404, want: "deploymentState: deployed"},
+		"OnlySaysSo": {fields: `"deploymentState":"undeployed",`, method: "POST", status: 200, want: "goes to the backend"},
 		"Key":        {fields: `"policies":[{"name":"api-key-auth","version":"v1","params":{"key":"X-Key","in":"header"}}],`, method: "POST", status: 401, want: "the header X-Key"},
 		"Token":      {fields: `"policies":[{"name":"subscription-validation","version":"v1"}],`, method: "POST", status: 403, want: "give the caller an ApiKey"},
 	}
@@ -52,6 +55,9 @@ func TestGraphQLAPI(t *testing.T) {
 			other.Vhosts = &gateway.Vhosts{Main: "books.example.org"}
 			w.addAPI("books", other)
 			w.add("/graphql-apis", "GraphQLApi", "countries", `{`+tc.fields+`"displayName":"c","version":"v1","context":"/countries/$version","upstream":{"main":{"url":"http://backend.example.org"}}}`)
+			if tc.parked {
+				clitest.Park(t, w.gw.Do, "countries")
+			}
 			c, verdict := emulator.Call{Method: tc.method, Host: tc.host + "example.org", Path: "/countries/v1" + tc.path}, "Passes"
 			if tc.status != http.StatusOK {
 				verdict = fmt.Sprint("Refused with ", tc.status)
