@@ -109,7 +109,7 @@ func (g *Gateway) DeleteSubscriptionPlan(ctx context.Context, id string) error {
 // real failure.
 func (g *Gateway) planFailure(err error) error {
 	e := gateway.AsError(err)
-	if e == nil || e.HTTPStatus < http.StatusInternalServerError || g.Generation() != GenerationInPlace {
+	if e == nil || e.HTTPStatus < http.StatusInternalServerError || g.ExpectedGeneration() != GenerationInPlace {
 		return err
 	}
 	failure := *e

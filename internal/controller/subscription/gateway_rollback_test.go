@@ -308,6 +308,30 @@ func TestRollbackAfterALeak(t *testing.T) {
 	}
 }
 
+// A suspension is sent without a read, so its answer is the first sign of the rollback.
+//
+// contract: S50, S52
+func TestRollbackBehindASuspension(t *testing.T) {
+	// Only a subscription with the resource's UID as its ID is suspended without a read.
+	w := newWorldWith(t, scenario.Options{Unrecorded: true, Gateway: emulator.Options{Generation: emulator.InPlace}}, subscription("s", generated, never))
+	w.byHand(byHandLike("t0ken-0f-a-stranger", "stranger", ""))
+	w.settle("s")
+	leaked, restore := w.published(), w.BackUpCredentials()
+	w.report(leaked)
+	w.wantRecovered(leaked)
+	current := w.published()
+	restore()
+	w.SetGeneration(emulator.Legacy)
+
+	for _, s := range []v1alpha1.SubscriptionStatusValue{v1alpha1.SubscriptionInactive, v1alpha1.SubscriptionActive} {
+		w.edit("s", status(s))
+		_, _ = w.reconcile("s")
+		w.endLeak(leaked)
+	}
+	w.recoverSoon(leaked)
+	w.wantOnly(current, leaked)
+}
+
 // contract: S52
 func TestRollbackUnderNever(t *testing.T) {
 	forEachToken(t, func(t *testing.T, k tokenKind) {

@@ -87,6 +87,12 @@ func (u *Updater) PutAll(ctx context.Context, c Change) (gateway.Subscription, e
 		}
 		return c.Live, err
 	}
+	if err := remote.CheckInPlace(after, nil); err != nil && !c.expectsLegacy {
+		// Only the status has arrived. The new updatedAt is not accepted, because this update may hide a rollback.
+		u.ExpectUpdatedAt(&c.Live, nil)
+		u.records.ReportMutable(ctx, c.Desired, after)
+		return *after, err
+	}
 	// Deferred, so that an applied token is published first.
 	defer u.recordUpdatedAt(ctx, c, after)
 	return *after, u.recordUpdated(ctx, c, t, after)
@@ -102,11 +108,6 @@ func (u *Updater) recordUpdated(ctx context.Context, c Change, t token.Token, af
 	u.records.ReportMutable(ctx, c.Desired, after)
 
 	ignored := !after.FromInPlace()
-	if ignored && !c.expectsLegacy {
-		// The update was also meant to repair the token, which an unseen restore or another client may have changed.
-		u.tokens.Ledger.Unconfirm()
-		return remote.CheckInPlace(after, nil)
-	}
 	if !ignored && t.State != token.Unmanaged {
 		// A token that was ignored before the gateway's upgrade would otherwise be sent at each retry of a failing publication.
 		u.ForgetIgnored()
