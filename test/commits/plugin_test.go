@@ -139,7 +139,10 @@ func (p *pipeline) doctor(c commit) (worst int) {
 	}
 	var notes []string
 	for _, match := range noteOfDoctor.FindAllStringSubmatch(reports, -1) {
-		notes = append(notes, match[1])
+		// These notes are about the gateway's version, whatever the commit. The tests of an upgrade judge them.
+		if match[1] != "upgrade" {
+			notes = append(notes, match[1])
+		}
 	}
 	if !slices.Equal(slices.Compact(notes), c.notes) {
 		p.expect(fmt.Errorf("doctor has notes for %q, want %q:\n%s", notes, c.notes, reports))

@@ -44,6 +44,7 @@ func checks() []check {
 		{"access", checkAccess}, {"permissions", checkPermissions}, {"approvals", checkApprovals},
 		{"expiry", checkExpiry}, {"plans", checkPlans}, {"fields", checkFields}, {"owners", checkOwners}, {"owners", checkUnmanagedAPIs},
 		{"owners", checkUnusedSecrets}, {"owners", checkLostTokens}, {"owners", checkEditedTokens}, {"specs", checkSpecs},
+		{"upgrade", checkUpgrade},
 	}
 }
 

@@ -45,7 +45,7 @@ type Command struct {
 	Output string   `default:"text" enum:"text,json" help:"Format: text or json." short:"o"`
 	Strict bool     `help:"Exit with 1 for notes too."`
 	Days   uint16   `default:"30" help:"Report what expires within this many days."`
-	Skip   []string `enum:"resources,access,owners,policies,contexts,startup,capacity,expiry,plans,fields,permissions,approvals,specs" help:"Checks to leave out: resources, access, owners, policies, contexts, startup, capacity, expiry, plans, fields, permissions, approvals or specs." placeholder:"CHECK"`
+	Skip   []string `enum:"resources,access,owners,policies,contexts,startup,capacity,expiry,plans,fields,permissions,approvals,specs,upgrade" help:"Checks to leave out: resources, access, owners, policies, contexts, startup, capacity, expiry, plans, fields, permissions, approvals, specs or upgrade." placeholder:"CHECK"`
 }
 
 // Help has the details for --help.

@@ -77,11 +77,11 @@ func (f *fixture) addAPI(handle, context string, more fields) {
 }
 
 // check runs doctor, and returns one line for each finding, note and gap. Nearly every API of these tests is made by
-// hand, so it leaves the lines about that to apis_test.go.
+// hand, so it leaves the lines about that to apis_test.go and upgrade_test.go.
 func (f *fixture) check(code int, args ...string) (about Gateway, lines []string) {
 	f.Helper()
 	f.gw.ResetJournal()
-	run := clitest.Run[Command](f, f.Options, append(args, "-o", "json", "--endpoint", f.gw.URL())...)
+	run := clitest.Run[Command](f, f.Options, append(args, "--skip", "upgrade", "-o", "json", "--endpoint", f.gw.URL())...)
 	var r Report
 	if err := json.Unmarshal([]byte(run.Stdout), &r); err != nil || run.Code != code || f.gw.Writes() > 0 || strings.Contains(run.Stdout, "SECRET") {
 		f.Fatalf("got %+v after %d writes, want exit %d", run, f.gw.Writes(), code)

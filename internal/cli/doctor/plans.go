@@ -17,6 +17,7 @@ limitations under the License.
 package doctor
 
 import (
+	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -27,17 +28,10 @@ func checkPlans(out findings, f *facts) {
 	if len(f.Subscriptions) == 0 || !out.needs(f, "the plans of subscriptions", gateway.KindSubscriptionPlan) {
 		return
 	}
-	plans, offered := map[string]gateway.SubscriptionPlan{}, map[string][]string{}
-	for _, p := range f.Plans {
-		plans[p.ID] = p
-	}
-	for _, api := range f.APIs {
-		offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
-	}
+	offers := planOffers(f)
 	var stranded []Object
 	for _, s := range f.Subscriptions {
-		plan := plans[s.SubscriptionPlanID]
-		why := translate.PlanOffer{PlanName: plan.PlanName, PlanStatus: plan.Status, API: s.API, Offered: offered[s.API]}.WhyClosed()
+		why := offers(s).WhyClosed()
 		if why == "" || s.Status != gateway.SubscriptionActive {
 			continue
 		}
@@ -52,4 +46,19 @@ func checkPlans(out findings, f *facts) {
 	}
 	out.group(Note, "active subscriptions whose plan takes no new subscriptions",
 		"Move them to another plan, or open their plan again. Until then, "+translate.ClosedPlanEffects+".", stranded)
+}
+
+// planOffers returns a function that says how a subscription's API offers its plan.
+func planOffers(f *facts) func(inventory.Subscription) translate.PlanOffer {
+	plans, offered := map[string]gateway.SubscriptionPlan{}, map[string][]string{}
+	for _, p := range f.Plans {
+		plans[p.ID] = p
+	}
+	for _, api := range f.APIs {
+		offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
+	}
+	return func(s inventory.Subscription) translate.PlanOffer {
+		plan := plans[s.SubscriptionPlanID]
+		return translate.PlanOffer{PlanName: plan.PlanName, PlanStatus: plan.Status, API: s.API, Offered: offered[s.API]}
+	}
 }

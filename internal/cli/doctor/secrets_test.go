@@ -64,7 +64,7 @@ func (f *fixture) withOwnAPI(listed ...string) {
 	f.Cluster = fake.NewClientBuilder().WithScheme(manifest.Scheme()).WithObjects(api).Build()
 }
 
-const notOfSecrets = "resources,startup,permissions,approvals,specs"
+const notOfSecrets = "resources,startup,permissions,approvals,specs,upgrade"
 
 // contract: G3
 func TestUnusedSecrets(t *testing.T) {
