@@ -33,5 +33,7 @@ limitations under the License.
 //
 // TestDefaults plays ordinary commits side by side, such as a rename or a prune, and judges what the customers get.
 //
+// upgrade_test.go plays docs/upgrade-gateway.md, and names the variables that it needs for a real gateway.
+//
 // TestAdoption plays docs/adopt.md, which takes over all objects, so it skips a real gateway that has any.
 package gateway
