@@ -274,7 +274,8 @@ spec:
                       (2026.10.0 or later) accept a requested ID and can also change
                       the plan and the token. With Auto, the provider detects the
                       generation from every response that contains a subscription,
-                      so it notices an upgrade. Legacy and InPlace override the detection.
+                      so it notices an upgrade. Legacy and InPlace override the detection,
+                      but a gateway that answers like a legacy one is treated as one.
                     enum:
                     - Auto
                     - Legacy

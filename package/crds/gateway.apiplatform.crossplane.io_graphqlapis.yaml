@@ -136,10 +136,9 @@ spec:
                       rule: self.matches(r'^(/([^\r\n]{0,198}[^/\r\n])?|.*\{\{.+\}\}.*)$')
                   deploymentState:
                     description: Whether the gateway serves the API. With undeployed,
-                      the gateway stops routing requests but keeps the API and its
-                      keys. The provider then puts a random segment before the context,
-                      so that another API can have the route. If unset, the API is
-                      deployed.
+                      calls get 404, and the API and its keys are kept. The gateway
+                      cannot undeploy this kind, so the provider replaces the API's
+                      context and backends there. If unset, the API is deployed.
                     enum:
                     - deployed
                     - undeployed

@@ -173,6 +173,10 @@ forProvider: {certificateConfigMapRef: {name: walk, key: ca.crt}}
 providerConfigRef: {kind: ProviderConfig, name: gateway}
 forProvider: {usage: identity, tlsSecretRef: {name: walk}}
 `},
+	{"Certificate", "Relay", `
+providerConfigRef: {kind: ProviderConfig, name: gateway}
+forProvider: {usage: downstream, role: relay, match: {dnsSANs: [lb.example.org], uriSANs: ["urn:lb"]}, certificate: CA-BUNDLE}
+`},
 	{"ManagedSecret", "Full", `
 adoptionPolicy: Never
 managementPolicies: ["*"]

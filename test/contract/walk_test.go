@@ -129,8 +129,8 @@ func TestWalkFromTheStart(t *testing.T) {
 					return kind == gatewayv1alpha1.SubscriptionKind || g == emulator.InPlace && !gateway.Kind(kind).IsOptional() && !strings.HasSuffix(kind, v1alpha1.ProviderConfigKind)
 				}) {
 					for _, p := range paths {
-						if p.specimen.name == "Identity" {
-							continue // These gateways have no identities.
+						if p.specimen.name == "Identity" || p.specimen.name == "Relay" {
+							continue // These gateways have no mutual TLS.
 						}
 						t.Run(kind+"/"+p.specimen.name, func(t *testing.T) {
 							t.Parallel()
@@ -777,7 +777,8 @@ func (w *walker) settled() {
 					return false
 				}
 			}
-			return true
+			// A Certificate is Applied while it waits to delete the bundle of the former spec.
+			return !strings.Contains(o.GetCondition(gatewayv1alpha1.TypeApplied).Message, "keeps the former certificate")
 		})
 		for _, t := range []xpv2.ConditionType{gatewayv1alpha1.TypeContested, gatewayv1alpha1.TypeDrifted} {
 			if c := o.GetCondition(t); c.Status == corev1.ConditionTrue {

@@ -93,9 +93,9 @@ type GraphQLApiParameters struct {
 	// +listType=set
 	SubscriptionPlans []PlanName `json:"subscriptionPlans,omitempty"`
 
-	// Whether the gateway serves the API. With undeployed, the gateway stops routing requests but
-	// keeps the API and its keys. The provider then puts a random segment before the context, so
-	// that another API can have the route. If unset, the API is deployed.
+	// Whether the gateway serves the API. With undeployed, calls get 404, and the API and its keys
+	// are kept. The gateway cannot undeploy this kind, so the provider replaces the API's context
+	// and backends there. If unset, the API is deployed.
 	// +optional
 	DeploymentState *DeploymentState `json:"deploymentState,omitempty"`
 

@@ -195,7 +195,8 @@ type TokenVersion struct {
 	// +optional
 	Key string `json:"key,omitempty"`
 
-	// Resource version of the Secret when the provider read the token.
+	// Resource version of the Secret when the provider read the token. Unset while the
+	// gateway has to confirm the token again.
 	// +optional
 	ResourceVersion string `json:"resourceVersion,omitempty"`
 }
@@ -228,7 +229,7 @@ type SubscriptionObservation struct {
 	ID string `json:"id,omitempty"`
 
 	// External reference ID that the gateway reports. Gateways before 2026.10.0 report
-	// none.
+	// none. It stays if such a gateway answers again.
 	// +optional
 	ExternalRefID string `json:"externalRefId,omitempty"`
 

@@ -435,8 +435,8 @@ spec:
                                       type:
                                         description: Exact matches only the path itself.
                                           PathPrefix is meant to match every path
-                                          below it too, but gateway 1.2.0 treats it
-                                          like Exact; end the path with /* there.
+                                          below it too, but the gateway treats it
+                                          like Exact; end the path with /* instead.
                                           If unset, the gateway uses Exact.
                                         enum:
                                         - Exact

@@ -114,10 +114,11 @@ spec:
                   cannot be set.
                 properties:
                   apiKeySecretRef:
-                    description: 'Secret that contains the key''s value: 36 to 128
-                      printable ASCII characters. White space around the value is
-                      ignored. Editing the Secret rotates the key. If unset, the provider
-                      generates a value and writes it to the Secret named in spec.writeConnectionSecretToRef.'
+                    description: Secret that contains the key's value, in printable
+                      ASCII. A new value has 36 to 128 characters, and an imported
+                      one any number. White space around the value is ignored. Editing
+                      the Secret rotates the key. If unset, the provider generates
+                      a value and writes it to the Secret named in spec.writeConnectionSecretToRef.
                     properties:
                       key:
                         description: Key of the Secret that contains the value. Defaults

@@ -563,7 +563,8 @@ spec:
                     type: string
                   externalRefId:
                     description: External reference ID that the gateway reports. Gateways
-                      before 2026.10.0 report none.
+                      before 2026.10.0 report none. It stays if such a gateway answers
+                      again.
                     type: string
                   gatewayId:
                     description: ID that the gateway reports for itself.
@@ -598,7 +599,8 @@ spec:
                             type: string
                           resourceVersion:
                             description: Resource version of the Secret when the provider
-                              read the token.
+                              read the token. Unset while the gateway has to confirm
+                              the token again.
                             type: string
                           uid:
                             description: UID of the Secret.
@@ -653,7 +655,8 @@ spec:
                         type: string
                       resourceVersion:
                         description: Resource version of the Secret when the provider
-                          read the token.
+                          read the token. Unset while the gateway has to confirm the
+                          token again.
                         type: string
                       uid:
                         description: UID of the Secret.
@@ -681,7 +684,8 @@ spec:
                         type: string
                       resourceVersion:
                         description: Resource version of the Secret when the provider
-                          read the token.
+                          read the token. Unset while the gateway has to confirm the
+                          token again.
                         type: string
                       uid:
                         description: UID of the Secret.
@@ -1033,7 +1037,8 @@ spec:
                         type: string
                       resourceVersion:
                         description: Resource version of the Secret when the provider
-                          read the token.
+                          read the token. Unset while the gateway has to confirm the
+                          token again.
                         type: string
                       uid:
                         description: UID of the Secret.
