@@ -266,9 +266,8 @@ func TestAuthPolicy(t *testing.T) {
 	t.Cleanup(gw.Close)
 	clitest.Fill(t, gw.Do, `- {path: /mcp-proxies, body: {kind: Mcp, metadata: {name: tools}, spec: {displayName: Tools, version: v1, context: /tools, specVersions: ["2026-07-28"],
    upstream: {url: "http://backend", auth: {type: oauth2, policyParams: {clientId: gateway, clientSecret: hidden-secret}}}}}}`)
-	r := run(t, gw, clitest.Options{}, 0)
-	contains(t, r.Stdout, "the gateway does not return the policyParams of an auth", "type: oauth2", "policyParams: {}", "specVersions:")
-	contains(t, run(t, gw, clitest.Options{}, 0, "--manage").Stdout, "- Observe")
+	r := run(t, gw, clitest.Options{}, 0, "--manage")
+	contains(t, r.Stdout, "the gateway does not return the policyParams of an auth", "- Observe", "type: oauth2", "policyParams: {}", "specVersions:")
 }
 
 // contract: E3
