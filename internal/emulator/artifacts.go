@@ -41,7 +41,7 @@ type artifactKind struct {
 	// llm kinds are listed from memory, and send only a credential of type api-key.
 	llm bool
 	// newer kinds came with gateway 2026.09.24. A create honours deploymentState, an update neither
-	// renames nor keeps an auth that it leaves out or whose backend changes, and a failing database makes an object 404.
+	// renames nor keeps an auth that it leaves out, and a failing database makes an object 404.
 	newer bool
 	// since2026100 kinds are newer too, but answer 500 while the database fails.
 	since2026100 bool
@@ -209,7 +209,7 @@ func (h artifactHandlers) prepare(r *http.Request, update bool) (row artifactRow
 	if update && h.kind.newer && doc.Metadata.Name != r.PathValue("id") {
 		return row, &writeFailure{causeInvalid, "the handle in the body is not the one in the path"}
 	}
-	if row = value(old); !g.store.version.before120() && (!h.kind.newer || doc.Spec.keepsBackendOf(row.doc.Spec)) {
+	if row = value(old); !g.store.version.before120() && (!h.kind.newer || doc.Spec.inheritsAsAgent(row.doc.Spec, g.store.version)) {
 		doc.Spec.inherit(row.doc.Spec)
 	}
 	row.doc = doc

@@ -69,10 +69,12 @@ func (s *artifactSpec) inherit(stored artifactSpec) {
 	}
 }
 
-// keepsBackendOf reports whether an update has an auth, and the stored URL or definition.
-func (s *artifactSpec) keepsBackendOf(stored artifactSpec) bool {
+// inheritsAsAgent reports whether the update of an agent gets the stored value. It needs an auth, and since
+// 2026.10.0 the stored backend.
+func (s *artifactSpec) inheritsAsAgent(stored artifactSpec, v Version) bool {
 	now, before := value(s.Upstream), value(stored.Upstream)
-	return now.Auth != nil && value(now.URL) == value(before.URL) && value(now.Ref) == value(before.Ref)
+	sameBackend := value(now.URL) == value(before.URL) && value(now.Ref) == value(before.Ref)
+	return now.Auth != nil && (sameBackend || !v.since2026100())
 }
 
 func (a auth) hasParams() bool { return len(value(a.PolicyParams)) > 0 }

@@ -26,7 +26,7 @@ type Document struct {
 	Spec     Params   `json:"spec"`
 }
 
-// ArtifactIn returns a document as the artifact that its kind's own calls would return, without a status.
+// ArtifactIn decodes the metadata and spec of a document.
 func ArtifactIn[S ArtifactSpec[S]](d Document) Artifact[S] {
 	var a Artifact[S]
 	spec, _ := decodeObject(d.Spec) // A spec that is no object has no fields.

@@ -81,7 +81,7 @@ func agentChecks() []check {
 			g.refused(t, http.StatusBadRequest, "failed to resolve secret", http.MethodPut, a.path+"/"+handle, a.doc(handle, withAuth(hidden)))
 			wantEqual(t, "auth", nil, field(a.put(t, handle), a.authPath))
 		}},
-		{fact: "a PUT without the value of auth sends no credential to another backend", router: true, run: func(t *testing.T, g *gatewayUnderTest) {
+		{fact: "a PUT without the value of auth sends the credential to another backend only before 2026.10.0", router: true, run: func(t *testing.T, g *gatewayUnderTest) {
 			a := g.agents(t)
 			handle := a.create(t, withAuth(keyAuth("former")))
 			sent := func() string {
@@ -89,7 +89,7 @@ func agentChecks() []check {
 			}
 			wantEqual(t, "at first", "former", sent())
 			a.put(t, handle, with("upstream", obj{"url": "http://other.example.com"}), withAuth(obj{"type": "api-key", "header": "X-Key"}))
-			wantEqual(t, "at the other backend", "", sent())
+			wantEqual(t, "the other backend gets the credential", !g.is2026100, sent() != "")
 		}},
 		{fact: "the client reads back every field that it writes", run: func(t *testing.T, g *gatewayUnderTest) {
 			roundTrip(t, g.agents(t), specOf[gateway.AgentSpec](t, g, `{`+commonFields+`,`+upstreamFields+`,"a2a":{"protocolVersion":"1.0",

@@ -82,7 +82,7 @@ func planChecks() []check {
 		}},
 		{fact: "what is wrong with limits, status or types is 400", run: func(t *testing.T, g *gatewayUnderTest) {
 			for text, bodies := range map[string][]obj{
-				"together":                  {{"throttleLimitCount": 1}, {"throttleLimitUnit": "Min"}, {"throttleLimitCount": 1, "throttleLimitUnit": ""}},
+				"must be provided together": {{"throttleLimitCount": 1}, {"throttleLimitUnit": "Min"}, {"throttleLimitCount": 1, "throttleLimitUnit": ""}},
 				"must be positive":          {{"throttleLimitCount": 0, "throttleLimitUnit": "Min"}, {"throttleLimitCount": -1, "throttleLimitUnit": "Min"}},
 				"throttleLimitUnit must be": {{"throttleLimitCount": 1, "throttleLimitUnit": "Second"}, {"throttleLimitCount": 1, "throttleLimitUnit": "min"}},
 				"invalid status":            {{"status": "active"}, {"status": "REVOKED"}, {"status": ""}},
@@ -93,7 +93,11 @@ func planChecks() []check {
 			} {
 				for _, body := range bodies {
 					existing := g.plan(t)
-					g.refused(t, http.StatusBadRequest, text, http.MethodPut, "/subscription-plans/"+existing["id"].(string), body)
+					ofUpdate := text
+					if body["throttleLimitUnit"] == "" && g.inPlace && !g.ignoresPlanNulls {
+						ofUpdate = "must be set or cleared together"
+					}
+					g.refused(t, http.StatusBadRequest, ofUpdate, http.MethodPut, "/subscription-plans/"+existing["id"].(string), body)
 					if body["planName"] == nil {
 						body["planName"] = g.name()
 					}

@@ -37,7 +37,6 @@ func (g *gatewayUnderTest) conflictText() string {
 
 var uuid = regexp.MustCompile(`^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$`)
 
-// newOpenGateway starts an emulator without users.
 func subscriptionChecks() []check {
 	return []check{
 		{fact: "a creation answers the internal ID of the API, whichever was sent", run: func(t *testing.T, g *gatewayUnderTest) {

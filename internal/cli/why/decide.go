@@ -108,7 +108,7 @@ func decide(c call, f *facts) *Report {
 	case r.Status >= http.StatusBadRequest:
 		r.Verdict = Refused
 	case len(r.Notes) > 0:
-		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, reachesBackend)+"; but after a restart of the controller, see the note"
+		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, reachesBackend)+"; it can fail after a restart of the gateway's controller, as the note says"
 	default:
 		r.Verdict, r.Reason = Passes, cmp.Or(r.Reason, reachesBackend)
 	}

@@ -117,6 +117,17 @@ func TestShortKey(t *testing.T) {
 		w.setOwn("a-value-of-others")
 		w.refused(k, 0, v1alpha1.ReasonConflict, "is wrong for that key")
 	})
+	t.Run("WrongValueThatEndsAlike", func(t *testing.T) {
+		w, k := startImport(t, emulator.Options{}, short)
+		w.setOwn(short[1:])
+		if c := w.rest(k).GetCondition(v1alpha1.TypeApplied); c.Reason != v1alpha1.ReasonConflict || !strings.Contains(c.Message, "only ends like") {
+			t.Errorf("Applied is %+v", c)
+		}
+		w.wantCalls(true, short)
+		w.wantCalls(false, short[1:])
+		w.setOwn(short)
+		w.wantImported(k, short)
+	})
 	t.Run("GatewayHasLostIt", func(t *testing.T) {
 		w, k := startImport(t, emulator.Options{}, short)
 		w.Gateway.Do(http.MethodDelete, books+"/api-keys/legacy", nil)

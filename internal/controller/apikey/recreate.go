@@ -22,6 +22,7 @@ import (
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -48,8 +49,15 @@ func (e *external) keyAtRisk(s step, secret gateway.Secret) *gateway.APIKey {
 
 // checkRecreation returns an error unless the gateway would create a key again. Otherwise it returns the rest of the step.
 func (e *external) checkRecreation(ctx context.Context, s step, key gateway.APIKey, secret gateway.Secret) (_ step, unknown bool, _ error) {
-	failure := e.Gateway.PostAPIKey(ctx, s.id.Parent, translate.APIKey(e.newName(s, key.Name), e.cr.Spec.ForProvider, secret, s.record))
+	trial := e.newName(s, key.Name)
+	failure := e.Gateway.PostAPIKey(ctx, s.id.Parent, translate.APIKey(trial, e.cr.Spec.ForProvider, secret, s.record))
 	switch {
+	case failure == nil && !hasRecord(key):
+		// The customer's key has another value, which nobody could create again.
+		if err := e.explain(ctx, s, e.deleteKey(ctx, s, trial)); err != nil {
+			return s, false, err
+		}
+		return s, false, rules.Problemf(v1alpha1.ReasonConflict, "the %s works and is left as it is, because the Secret's value only ends like that key's; to import the key, put its exact value into the Secret", s.id)
 	case failure == nil:
 		// The key's value only ends like this one. The router must not get this one under a second name.
 		s.name = ""
@@ -65,7 +73,7 @@ func (e *external) checkRecreation(ctx context.Context, s step, key gateway.APIK
 		err = e.checkAtFullQuota(ctx, s, key, secret, err)
 	}
 	if p := (*rules.Problem)(nil); errors.As(err, &p) {
-		p.Message = "the key works and is left as it is, because the provider has to delete it and could not create it again: " + p.Message +
+		p.Message = "the key works and is left as it is, because the provider would have to delete it, and the gateway would refuse to create it again: " + p.Message +
 			". Deleting this ApiKey ends the key, unless you first set spec.managementPolicies to [Observe]"
 	}
 	return s, false, err

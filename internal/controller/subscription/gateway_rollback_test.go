@@ -353,6 +353,23 @@ func TestRollbackUnderNever(t *testing.T) {
 	})
 }
 
+// A lost connection Secret is no request for a rotation, also while the token is in doubt.
+//
+// contract: S52
+func TestRollbackWithALostSecretEndsNoToken(t *testing.T) {
+	w, token, rollBack := upgraded(t, tokenKinds()["Generated"])
+	for _, s := range []v1alpha1.SubscriptionStatusValue{v1alpha1.SubscriptionInactive, v1alpha1.SubscriptionActive} {
+		w.edit("s", status(s))
+		w.settle("s")
+	}
+	w.deleteSecret(w.stored("s").GetWriteConnectionSecretToReference().Name)
+	rollBack()
+	if cr := w.recoverSoon(); cr.GetCondition(xpv2.TypeReady).Status != corev1.ConditionFalse {
+		t.Errorf("want it not Ready, got %+v", cr.Status.Conditions)
+	}
+	w.wantWorking(true, token)
+}
+
 // contract: S52
 func TestRollbackKeepsAnUnchangedToken(t *testing.T) {
 	for name, changes := range sorted(map[string][]change{"NoPolicy": nil, "Never": {never}}) {

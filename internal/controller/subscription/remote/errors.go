@@ -61,17 +61,17 @@ func (e *Env) describeAPI() string {
 	return "the RestApi that spec.forProvider.apiIdSelector selects"
 }
 
-// retryInAnotherWay is short, because the end of an overlap may have left the published token without a subscription.
-const retryInAnotherWay = 100 * time.Millisecond
+// retryAfterLegacyAnswer is short, because the end of an overlap may have left the published token without a subscription.
+const retryAfterLegacyAnswer = 100 * time.Millisecond
 
 // CheckInPlace takes the result of an update that only an in-place gateway carries out. It turns the 200 of a legacy
-// gateway into an error. That answer has shown the generation, so the retry takes a legacy gateway's way.
+// gateway into an error. That answer has shown the generation, so the retry replaces the subscription, if its policy allows that.
 func CheckInPlace(answer *gateway.Subscription, err error) error {
 	if err != nil || answer.FromInPlace() {
 		return err
 	}
 	return scheduling.RetryAfter(rules.Problemf(v1alpha1.ReasonLegacyGateway, "a gateway before 2026.10.0 has answered an update of subscription %q, and cannot change its token or plan; "+
-		"the provider retries; if this lasts, check that all replicas of the gateway have the same version", answer.ID), retryInAnotherWay)
+		"the provider retries; if this lasts, check that all replicas of the gateway have the same version", answer.ID), retryAfterLegacyAnswer)
 }
 
 // Rejected reports whether the gateway definitely refused the content of a request.

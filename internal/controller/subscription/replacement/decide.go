@@ -128,9 +128,11 @@ type replacementFacts struct {
 func decideReplacement(f replacementFacts) stepKind {
 	step := decideStep(f)
 	// The token of phase Rotating came with an update, which the gateway may have lost in a rollback.
-	restsOnUpdate := step == stepPublish && !f.Published || slices.Contains([]stepKind{stepMoveToken, stepRotateOwned, stepReplaceCurrent, stepPlan}, step)
+	publishesUpdatedToken := step == stepPublish && !f.Published
+	updatesTokenOrPlan := slices.Contains([]stepKind{stepMoveToken, stepRotateOwned, stepReplaceCurrent, stepPlan}, step)
+	impossible := f.UpdatesOnlyStatus && f.bridging() && (publishesUpdatedToken || updatesTokenOrPlan)
 	switch {
-	case !f.UpdatesOnlyStatus || !f.bridging() || !restsOnUpdate:
+	case !impossible:
 		return step
 	case f.MayChangeID || f.SecondGone:
 		return stepFallBack

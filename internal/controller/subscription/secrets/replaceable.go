@@ -32,8 +32,8 @@ func (k *Keeper) MayReplace(ctx context.Context, in spec.Inputs, live *gateway.S
 	switch {
 	case replaceable.Always(k.CR):
 		return true
-	case k.Ledger.IsUnconfirmed():
-		// If the gateway lacks this token, it has lost a rotation that was requested.
+	case k.Ledger.IsUnconfirmed() && k.cachedSource(ctx).UID == k.CR.Status.AtProvider.Token.UID:
+		// If the gateway lacks this Secret's token, it has lost a rotation that was requested.
 		return replaceable.OnRequest(k.CR)
 	case spec.GeneratesToken(k.CR):
 		return asksForGenerated(k.CR, in) && replaceable.OnRequest(k.CR)
