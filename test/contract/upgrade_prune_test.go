@@ -84,6 +84,11 @@ func (s storedState) pruned(earlier ...storedState) storedState {
 			// No resource mentions a credential that was made by hand, but the deletion must spare it.
 			ids.Insert(s.gateway.credentialsOf(externalName(kept[i]))...)
 		}
+		if isNew(kept[i]) {
+			// The manifest of a soft-deleted API finds it by its name, and must bring its credentials back.
+			ids.Insert(append(s.gateway.credentialsOf(kept[i].GetName()), kept[i].GetName())...)
+			ids.Insert(s.gateway.secretsOf(kept[i].GetName())...)
+		}
 		for _, o := range s.neededBy(kept[i]) {
 			if !slices.Contains(kept, o) {
 				kept = append(kept, o)
@@ -217,6 +222,15 @@ func (r recording) credentialsOf(handle string) (ids []string) {
 		ids = append(ids, k.Name)
 	}
 	return ids
+}
+
+// secretsOf returns the handles of the secrets that the object with a handle names.
+func (r recording) secretsOf(handle string) (handles []string) {
+	user := fmt.Sprint(selected(r.Documents, func(d recordedDocument) bool { return d.Handle == handle }))
+	for _, d := range selected(r.Documents, func(d recordedDocument) bool { return d.Kind == emulator.Secrets && strings.Contains(user, d.Handle) }) {
+		handles = append(handles, d.Handle)
+	}
+	return handles
 }
 
 // only returns a copy with the objects that have one of these IDs, handles or names.

@@ -27,7 +27,7 @@ import (
 )
 
 // endedToRecord returns Subscriptions whose tokens are refused for a cause that their manifests lack: they have
-// imported or adopted an ended subscription, or succeed a revoked Subscription.
+// imported or adopted an ended subscription, or succeed a revoked Subscription. The last one was revoked by its rename.
 func (w *world) endedToRecord() (all []*gatewayv1alpha1.Subscription) {
 	w.t.Helper()
 	const inactive, revoked = gatewayv1alpha1.SubscriptionInactive, gatewayv1alpha1.SubscriptionRevoked
@@ -61,5 +61,10 @@ func (w *world) endedToRecord() (all []*gatewayv1alpha1.Subscription) {
 	renamed := w.subscription(old.Name, "api")
 	renamed.Name = "revoked-and-renamed"
 	w.rename(old, renamed)
-	return append(all, renamed)
+
+	active := w.subscribed("active-before-rename")
+	revokedByRename := w.subscription(active.Name, "api")
+	revokedByRename.Name, revokedByRename.Spec.ForProvider.Status = "revoked-by-rename", new(revoked)
+	w.rename(active, revokedByRename)
+	return append(all, renamed, revokedByRename)
 }

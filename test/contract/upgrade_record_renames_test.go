@@ -60,7 +60,38 @@ func (w *world) renamesToRecord() ([]*gatewayv1alpha1.Subscription, []resource.M
 			return err
 		})
 	}
-	return []*gatewayv1alpha1.Subscription{nextToken, movedToken}, []resource.Managed{api, nextKey, movedKey}
+	w.well(movedToken)
+	framework.Delete(w.t, w.kube, w.secret(movedToken.Status.FormerConnectionSecrets[0], nil))
+	framework.Eventually(w.t, patience, movedToken.Name+" knows that its former Secret is gone", func() error {
+		w.prodded(movedToken) // The provider does not watch a former Secret.
+		err := w.get(movedToken)
+		if err == nil && len(movedToken.Status.EmptyConnectionSecrets) == 0 {
+			return errNotYet
+		}
+		return err
+	})
+	return []*gatewayv1alpha1.Subscription{nextToken, movedToken}, append(w.inheritedToRecord(), api, nextKey, movedKey)
+}
+
+// inheritedToRecord returns a renamed RestApi that had another display name, and an ApiKey that its rename has suspended.
+func (w *world) inheritedToRecord() []resource.Managed {
+	w.t.Helper()
+	oldAPI, nextAPI := w.api("handle-of-renamed-api"), w.api("renamed-api")
+	meta.SetExternalName(oldAPI, oldAPI.Name)
+	oldAPI.Name = "api-before-rename"
+	w.createReady(oldAPI)
+	meta.SetExternalName(nextAPI, externalName(oldAPI))
+	w.rename(oldAPI, nextAPI)
+
+	oldKey := w.apiKey("suspended-before-rename", gatewayv1alpha1.APIKeyParent{Kind: gatewayv1alpha1.RestApiKind, ID: new(externalName(nextAPI))})
+	nextKey := oldKey.DeepCopy()
+	nextKey.Name, nextKey.Spec.Suspended = "suspended-and-renamed", true
+	w.createReady(oldKey)
+	framework.Create(w.t, w.kube, nextKey)
+	w.says(nextKey, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse)
+	framework.Delete(w.t, w.kube, oldKey)
+	framework.Gone(w.t, w.kube, patience, oldKey)
+	return []resource.Managed{nextAPI, nextKey}
 }
 
 // rename applies the new resource first, as the manual says.

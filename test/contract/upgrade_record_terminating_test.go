@@ -17,7 +17,6 @@ limitations under the License.
 package contract
 
 import (
-	"net/http"
 	"testing"
 	"time"
 
@@ -34,26 +33,34 @@ import (
 // terminatingSuffix ends the names of the folders that recordTerminating writes.
 const terminatingSuffix = "-terminating"
 
-// recordTerminating records deletions that have begun and not finished.
+// recordTerminating records deletions that have begun and not finished, and reverts of deletions that the provider has not seen yet.
 func recordTerminating(t *testing.T, g emulator.Generation, dir string) {
 	w, version := newWorldToRecord(t, g, dir)
 	defer w.empty()
 	tokens := map[string]string{}
-	w.recordWaitingDeletions(tokens)
-	w.recordHandOvers(tokens)
+	reverted := w.softDeletesToRecord(tokens)
+	renamed := w.handOversToRecord(tokens)
 	w.stop()
+	for _, mg := range reverted {
+		framework.Create(w.t, w.kube, mg)
+	}
+	for _, mg := range renamed {
+		framework.Delete(w.t, w.kube, mg)
+	}
 
 	r := recordingOf(w.gw, tokens)
 	r.Version, r.At, r.Namespace, r.KeyValues = version, time.Now(), w.ns, w.keyValues()
 	w.write(dir, r)
 }
 
-// recordWaitingDeletions deletes a RestApi and an LlmProvider that have credentials which nobody can create again.
-func (w *world) recordWaitingDeletions(tokens map[string]string) {
+// softDeletesToRecord deletes a RestApi and an LlmProvider that have credentials which nobody can create again.
+// It returns their manifests.
+func (w *world) softDeletesToRecord(tokens map[string]string) []resource.Managed {
 	w.t.Helper()
 	api, vendor := w.api("pruned"), w.guardedLLMProvider("pruned-vendor")
 	vendor.Spec.ForProvider.Upstream = backendWith(vendorSecret)
 	framework.Create(w.t, w.kube, w.secret(vendorSecret, map[string]string{"key": "vendor-key"}))
+	manifests := []resource.Managed{api.DeepCopy(), vendor.DeepCopy()}
 	w.createReady(api, vendor)
 	for _, name := range []string{"by-hand", "exported"} {
 		s, ok := w.gw.AddSubscription(emulator.Subscription{APIHandle: api.Name, ApplicationID: "app-" + name}, "token-of-"+name)
@@ -74,20 +81,17 @@ func (w *world) recordWaitingDeletions(tokens map[string]string) {
 
 	for _, mg := range []gatewayv1alpha1.Managed{api, vendor} {
 		framework.Delete(w.t, w.kube, mg)
-		framework.Eventually(w.t, patience, mg.GetName()+" is undeployed", func() error {
-			err := w.get(mg)
-			if status := mg.CommonStatus(); err == nil && (!status.Undeployed || status.Withdrawal.PendingWithdrawal != "") {
-				return errNotYet
-			}
-			return err
-		})
-		w.refusedWhileDeleted(mg, xpv2.ReasonDeleting)
+		framework.Gone(w.t, w.kube, patience, mg)
 	}
+	for _, s := range []*gatewayv1alpha1.Subscription{exported, managed} {
+		w.says(s, xpv2.TypeReady, corev1.ConditionFalse)
+	}
+	return manifests
 }
 
-// recordHandOvers renames a RestApi, a Subscription and an ApiKey with their external names. The gateway fails the
-// new RestApi's first update, so that each old resource waits for its successor.
-func (w *world) recordHandOvers(tokens map[string]string) {
+// handOversToRecord applies the successors of a RestApi, a Subscription and an ApiKey, with their external names.
+// It returns the old resources.
+func (w *world) handOversToRecord(tokens map[string]string) []resource.Managed {
 	w.t.Helper()
 	manifests := func(prefix string) []resource.Managed {
 		api := w.api("old-shop")
@@ -100,23 +104,12 @@ func (w *world) recordHandOvers(tokens map[string]string) {
 	old, next := manifests("old-"), manifests("new-")
 	w.createReady(old...)
 	tokens[externalName(old[1])] = w.token("shopper-connection")
-	w.gw.Inject(emulator.FaultFunc(func(r emulator.Request) *emulator.Fault {
-		if r.Kind == emulator.RestAPIs && r.Method == http.MethodPut {
-			return new(emulator.Status(http.StatusInternalServerError, "database is locked"))
-		}
-		return nil
-	}))
 	for i, mg := range next {
 		meta.SetExternalName(mg, externalName(old[i]))
 		framework.Create(w.t, w.kube, mg)
 		w.says(mg, gatewayv1alpha1.TypeApplied, corev1.ConditionFalse)
 	}
-	for _, mg := range old {
-		framework.Delete(w.t, w.kube, mg)
-	}
-	for i, successor := range []string{next[0].GetName(), next[1].GetName(), "the renamed ApiKey"} {
-		w.says(old[i], xpv2.TypeSynced, corev1.ConditionFalse, successor)
-	}
+	return old
 }
 
 func byReference(api string) func(*gatewayv1alpha1.Subscription) {

@@ -32,12 +32,15 @@ import (
 )
 
 // upgradeTerminating takes over deletions that have begun. A rename finishes, an API whose deletion waited is
-// soft-deleted, and no token or key ends.
+// soft-deleted, the manifest of a soft-deleted API brings it back, and no token or key ends.
 func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
 	w, objects, recorded := resumeRecording(t, g, dir)
 	defer w.empty()
 
 	for _, o := range objects {
+		if isNew(&o) {
+			w.ready(w.asManaged(o))
+		}
 		if o.GetDeletionTimestamp() == nil {
 			continue
 		}
@@ -56,10 +59,15 @@ func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
 			t.Errorf("%s %s is not soft-deleted: %v", o.GetKind(), o.GetName(), doc)
 		}
 	}
+	// A renamed ApiKey rewrites its key's record, which another key holds meanwhile.
+	had, now := recorded.ids(), recordingOf(w.gw, nil)
+	now.Keys = slices.DeleteFunc(now.Keys, func(k recordedKey) bool { return k.isHolder() && !had[k.Name] })
 	for _, r := range w.gw.Requests(emulator.Match{Method: http.MethodDelete}) {
-		t.Errorf("DELETE of %s %q at the gateway", r.Kind, r.ID)
+		if r.Kind != emulator.APIKeys || had[r.ID] {
+			t.Errorf("DELETE of %s %q at the gateway", r.Kind, r.ID)
+		}
 	}
-	if diff := cmp.Diff(recorded.ids(), recordingOf(w.gw, nil).ids(), cmpopts.EquateEmpty()); diff != "" {
+	if diff := cmp.Diff(had, now.ids(), cmpopts.EquateEmpty()); diff != "" {
 		t.Errorf("the gateway has other objects: -before, +after:\n%s", diff)
 	}
 	for id, token := range recorded.Tokens {
@@ -72,4 +80,10 @@ func upgradeTerminating(t *testing.T, g emulator.Generation, dir string) {
 			t.Errorf("key %q has another value", name)
 		}
 	}
+}
+
+// isNew reports whether no provider has seen a managed resource yet.
+func isNew(o *unstructured.Unstructured) bool {
+	conditions, _, _ := unstructured.NestedSlice(o.Object, "status", "conditions")
+	return isManaged(o) && len(conditions) == 0
 }
