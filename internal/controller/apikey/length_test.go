@@ -128,9 +128,25 @@ func TestShortKey(t *testing.T) {
 		w.setOwn(short)
 		w.wantImported(k, short)
 	})
-	t.Run("GatewayHasLostIt", func(t *testing.T) {
+	for name, secret := range map[string]*xpv2.LocalSecretReference{"GatewayHasLostIt": {Name: "connection"}, "GatewayHasLostItWithoutConnectionSecret": nil} {
+		t.Run(name, func(t *testing.T) {
+			w, k := startImport(t, emulator.Options{}, short, func(k key) { k.SetWriteConnectionSecretToReference(secret) })
+			w.rest(k)
+			w.Gateway.Do(http.MethodDelete, books+"/api-keys/"+w.holder(short).Name, nil)
+			w.rest(k)
+			w.wantCalls(true, short)
+		})
+	}
+	t.Run("GatewayNeverHadIt", func(t *testing.T) {
 		w, k := startImport(t, emulator.Options{}, short)
 		w.Gateway.Do(http.MethodDelete, books+"/api-keys/legacy", nil)
+		w.refused(k, 0, v1alpha1.ReasonTokenSecretMissing, "too short")
+		w.wantKeys(0)
+	})
+	t.Run("ResumedAfterASuspendedImport", func(t *testing.T) {
+		w, k := startImport(t, emulator.Options{}, short, suspended(true))
+		w.rest(k)
+		w.Edit(k, suspended(false))
 		w.wantImported(k, short)
 	})
 	t.Run("OwnSecretIsDropped", func(t *testing.T) {

@@ -47,9 +47,10 @@ func ownChecksum(cr apiKey, v value) string {
 }
 
 // rememberValue keeps the checksum of a value whose lifetime must restart when the user changes it, and
-// that of a placeholder, which isInUse has to recognise without a key.
+// that of a placeholder or a short value, which isInUse and checkLength have to recognise without a key.
 func (e *external) rememberValue(s step) {
-	needed := e.cr.Spec.ForProvider.ExpiresIn != nil || s.value.note != ""
+	short := s.value.secret != "" && translate.CheckAPIKeyLength(s.value.secret.Reveal()) != nil
+	needed := e.cr.Spec.ForProvider.ExpiresIn != nil || s.value.note != "" || short
 	if at := &e.cr.Status.AtProvider; !needed || s.value.publishes {
 		at.ValueChecksum = "" // A connection Secret has the last value itself.
 	} else if s.keys.current() == s.keys.desired && s.value.secret != "" && s.action != watch {

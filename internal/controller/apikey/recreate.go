@@ -34,6 +34,8 @@ import (
 // either, so the provider first posts the value under another name. The gateway looks for a second key with the value
 // last, so a conflict proves that nothing else is in the way, and changes nothing.
 
+const deletionEndsIt = "Deleting this ApiKey ends the key, unless you first set spec.managementPolicies to [Observe]"
+
 // keyAtRisk returns the working key that a step deletes only to create it again, if the gateway may refuse its value.
 func (e *external) keyAtRisk(s step, secret gateway.Secret) *gateway.APIKey {
 	key := named(s.location.keys, s.name)
@@ -57,7 +59,7 @@ func (e *external) checkRecreation(ctx context.Context, s step, key gateway.APIK
 		if err := e.explain(ctx, s, e.deleteKey(ctx, s, trial)); err != nil {
 			return s, false, err
 		}
-		return s, false, rules.Problemf(v1alpha1.ReasonConflict, "the %s works and is left as it is, because the Secret's value only ends like that key's; to import the key, put its exact value into the Secret", s.id)
+		return s, false, rules.Problemf(v1alpha1.ReasonConflict, "the %s works and is left as it is, because the Secret's value only ends like that key's; to import the key, put its exact value into the Secret. "+deletionEndsIt, s.id)
 	case failure == nil:
 		// The key's value only ends like this one. The router must not get this one under a second name.
 		s.name = ""
@@ -73,8 +75,7 @@ func (e *external) checkRecreation(ctx context.Context, s step, key gateway.APIK
 		err = e.checkAtFullQuota(ctx, s, key, secret, err)
 	}
 	if p := (*rules.Problem)(nil); errors.As(err, &p) {
-		p.Message = "the key works and is left as it is, because the provider would have to delete it, and the gateway would refuse to create it again: " + p.Message +
-			". Deleting this ApiKey ends the key, unless you first set spec.managementPolicies to [Observe]"
+		p.Message = "the key works and is left as it is, because the provider would have to delete it, and the gateway would refuse to create it again: " + p.Message + ". " + deletionEndsIt
 	}
 	return s, false, err
 }

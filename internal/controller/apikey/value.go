@@ -23,7 +23,6 @@ import (
 	"time"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/errors"
-	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
 	corev1 "k8s.io/api/core/v1"
 	metav1 "k8s.io/apimachinery/pkg/apis/meta/v1"
 	"k8s.io/utils/ptr"
@@ -227,16 +226,19 @@ func (e *external) checkLength(secret gateway.Secret, l location, v value) error
 		return nil
 	}
 	v.secret = secret
-	switch keys := decideKeys(l, v, cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum])); {
+	checksum := cmp.Or(e.cr.Status.AtProvider.ValueChecksum, l.baseline.Fields[fieldChecksum])
+	suspendedWithIt := slices.ContainsFunc(e.cr.Status.AtProvider.Stale, func(s v1alpha1.StaleAPIKey) bool { return s.ValueChecksum == translate.Checksum(secret) })
+	switch keys := decideKeys(l, v, checksum); {
 	case keys.desired != nil, l.action == adopt: // mayImport compares the value with the key.
 		return nil
 	case keys.isNew, len(keys.old) > 0:
 		return err
-	case meta.GetExternalName(e.cr) != "", v.stored(keyValue) == secret:
-		// The gateway has no key during a suspension, after half of an update, or after it has lost its data.
+	case checksum == translate.Checksum(secret), suspendedWithIt, v.stored(keyValue) == secret:
+		// The gateway has no key during a suspension, after half of an update, or after it has lost its data. An
+		// external name alone proves nothing: with it, a placeholder such as "changeme" would become a key.
 		return nil
 	}
-	return errors.Errorf("%s, or, for a key that a customer has already, set the annotation crossplane.io/external-name to the key's name", err)
+	return errors.Errorf("%s, or, to import a key that the gateway has, set the annotation crossplane.io/external-name to the key's name", err)
 }
 
 // isInUse reports whether a value from the Secret source is the one that consumers have. The old key of an
