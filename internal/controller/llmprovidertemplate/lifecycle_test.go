@@ -67,5 +67,5 @@ func TestBodies(t *testing.T) { fixture.RunBodies(t) }
 
 // contract: U9, U10, U11
 func TestOptInField(t *testing.T) {
-	fixture.RunOptInField(t, "providerFields", `{"region": {"location": "payload", "identifier": "$.geo", "fallbackIdentifiers": ["$.region"]}}`)
+	fixture.RunOptInFieldSince(t, "2026.09.24", "providerFields", `{"region": {"location": "payload", "identifier": "$.geo", "fallbackIdentifiers": ["$.region"]}}`)
 }
