@@ -158,10 +158,12 @@ func (w *world) tidy() {
 	ctx := context.WithoutCancel(w.ctx)
 	for _, p := range w.created {
 		remove := w.client.DeleteRestAPI
-		if p.Kind == gateway.KindLLMProvider {
+		switch p.Kind {
+		case gateway.KindLLMProvider:
 			remove = w.client.LLMProviders().Delete
-		} else if p.Kind == gateway.KindGraphQLAPI {
+		case gateway.KindGraphQLAPI:
 			remove = w.graphQLAPIs().Delete
+		default:
 		}
 		if err := remove(ctx, p.Handle); err != nil && !gateway.IsNotFound(err) {
 			w.t.Errorf("the %s is left at the gateway: %v", p, err)

@@ -116,7 +116,7 @@ func (u *upgrade) step(name string, emulated func(), xdsAddresses ...string) {
 		emulated()
 		return
 	}
-	if out, err := exec.CommandContext(u.ctx, "sh", "-c", os.Getenv("GATEWAY_UPGRADE")+" "+name).CombinedOutput(); err != nil {
+	if out, err := exec.CommandContext(u.ctx, "sh", "-c", os.Getenv("GATEWAY_UPGRADE")+" "+name).CombinedOutput(); err != nil { //nolint:gosec // The user's own command.
 		u.t.Fatalf("GATEWAY_UPGRADE %s: %v: %s", name, err, out)
 	}
 	u.t.Setenv("GATEWAY_XDS", strings.Join(xdsAddresses, ","))

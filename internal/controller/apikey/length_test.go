@@ -215,7 +215,7 @@ func TestImportKeepsAKeyThatCannotReturn(t *testing.T) {
 		r.Header.Set("Content-Type", "application/json")
 		response, err := http.DefaultClient.Do(r)
 		framework.Must(t, err)
-		response.Body.Close()
+		framework.Must(t, response.Body.Close())
 		for i := range 10 {
 			w.Gateway.AddAPIKey(books, fmt.Sprint("other-", i), "")
 		}

@@ -395,7 +395,7 @@ func TestRollbackKeepsAnUnchangedToken(t *testing.T) {
 //
 // contract: S50, S52
 func TestMixedReplicas(t *testing.T) {
-	for seed := range uint64(nightly.Else(120, 6)) {
+	for seed := range nightly.Else[uint64](120, 6) {
 		t.Run(fmt.Sprint(seed), func(t *testing.T) {
 			var mu sync.Mutex
 			choices, answers := rand.New(rand.NewPCG(seed, 1)), rand.New(rand.NewPCG(seed, 2))
