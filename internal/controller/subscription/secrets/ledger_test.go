@@ -33,7 +33,7 @@ import (
 
 // TestLedgerTable runs each event in the table of Ledger's comment, on a ledger that has an old token.
 func TestLedgerTable(t *testing.T) {
-	old, next := &v1alpha1.TokenVersion{UID: "old"}, &v1alpha1.TokenVersion{UID: "next"}
+	old, next := &v1alpha1.TokenVersion{UID: "old", ResourceVersion: "1"}, &v1alpha1.TokenVersion{UID: "next", ResourceVersion: "1"}
 	events := map[string]func(Ledger){
 		"Sending":     func(l Ledger) { l.Sending(next) },
 		"Created":     func(l Ledger) { l.Created(token.Token{Value: "next", Version: next}) },
@@ -51,6 +51,7 @@ func TestLedgerTable(t *testing.T) {
 		"Verified":          Ledger.Verified,
 		"OtherSubscription": Ledger.OtherSubscription,
 		"Unknown":           Ledger.Unknown,
+		"Unconfirm":         Ledger.Unconfirm,
 	}
 	source, err := os.ReadFile("ledger.go")
 	framework.Must(t, err)
@@ -67,9 +68,13 @@ func TestLedgerTable(t *testing.T) {
 			return l
 		}
 		l := after(true)
+		status := effect(token.SameVersion(l.cr.Status.AtProvider.Token, next), "set", l.cr.Status.AtProvider.Token == nil, "cleared")
+		if l.IsUnconfirmed() {
+			status = "marked"
+		}
 		got := fmt.Sprintf("//\t%-19s%-12s%-9s%-9s%s", row[1],
 			effect(token.SameVersion(l.SentVersion(), next), "set", !l.SentByProvider(), "removed"),
-			effect(token.SameVersion(l.cr.Status.AtProvider.Token, next), "set", l.cr.Status.AtProvider.Token == nil, "cleared"),
+			status,
 			effect(l.matches("next"), "set", !l.hasMAC(), "cleared"),
 			effect(after(false).isTrusted(), "yes", !l.isTrusted(), "no"))
 		if diff := cmp.Diff(row[0], strings.TrimSpace(got)); diff != "" {
