@@ -362,9 +362,10 @@ func (s *story) gatewayFull(t *testing.T) {
 	for i := range operations {
 		operations[i] = fields{"method": "GET", "path": fmt.Sprint("/", i)}
 	}
+	// Each operation repeats the policy, which makes 20 MB. This gateway's limit is 16 MiB.
 	status, answer := s.gateway.Do(http.MethodPost, "/rest-apis", fields{"apiVersion": "gateway.api-platform.wso2.com/v1", "kind": "RestApi", "metadata": fields{"name": "large"}, "spec": fields{
 		"displayName": "Large", "version": "v1.0", "context": "/large", "upstream": fields{"main": fields{"url": "http://backend.example.org"}},
-		"operations": operations, "policies": []fields{{"name": "set-headers", "version": "v1", "params": fields{"text": strings.Repeat("x", 60000)}}},
+		"operations": operations, "policies": []fields{{"name": "set-headers", "version": "v1", "params": fields{"text": strings.Repeat("x", 200_000)}}},
 	}})
 	if status != http.StatusCreated {
 		t.Fatal(status, answer)
