@@ -95,7 +95,7 @@ type User struct {
 // Options of a Gateway. The zero value is a legacy gateway without
 // authentication that runs on the real clock.
 type Options struct {
-	// Generation defaults to InPlace for Version2026100, and else to Legacy.
+	// Generation defaults to InPlace from Version2026100 on, and else to Legacy.
 	Generation Generation
 
 	// Version defaults to 1.2.0. Earlier ones are of the generation Legacy.

@@ -64,6 +64,14 @@ func (g *Gateway) routes(v Version) *http.ServeMux {
 		// These versions authenticate before they look for a route.
 		mux.Handle("/", g.guard(v, []Role{RoleAdmin, RoleDeveloper, RoleConsumer}, http.NotFoundHandler()))
 	}
+	if v.since200() {
+		// These need no login.
+		for path, status := range map[string]string{"/health": "healthy", "/ready": "ready"} {
+			mux.HandleFunc("GET "+BasePath+path, func(w http.ResponseWriter, _ *http.Request) {
+				writeJSON(w, http.StatusOK, map[string]string{"status": status})
+			})
+		}
+	}
 	listCertificates, createCertificate, deleteCertificate := g.listCertificates, g.createCertificate, g.deleteCertificate
 	if v.since2026100() {
 		listCertificates, createCertificate, deleteCertificate = g.listPool, g.addToPool, g.deleteFromPool

@@ -36,6 +36,10 @@ const (
 
 	// Version2026100 has all of Version20260924, and adds mutual TLS, GraphQL APIs and fault policies.
 	Version2026100 Version = "2026.10.0"
+
+	// Version200Alpha is a pre-release. It has all of Version2026100, and adds a plan's conditions, subscriptions to
+	// MCP proxies, and models.
+	Version200Alpha Version = "2.0.0-alpha"
 )
 
 const (
@@ -46,7 +50,9 @@ const (
 
 func (v Version) before120() bool { return v == Version100 || v == Version110 }
 
-func (v Version) since2026100() bool { return v == Version2026100 }
+func (v Version) since2026100() bool { return v == Version2026100 || v.since200() }
+
+func (v Version) since200() bool { return v == Version200Alpha }
 
 // generation returns the generation of the release.
 func (v Version) generation() Generation {

@@ -79,8 +79,8 @@ type gatewayUnderTest struct {
 	basePath string
 	// hasUsages is true if certificates have a usage: since 2026.10.0, and on the update level 1.2.0.9.
 	hasUsages bool
-	// since20260924 is true from 2026.09.24 on, and is2026100 from 2026.10.0 on.
-	since20260924, is2026100 bool
+	// since20260924 is true from 2026.09.24 on, is2026100 from 2026.10.0 on, and since200 from 2.0.0-alpha on.
+	since20260924, is2026100, since200 bool
 
 	prefix string
 	client *http.Client
@@ -110,6 +110,7 @@ func TestEmulator(t *testing.T) {
 		"1.1.0":                    {Version: emulator.Version110},
 		"2026.09.24":               {Version: emulator.Version20260924},
 		"2026.10.0":                {Version: emulator.Version2026100, Generation: emulator.InPlace},
+		"2.0.0-alpha":              {Version: emulator.Version200Alpha, Generation: emulator.InPlace},
 		"Postgres":                 {Generation: emulator.Legacy, ThrottleLimit32Bit: true},
 		"InPlace":                  {Generation: emulator.InPlace},
 		"InPlaceIgnoringPlanNulls": {Generation: emulator.InPlace, IgnorePlanNulls: true},
@@ -214,6 +215,7 @@ func newGatewayUnderTest(t *testing.T, to target) *gatewayUnderTest {
 	g.hasUsages = g.do(t, request{method: http.MethodGet, url: certificatesPath + "?usage=bad"}).status == http.StatusBadRequest
 	g.since20260924 = g.do(t, request{method: http.MethodGet, url: "/agents"}).status == http.StatusOK
 	g.is2026100 = g.hasUsages && g.do(t, request{method: http.MethodGet, url: "/graphql-apis"}).status == http.StatusOK
+	g.since200 = g.do(t, request{method: http.MethodGet, url: "/ready"}).status == http.StatusOK
 	return g
 }
 
