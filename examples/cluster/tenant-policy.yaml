@@ -65,7 +65,7 @@ spec:
   - expression: "request.kind.kind != 'Certificate'"
     message: "Certificates are not for tenants: every API at the gateway trusts them"
   # An ID can name any object at the gateway. A reference or selector finds only one in the tenant's own namespace.
-  - expression: "!has(variables.new.apiId) || variables.new.?apiId == variables.old.?apiId"
+  - expression: "!has(variables.new.apiId) || variables.new.?apiId == variables.old.?apiId && variables.new.?apiKind.orValue('RestApi') == variables.old.?apiKind.orValue('RestApi')"
     message: "spec.forProvider.apiId is not for tenants, since it can issue a token for another team's API: set apiIdRef or apiIdSelector"
   - expression: "!variables.new.?parent.?id.hasValue() || variables.new.?parent == variables.old.?parent"
     message: "spec.forProvider.parent.id is not for tenants, since it can issue a key for another team's API or LLM provider: set idRef or idSelector"

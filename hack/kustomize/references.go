@@ -47,7 +47,7 @@ var rules = []rule{
 	{"[sS]ecretRef", to("Secret")},
 	{"ConfigMapRef", to("ConfigMap")},
 	{"/providerConfigRef", to("ProviderConfig", "ClusterProviderConfig")},
-	{"/apiIdRef", to("RestApi")},
+	{"/apiIdRef", to("RestApi", "Mcp")},
 	{"/subscriptionPlan(Id)?Refs?", to("SubscriptionPlan")},
 	{"/parent/idRef", allowedKinds},
 	{"/apiKeyRef", to("ApiKey")},

@@ -43,7 +43,7 @@ var inherited = map[string]string{
 	"spec.providerConfigRef.kind": "`ClusterProviderConfig`, or `ProviderConfig` for a config in the same namespace.",
 	"spec.providerConfigRef.name": "Name of the provider config.",
 	"spec.writeConnectionSecretToRef": "Connection Secret to write, in the same namespace. " +
-		"A Subscription writes the keys `token`, `subscriptionId`, `apiId` and, if the provider config sets `gateway.invocationURL`, `url`. " +
+		"A Subscription writes the keys `token`, `subscriptionId`, `apiId`, for an Mcp `apiKind`, and, if the provider config sets `gateway.invocationURL`, `url`. " +
 		"An ApiKey writes `apiKey`, `name`, `parentId` and, where they are known, `header`, `valuePrefix` and `apiUrl`. " +
 		"The other kinds ignore this field.",
 }

@@ -80,11 +80,13 @@ func (g *Gateway) IsSoftDeleted(ctx context.Context, p Parent, suspected bool) b
 	return translate.IsSoftDeleted(table.Get(routing.ID{Kind: p.Kind, Handle: p.Handle}))
 }
 
-// SoftDeleted returns the soft-deleted artifacts of a kind, or nothing if the list fails.
-func (g *Gateway) SoftDeleted(ctx context.Context, kind gateway.Kind) (found []Parent) {
-	table, _ := g.knownArtifacts(ctx, kind)
-	for _, r := range table.Select(func(r gateway.Routed) bool { return r.Kind == kind && translate.IsSoftDeleted(r) }) {
-		found = append(found, Parent{Kind: kind, Handle: r.Metadata.Name})
+// SoftDeleted returns the soft-deleted artifacts of some kinds. A kind whose list fails has none.
+func (g *Gateway) SoftDeleted(ctx context.Context, kinds ...gateway.Kind) (found []Parent) {
+	for _, kind := range kinds {
+		table, _ := g.knownArtifacts(ctx, kind)
+		for _, r := range table.Select(func(r gateway.Routed) bool { return r.Kind == kind && translate.IsSoftDeleted(r) }) {
+			found = append(found, Parent{Kind: kind, Handle: r.Metadata.Name})
+		}
 	}
 	return found
 }

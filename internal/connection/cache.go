@@ -158,7 +158,7 @@ func (c *collection[T]) newCache(client *gateway.Client, o gatewaycache.Options,
 			notify.enqueue(kind, cause, who)
 		}
 	}
-	if isParent(c.subscriber) {
+	if c.subscriber.HasCredentials() {
 		o.Existence = func(handle string, change gatewaycache.Existence) {
 			notify.parentChanged(Parent{Kind: c.subscriber, Handle: handle}, change, false)
 		}
@@ -289,7 +289,7 @@ func (o *cacheSet) writing(call gateway.Call) (done func()) {
 // afterWrite adds the report of a parent's deletion, which no read follows. A failed deletion counts
 // too: its response may be lost, and the gateway deletes an LLM provider's keys before it refuses.
 func (o *cacheSet) afterWrite(call gateway.Call, done func()) func() {
-	if call.Verb != gateway.VerbDelete || !isParent(call.Kind) {
+	if call.Verb != gateway.VerbDelete || !call.Kind.HasCredentials() {
 		return done
 	}
 	return func() {

@@ -87,7 +87,7 @@ func (g *Gateway) countByAPI(ctx context.Context, reports []APIReport, unowned [
 		if unsure.Has(r.Handle) {
 			continue
 		}
-		if counts[r.Handle] = byInternalID[g.gate.apiIDs.get(r.Handle)]; counts[r.Handle] != r.Unowned {
+		if counts[r.Handle] = byInternalID[g.InternalID(r.Handle)]; counts[r.Handle] != r.Unowned {
 			outdated = append(outdated, r.Resource)
 		}
 	}
@@ -116,17 +116,17 @@ func (c *apiCensus) tally(unowned []ActiveSubscription, now time.Time) map[strin
 func (c *apiCensus) identify(ctx context.Context, g *Gateway, reports []APIReport, internalIDs sets.Set[string]) (unsure sets.Set[string]) {
 	unknown := internalIDs.Clone()
 	for _, r := range reports {
-		unknown.Delete(g.gate.apiIDs.get(r.Handle))
+		unknown.Delete(g.InternalID(r.Handle))
 	}
 	ruledOut, unsure := map[string]sets.Set[string]{}, sets.New[string]()
 	for _, r := range reports {
-		if !internalIDs.Has(g.gate.apiIDs.get(r.Handle)) && !c.ruledOut[r.Handle].IsSuperset(unknown) {
+		if !internalIDs.Has(g.InternalID(r.Handle)) && !c.ruledOut[r.Handle].IsSuperset(unknown) {
 			// After one failure no API is listed, so that an outage costs one timeout.
 			if len(unsure) > 0 || !g.learnInternalID(ctx, r.Handle) {
 				unsure.Insert(r.Handle)
 				continue
 			}
-			unknown.Delete(g.gate.apiIDs.get(r.Handle))
+			unknown.Delete(g.InternalID(r.Handle))
 		}
 		// All share the set, which at the end has only the IDs that no listed API has.
 		ruledOut[r.Handle] = unknown

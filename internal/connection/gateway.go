@@ -154,7 +154,6 @@ type gate struct {
 	// caches is nil if caching is off.
 	caches    *cacheSet
 	routes    *routeReader
-	apiIDs    apiIDs
 	census    census
 	apiCensus apiCensus
 	search    secretSearch

@@ -28,7 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// A Parent is an API, LLM provider or LLM proxy. The gateway deletes its subscriptions and keys with it.
+// A Parent is an artifact with subscriptions or keys. The gateway deletes them with it.
 type Parent = gateway.APIKeyParent
 
 // AnyAPI is the parent of a subscription that names its API by the internal ID. The gateway does not
@@ -190,11 +190,6 @@ func (g *Gateway) TakeOrphaned(who Subscriber) (orphaned bool) {
 		orphaned, c.orphaned = c.orphaned, false
 	}
 	return orphaned
-}
-
-// isParent reports whether objects of a kind have subscriptions or keys.
-func isParent(kind gateway.Kind) bool {
-	return kind == gateway.KindRestAPI || kind.HasKeys()
 }
 
 // replaced reports whether two reads of a handle show different objects.

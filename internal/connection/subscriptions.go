@@ -20,7 +20,6 @@ import (
 	"context"
 	"slices"
 	"strings"
-	"sync"
 
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -33,13 +32,11 @@ func sameSubscription(a, b *gateway.Subscription) bool {
 	return x == y && gateway.SameTime(a.CreatedAt, b.CreatedAt) && gateway.SameTime(a.UpdatedAt, b.UpdatedAt)
 }
 
-// CreateSubscription creates a subscription, and learns its API's internal ID and the gateway's time from
-// the response.
+// CreateSubscription creates a subscription, and learns the gateway's time from the response.
 func (g *Gateway) CreateSubscription(ctx context.Context, s gateway.SubscriptionCreate) (*gateway.Subscription, error) {
 	sent := g.gate.pool.o.Now()
 	created, err := g.Client.CreateSubscription(ctx, s)
 	if err == nil {
-		g.gate.apiIDs.set(s.APIID, created.APIID)
 		g.gate.endpoint.clock.record(*created, sent, g.gate.pool.o.Now())
 	}
 	return created, err
@@ -54,9 +51,6 @@ func (g *Gateway) ListSubscriptions(ctx context.Context, f gateway.SubscriptionF
 	}
 	listed, err := g.Client.ListSubscriptions(ctx, f)
 	g.gate.endpoint.clock.noteListed(listed)
-	if f.APIID != "" && len(listed) > 0 {
-		g.gate.apiIDs.set(f.APIID, listed[0].APIID)
-	}
 	if err == nil && g.gate.pool.o.Snapshot {
 		g.gate.listed.Store(f, slices.Clone(listed))
 	}
@@ -102,7 +96,7 @@ func (g *Gateway) SharedSubscriptions(ctx context.Context, l ReadOptions, api, a
 	}
 	// Subscriptions name their API by an internal ID, which changes if the API is recreated. They are
 	// deleted with their API, so any subscription with the last known ID shows that it is current.
-	internalID := g.gate.apiIDs.get(api)
+	internalID := g.InternalID(api)
 	if onAPI, _ := subscriptions.selectShared(ctx, g, l, "api/"+internalID); len(onAPI) == 0 {
 		return nil, false
 	}
@@ -112,25 +106,4 @@ func (g *Gateway) SharedSubscriptions(ctx context.Context, l ReadOptions, api, a
 		}
 	}
 	return found, true
-}
-
-// apiIDs are the last known internal IDs of APIs, by the name that a create or a list used.
-type apiIDs struct {
-	mu sync.Mutex
-	m  map[string]string
-}
-
-func (a *apiIDs) set(api, internalID string) {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	if a.m == nil {
-		a.m = map[string]string{}
-	}
-	a.m[api] = internalID
-}
-
-func (a *apiIDs) get(api string) string {
-	a.mu.Lock()
-	defer a.mu.Unlock()
-	return a.m[api]
 }

@@ -39,7 +39,7 @@ func artifactKindOf(collection Kind) *artifactKind {
 var mcpKind = &artifactKind{
 	collection: MCPProxies, list: "mcpProxies", noun: "MCP proxy", plural: "MCP proxies",
 	operations: mcpOperations, rendering: pasteThenRender,
-	fields:   []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts", "faultPolicies"},
+	fields:   []string{"specVersion", "specVersions", "upstream", "upstreamDefinitions", "tools", "resources", "prompts", "faultPolicies", "subscriptionPlans"},
 	validate: validateMCP,
 	respond: func(f writeFailure, update bool, handle string) (int, string) {
 		switch {

@@ -260,6 +260,7 @@ func (h artifactHandlers) delete(w http.ResponseWriter, r *http.Request) {
 		return
 	}
 	delete(h.rows(), handle)
+	h.g.store.deleteSubscriptionsOf(a.uuid)
 	h.g.store.publish(originOf(r), event{topic: topicArtifact, deleted: true, kind: h.kind.collection, artifact: a.uuid})
 	committed(w)
 	writeJSON(w, http.StatusOK, message{Status: "success", Message: h.kind.noun + " deleted successfully", ID: handle})

@@ -189,6 +189,9 @@ func (s *store) parseArtifact(r *http.Request, k *artifactKind) (doc artifactDoc
 		u.Main, u.Sandbox = nil, nil
 	}
 	s.version.dropNewer(&doc.Spec)
+	if k.collection == MCPProxies && !s.version.since200() {
+		doc.Spec.SubscriptionPlans = nil
+	}
 	if !s.version.since2026100() {
 		doc.Spec.dropSince2026100()
 	}

@@ -186,12 +186,15 @@ func (g *Gateway) CallWith(kind Kind, handle, credential string, options ...Call
 	return g.store.call(c, maxHops)
 }
 
-// LetThrough reports whether a call with the token reaches the upstream of a deployed REST API.
-// If the API has no subscription-validation, the token is checked as if it had.
+// LetThrough reports whether a call with the token reaches the upstream of a deployed REST API, or else of the
+// MCP proxy with the handle. If the API has no subscription-validation, the token is checked as if it had.
 func (g *Gateway) LetThrough(apiHandle, token string) bool {
 	g.store.lock()
 	defer g.store.mu.Unlock()
 	first, ok := g.store.router.firstRoute(RestAPIs, apiHandle)
+	if !ok {
+		first, ok = g.store.router.firstRoute(MCPProxies, apiHandle)
+	}
 	return ok && first.owner.deployed && g.store.call(first.callWith(token), maxHops).UpstreamURL != "" &&
 		(first.runs(policySubscription) || g.store.router.tokens[apiToken{first.owner.id, hashOf(token)}])
 }

@@ -72,6 +72,8 @@ type Subscription struct {
 	// APIID is the internal ID of the API, APIHandle its handle.
 	APIID     string
 	APIHandle string
+	// OnMCP is true if the API is an MCP proxy.
+	OnMCP bool
 
 	ApplicationID         string
 	SubscriptionPlanID    string
@@ -196,8 +198,8 @@ func (s *store) snapshotOf(row *subscriptionRow) Subscription {
 		BillingCustomerID: value(row.billingCustomerID), BillingSubscriptionID: value(row.billingSubscriptionID),
 		Status: row.status, CreatedAt: row.createdAt, UpdatedAt: row.updatedAt,
 	}
-	if a, ok := s.apis[row.apiUUID]; ok {
-		out.APIHandle = a.handle()
+	if a := s.resolveSubscribed(row.apiUUID); a != nil {
+		out.APIHandle, out.OnMCP = a.handle, a.kind == MCPProxies
 	}
 	return out
 }
@@ -334,7 +336,7 @@ func (g *Gateway) AddSubscription(s Subscription, token string) (Subscription, b
 	if id == "" {
 		id = s.APIHandle
 	}
-	a := g.store.resolveAPI(id)
+	a := g.store.resolveSubscribed(id)
 	if a == nil {
 		return Subscription{}, false
 	}

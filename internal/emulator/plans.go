@@ -274,7 +274,7 @@ func (g *Gateway) deletePlan(w http.ResponseWriter, r *http.Request) {
 
 // planRefusal says why a subscription to the API cannot have the plan, if it
 // cannot.
-func (s *store) planRefusal(planID string, a *apiRow) string {
+func (s *store) planRefusal(planID string, a *subscribedAPI) string {
 	p, ok := s.plans[planID]
 	if !ok {
 		return "Subscription plan not found or not enabled"
@@ -282,12 +282,14 @@ func (s *store) planRefusal(planID string, a *apiRow) string {
 	if p.status != statusActive {
 		return "Subscription plan is not active"
 	}
-	plans := a.doc.Spec.SubscriptionPlans
-	if plans == nil || len(*plans) == 0 {
+	if len(a.plans) == 0 {
 		return ""
 	}
 	// Plan names are case-sensitive, but an API's list of plans is matched case-insensitively.
-	if !slices.ContainsFunc(*plans, func(n string) bool { return strings.EqualFold(n, p.planName) }) {
+	if !slices.ContainsFunc(a.plans, func(n string) bool { return strings.EqualFold(n, p.planName) }) {
+		if s.version.since200() {
+			return fmt.Sprintf("Subscription plan %q is not enabled for this API or MCP proxy", p.planName)
+		}
 		return fmt.Sprintf("Subscription plan %q is not enabled for this API", p.planName)
 	}
 	return ""

@@ -91,7 +91,7 @@ func (s *store) apply(e event) {
 		}
 	case e.topic == topicArtifact && e.deleted:
 		s.router.remove(e.artifact)
-		if e.kind == RestAPIs {
+		if e.kind == RestAPIs || e.kind == MCPProxies && s.version.since200() {
 			s.loadSubscriptions()
 		}
 	case e.topic == topicArtifact && e.kind == RestAPIs:

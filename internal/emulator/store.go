@@ -227,12 +227,7 @@ func (s *store) checkAPI(row *apiRow) error {
 }
 
 func (s *store) deleteAPI(a *apiRow, o *origin) {
-	for _, sub := range s.subs {
-		if sub.apiUUID == a.uuid {
-			s.changedSubs[sub.id] = true
-			delete(s.subs, sub.id)
-		}
-	}
+	s.deleteSubscriptionsOf(a.uuid)
 	delete(s.apis, a.uuid)
 	s.publish(o, event{topic: topicArtifact, deleted: true, kind: RestAPIs, artifact: a.uuid})
 }

@@ -19,7 +19,6 @@ package emulator
 import (
 	"encoding/json"
 	"errors"
-	"fmt"
 	"net/http"
 	"regexp"
 	"strings"
@@ -100,9 +99,9 @@ func (g *Gateway) listSubscriptions(w http.ResponseWriter, r *http.Request) {
 		if g.failedOnDatabase(w, messageUnresolvedAPI) {
 			return
 		}
-		a := g.store.resolveAPI(id)
+		a := g.store.resolveSubscribed(id)
 		if a == nil {
-			fail(w, http.StatusNotFound, noSubscriptionAPI(id))
+			fail(w, http.StatusNotFound, g.store.version.noSubscribedAPI(id))
 			return
 		}
 		uuid = a.uuid
@@ -122,10 +121,6 @@ func (g *Gateway) listSubscriptions(w http.ResponseWriter, r *http.Request) {
 		items = append(items, g.subscriptionResponse(s))
 	}
 	writeJSON(w, http.StatusOK, map[string]any{"subscriptions": items, "count": len(items)})
-}
-
-func noSubscriptionAPI(id string) string {
-	return fmt.Sprintf("RestAPI with identifier '%s' not found", id)
 }
 
 func (g *Gateway) createSubscription(w http.ResponseWriter, r *http.Request) {
@@ -174,9 +169,9 @@ func (g *Gateway) newSubscription(req subscriptionRequest) (*subscriptionRow, *r
 	if g.databaseDown.Load() {
 		return nil, &refusal{status: http.StatusInternalServerError, message: messageUnresolvedAPI}
 	}
-	a := s.resolveAPI(req.APIID)
+	a := s.resolveSubscribed(req.APIID)
 	if a == nil {
-		return nil, &refusal{status: http.StatusNotFound, message: noSubscriptionAPI(req.APIID)}
+		return nil, &refusal{status: http.StatusNotFound, message: s.version.noSubscribedAPI(req.APIID)}
 	}
 	// An empty plan ID passes this check, and fails in the database.
 	if value(req.SubscriptionPlanID) != "" {
@@ -291,7 +286,7 @@ func (s *store) applyInPlace(row *subscriptionRow, req subscriptionUpdate) *refu
 	if len(req.SubscriptionPlanID) > 0 {
 		id := strings.TrimSpace(value(planID))
 		if id != "" && id != value(row.planID) {
-			if no := s.planRefusal(id, s.apis[row.apiUUID]); no != "" {
+			if no := s.planRefusal(id, s.resolveSubscribed(row.apiUUID)); no != "" {
 				return &refusal{status: http.StatusBadRequest, message: no}
 			}
 		}

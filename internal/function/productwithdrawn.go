@@ -23,6 +23,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 )
 
@@ -185,6 +186,9 @@ func usesAPI(api *resource) func(s map[string]any) bool {
 	object := api.Object.GetName()
 	handle := cmp.Or(ownedHandle(api), object)
 	return func(s map[string]any) bool {
+		if text(s, "spec", "forProvider", "apiKind") == v1alpha1.McpKind {
+			return false
+		}
 		return text(s, "spec", "forProvider", "apiIdRef", "name") == object ||
 			text(s, "spec", "forProvider", "apiId") == handle ||
 			text(s, "metadata", "labels", grant.LabelProductNamespace) != "" && objectName(text(s, "metadata", "labels", grant.LabelProduct), text(s, "metadata", "annotations", grant.AnnotationAPI)) == object ||

@@ -121,6 +121,8 @@ type Client struct {
 	largeTurn turn
 
 	secretDetails secretDetails
+	apiIDs        apiIDs
+	mcpSupport    mcpSupport
 }
 
 // New returns a client.

@@ -66,7 +66,13 @@ func clientFor(t *testing.T, h http.HandlerFunc, change ...func(*Options)) *Clie
 	for _, f := range change {
 		f(&o)
 	}
-	return New(o)
+	return ofOlderGateway(New(o))
+}
+
+// ofOlderGateway spares a client the question whether its server takes subscriptions to MCP proxies.
+func ofOlderGateway(c *Client) *Client {
+	c.mcpSupport.lacks, c.mcpSupport.until = true, time.Now().AddDate(100, 0, 0)
+	return c
 }
 
 func answering(status int, contentType, body string) http.HandlerFunc {
@@ -599,7 +605,7 @@ func TestNoAnswer(t *testing.T) {
 			if name == "Timeout" {
 				timeout = 150 * time.Millisecond
 			}
-			c := New(Options{Endpoint: e, Transport: transport, Timeout: timeout})
+			c := ofOlderGateway(New(Options{Endpoint: e, Transport: transport, Timeout: timeout}))
 			_, got := c.CreateSubscription(context.Background(), SubscriptionCreate{ExternalRefID: "x", APIID: "a", SubscriptionToken: "t"})
 			if diff := cmp.Diff(tc.want, classificationOf(got)); diff != "" {
 				t.Errorf("\n%s\n%v: -want, +got:\n%s", tc.reason, got, diff)

@@ -47,10 +47,9 @@ var managedKinds = []traits{
 	{kind: KindCertificate, path: certificates().path},
 	{kind: KindManagedSecret, path: managedSecrets().path},
 	{kind: KindSubscriptionPlan, path: subscriptionPlans().path},
-	{kind: KindRestAPI, artifact: artifactOf[RestAPISpec]{}, hasKeys: true, forDevelopers: true},
-	{kind: KindSubscription, path: subscriptions().path},
+	{kind: KindRestAPI, artifact: artifactOf[RestAPISpec]{}, hasKeys: true, takesSubscriptions: true, forDevelopers: true},
 	{
-		kind: KindMCP, artifact: artifactOf[MCPSpec]{}, forDevelopers: true,
+		kind: KindMCP, artifact: artifactOf[MCPSpec]{}, takesSubscriptions: true, forDevelopers: true,
 		storedWhole:   []string{"specVersion", "tools", "resources", "prompts"},
 		alteredInAuth: alteredCharacters{inText: "%'"},
 		updateNotFound: &trueCause{
@@ -59,6 +58,7 @@ var managedKinds = []traits{
 				"a deployed MCP proxy is served without any policy whose version the gateway's image has lost",
 		},
 	},
+	{kind: KindSubscription, path: subscriptions().path},
 	{kind: KindLLMProviderTemplate, path: llmProviderTemplates().path, listsFromMemory: true},
 	{kind: KindLLMProvider, artifact: artifactOf[LLMProviderSpec]{}, hasKeys: true, listsFromMemory: true, dnsHandle: true},
 	{
@@ -98,8 +98,8 @@ type traits struct {
 	// since is the first gateway with the kind, if some supported gateways lack it.
 	since string
 
-	hasKeys, forDevelopers, listsFromMemory, dnsHandle, singleEndpoint bool
-	storedWhole                                                        []string
+	hasKeys, takesSubscriptions, forDevelopers, listsFromMemory, dnsHandle, singleEndpoint bool
+	storedWhole                                                                            []string
 
 	// alteredInAuth is set if all gateways paste the kind's auths into YAML; see Client.AlteredInAuth.
 	alteredInAuth alteredCharacters
@@ -147,6 +147,17 @@ func (k Kind) IsRouted() bool { return k.traits().artifact != nil }
 
 // HasKeys reports whether objects of the kind can have API keys.
 func (k Kind) HasKeys() bool { return k.traits().hasKeys }
+
+// TakesSubscriptions reports whether objects of the kind can have subscriptions, on some gateways.
+func (k Kind) TakesSubscriptions() bool { return k.traits().takesSubscriptions }
+
+// HasCredentials reports whether the deletion of an object of the kind can delete keys or subscriptions.
+func (k Kind) HasCredentials() bool { return k.HasKeys() || k.TakesSubscriptions() }
+
+// SubscribedKinds returns the kinds that take subscriptions.
+func SubscribedKinds() []Kind {
+	return slices.DeleteFunc(ManagedKinds(), func(k Kind) bool { return !k.TakesSubscriptions() })
+}
 
 // ArtifactPath returns the path of a kind of artifact in the management API, such as rest-apis. It
 // returns "" for other kinds.

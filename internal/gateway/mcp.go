@@ -41,6 +41,8 @@ type MCPSpec struct {
 	Prompts   []MCPPrompt           `json:"prompts,omitempty"`
 
 	FaultPolicies []Policy `json:"faultPolicies,omitempty" since:"2026.10.0"`
+
+	SubscriptionPlans []string `json:"subscriptionPlans,omitempty" since:"2.0.0-alpha"`
 }
 
 // MCPItem names and describes a tool, resource, prompt or argument.

@@ -18,6 +18,7 @@ package gateway
 
 import (
 	"context"
+	"errors"
 	"net/url"
 	"time"
 )
@@ -84,7 +85,7 @@ func (s *Subscription) FromInPlace() bool { return s.generation() == GenerationI
 
 // SubscriptionFilter narrows a list of subscriptions. Empty fields match everything.
 type SubscriptionFilter struct {
-	// APIID is a handle or an internal ID. Surrounding white space is not trimmed.
+	// APIID is an APIName or an internal ID. Surrounding white space is not trimmed.
 	APIID string
 	// ApplicationID must match exactly.
 	ApplicationID string
@@ -94,7 +95,7 @@ type SubscriptionFilter struct {
 type SubscriptionCreate struct {
 	// ExternalRefID is the ID to use; a legacy gateway ignores it.
 	ExternalRefID string
-	// APIID is a handle or an internal ID.
+	// APIID is an APIName or an internal ID.
 	APIID                 string
 	SubscriptionToken     Secret
 	ApplicationID         string
@@ -170,7 +171,24 @@ func subscriptions() resource[Subscription] {
 
 // ListSubscriptions returns the subscriptions that match. If the filter's API does not exist,
 // IsAPIMissing is true of the error.
-func (c *Client) ListSubscriptions(ctx context.Context, f SubscriptionFilter) ([]Subscription, error) {
+func (c *Client) ListSubscriptions(ctx context.Context, f SubscriptionFilter) (listed []Subscription, err error) {
+	if f.APIID == "" {
+		return c.listSubscriptions(ctx, f)
+	}
+	err = c.withAPIID(ctx, VerbList, f.APIID, func(ctx context.Context, id string) (err error) {
+		listed, err = c.listSubscriptions(ctx, SubscriptionFilter{APIID: id, ApplicationID: f.ApplicationID})
+		return err
+	})
+	if errors.Is(err, errNoSubscriptions) {
+		return nil, nil
+	}
+	if len(listed) > 0 {
+		c.apiIDs.set(f.APIID, listed[0].APIID)
+	}
+	return listed, err
+}
+
+func (c *Client) listSubscriptions(ctx context.Context, f SubscriptionFilter) ([]Subscription, error) {
 	query := url.Values{}
 	if f.APIID != "" {
 		query.Set("apiId", f.APIID)
@@ -188,8 +206,17 @@ func (c *Client) GetSubscription(ctx context.Context, id string) (*Subscription,
 
 // CreateSubscription makes exactly one attempt to create a subscription. The returned ID may differ
 // from the requested ID, since a legacy gateway picks its own.
-func (c *Client) CreateSubscription(ctx context.Context, s SubscriptionCreate) (*Subscription, error) {
-	return createOne(ctx, c, subscriptions(), s.ExternalRefID, s, nil)
+func (c *Client) CreateSubscription(ctx context.Context, s SubscriptionCreate) (created *Subscription, err error) {
+	name := s.APIID
+	err = c.withAPIID(ctx, VerbCreate, name, func(ctx context.Context, id string) (err error) {
+		s.APIID = id
+		created, err = createOne(ctx, c, subscriptions(), s.ExternalRefID, s, nil)
+		return err
+	})
+	if err == nil {
+		c.apiIDs.set(name, created.APIID)
+	}
+	return created, err
 }
 
 // UpdateSubscription changes a subscription.

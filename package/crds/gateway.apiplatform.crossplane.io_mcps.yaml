@@ -64,7 +64,10 @@ spec:
         description: An Mcp is a proxy for a Model Context Protocol server, which
           the gateway serves at <context>/mcp. The proxy's handle, its unique name
           on the gateway, is the crossplane.io/external-name annotation or, if that
-          is unset, metadata.name. The handle cannot be changed.
+          is unset, metadata.name. The handle cannot be changed. Deleting an Mcp also
+          deletes its subscriptions on the gateway. If nobody could create one of
+          them again, the proxy is only undeployed and stays at the gateway, unless
+          the annotation gateway.apiplatform.crossplane.io/delete-credentials is "true".
         properties:
           apiVersion:
             description: 'APIVersion defines the versioned schema of this representation
@@ -371,6 +374,20 @@ spec:
                     minItems: 1
                     type: array
                     x-kubernetes-list-type: atomic
+                  subscriptionPlans:
+                    description: Plans that subscriptions to this MCP proxy may use,
+                      by their names on the gateway. If unset, every plan is allowed.
+                      The gateway does not check that the named plans exist. Needs
+                      gateway 2.0.0-alpha.
+                    items:
+                      description: A PlanName is the name of a subscription plan on
+                        the gateway.
+                      maxLength: 255
+                      minLength: 1
+                      type: string
+                    maxItems: 100
+                    type: array
+                    x-kubernetes-list-type: set
                   tools:
                     description: Tools of the server, for information. The list does
                       not limit which tools clients can call.
@@ -839,6 +856,18 @@ spec:
                     description: 'Deployment state that the gateway has stored: deployed
                       or undeployed. The gateway''s routers apply a change a few seconds
                       later.'
+                    type: string
+                  subscriptionPlans:
+                    description: 'Only for an Mcp: names of the plans that it offers
+                      on the gateway.'
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  subscriptionValidation:
+                    description: 'Only for a deployed Mcp: which calls the policy
+                      subscription-validation checks. Enforced means all calls, Conditional
+                      those that meet an executionCondition, and Missing none.'
                     type: string
                   unknownFields:
                     description: Paths of the fields on the gateway that this provider

@@ -59,9 +59,36 @@ func mcpChecks() []check {
 				"tools":[{`+item+`,"inputSchema":"{}","outputSchema":"{}"}],"resources":[{`+item+`,"uri":"file:///a","mimeType":"a/b","size":0}],
 				"prompts":[{`+item+`,"arguments":[{`+item+`,"required":false}]}]}`))
 		}},
+		{fact: "a handle leads a subscription to the REST API, or else, since 2.0.0-alpha, to the MCP proxy", since120: true, run: subscriptionsToMCP},
 		{fact: "the client does not take the 404 of an invalid PUT for absence", run: func(t *testing.T, g *gatewayUnderTest) {
 			_, err := g.typed(t, g.admin).MCPs().Update(t.Context(), g.mcps().create(t), gateway.MCPWrite{})
 			failed(t, err, gateway.ReasonInvalid, "")
 		}},
 	}...)
+}
+
+func subscriptionsToMCP(t *testing.T, g *gatewayUnderTest) {
+	a := g.mcps()
+	handle := a.create(t, with("subscriptionPlans", []string{"Offered"}))
+	stored := field(g.want(t, http.StatusOK, http.MethodGet, a.path+"/"+handle, nil).body, "spec.subscriptionPlans")
+	body := obj{"apiId": handle, "subscriptionToken": g.name()}
+	if !g.since200 {
+		wantEqual(t, "subscriptionPlans", nil, stored)
+		g.refused(t, http.StatusNotFound, "RestAPI with identifier", http.MethodPost, "/subscriptions", body)
+		return
+	}
+	wantEqual[any](t, "subscriptionPlans", []any{"Offered"}, stored)
+	g.refused(t, http.StatusBadRequest, "not enabled for this API or MCP proxy", http.MethodPost, "/subscriptions",
+		obj{"apiId": handle, "subscriptionToken": g.name(), "subscriptionPlanId": g.plan(t)["id"]})
+	created := g.want(t, http.StatusCreated, http.MethodPost, "/subscriptions", body).body
+	internalID, _ := created["apiId"].(string)
+	id, _ := created["id"].(string)
+	wantEqual(t, "subscriptions by handle", 1, len(g.subscriptions(t, "?apiId="+handle)))
+
+	g.createAPI(t, g.apiDoc(handle, with("context", "/"+g.name())))
+	wantEqual(t, "subscriptions by a handle that a REST API has too", 0, len(g.subscriptions(t, "?apiId="+handle)))
+	wantEqual(t, "subscriptions by internal ID", 1, len(g.subscriptions(t, "?apiId="+internalID)))
+
+	g.want(t, http.StatusOK, http.MethodDelete, a.path+"/"+handle, nil)
+	g.want(t, http.StatusNotFound, http.MethodGet, "/subscriptions/"+id, nil)
 }

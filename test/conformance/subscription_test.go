@@ -128,7 +128,7 @@ func subscriptionChecks() []check {
 		{fact: "an unknown API is 404, and its ID is not trimmed", run: func(t *testing.T, g *gatewayUnderTest) {
 			handle := g.api(t)
 			for _, id := range []string{g.name(), " " + handle, handle + " "} {
-				g.refused(t, http.StatusNotFound, "RestAPI with identifier '"+id+"' not found",
+				g.refused(t, http.StatusNotFound, " with identifier '"+id+"' not found",
 					http.MethodPost, "/subscriptions", obj{"apiId": id, "subscriptionToken": "t"})
 			}
 		}},
@@ -226,7 +226,7 @@ func subscriptionChecks() []check {
 				}
 			}
 			for _, id := range []string{g.name(), " " + handle} {
-				g.refused(t, http.StatusNotFound, "RestAPI with identifier '"+id+"' not found",
+				g.refused(t, http.StatusNotFound, " with identifier '"+id+"' not found",
 					http.MethodGet, "/subscriptions?apiId="+url.QueryEscape(id), nil)
 			}
 			if got := g.subscriptions(t, "?apiId="+g.api(t)); len(got) != 0 {

@@ -160,7 +160,7 @@ func (w *world) addByHand(p *parent, application, planID string) (value, externa
 		framework.Must(w.t, w.client.PostAPIKey(w.ctx, p.APIKeyParent, gateway.APIKeyWrite{Name: application, Value: gateway.Secret(value)}))
 		return value, application
 	}
-	s, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.Handle, ApplicationID: application, SubscriptionPlanID: planID, SubscriptionToken: gateway.Secret(value)})
+	s, err := w.client.CreateSubscription(w.ctx, gateway.SubscriptionCreate{APIID: p.APIName(), ApplicationID: application, SubscriptionPlanID: planID, SubscriptionToken: gateway.Secret(value)})
 	framework.Must(w.t, err)
 	return value, s.ID
 }

@@ -131,7 +131,7 @@ func (w *world) list(p *parent) (names []string) {
 		}
 		return names
 	}
-	subscriptions, err := w.client.ListSubscriptions(w.ctx, gateway.SubscriptionFilter{APIID: p.Handle})
+	subscriptions, err := w.client.ListSubscriptions(w.ctx, gateway.SubscriptionFilter{APIID: p.APIName()})
 	framework.Must(w.t, err)
 	for _, s := range subscriptions {
 		if s.Status == string(v1alpha1.SubscriptionActive) {

@@ -36,7 +36,7 @@ import (
 
 const revisionHeader = "X-Revision"
 
-// A parent is a REST API, a GraphQL API or an LLM provider that asks for one kind of credential.
+// A parent is a REST API, an MCP proxy, a GraphQL API or an LLM provider that asks for one kind of credential.
 type parent struct {
 	gateway.APIKeyParent
 
@@ -53,6 +53,9 @@ type parent struct {
 }
 
 func (w *world) newParent(kind gateway.Kind, asksFor life.Kind, routes int) *parent {
+	if w.sellsMCP && kind == gateway.KindRestAPI && asksFor == life.Subscriptions {
+		kind = gateway.KindMCP
+	}
 	return &parent{APIKeyParent: gateway.APIKeyParent{Kind: kind, Handle: w.newName(w.prefix)}, asksFor: asksFor, routes: routes}
 }
 
@@ -66,6 +69,9 @@ func (p *parent) call(route int, credential string) emulator.Call {
 	c := emulator.Call{Path: p.invocation().Path + pathOf(route), Header: http.Header{}}
 	if p.Kind == gateway.KindGraphQLAPI {
 		c.Method, c.Path = http.MethodPost, p.invocation().Path
+	}
+	if p.Kind == gateway.KindMCP {
+		c.Method, c.Path = http.MethodPost, p.invocation().Path+"/mcp"
 	}
 	c.Header.Set(p.invocation().Header, credential)
 	return c
@@ -113,6 +119,9 @@ func (p *parent) manifest() v1alpha1.Managed {
 	}
 	if p.Kind == gateway.KindGraphQLAPI {
 		return &v1alpha1.GraphQLApi{ObjectMeta: name, Spec: v1alpha1.GraphQLApiSpec{ForProvider: p.graphQLAPI()}}
+	}
+	if p.Kind == gateway.KindMCP {
+		return &v1alpha1.Mcp{ObjectMeta: name, Spec: v1alpha1.McpSpec{ForProvider: p.mcp()}}
 	}
 	return &v1alpha1.RestApi{ObjectMeta: name, Spec: v1alpha1.RestApiSpec{ForProvider: p.restAPI()}}
 }

@@ -146,9 +146,12 @@ func (w *world) keepBusy() (stop func()) {
 }
 
 func (w *world) createByHand(p *parent) {
+	if w.created = append(w.created, p.APIKeyParent); p.Kind == gateway.KindMCP {
+		w.createMCPByHand(p)
+		return
+	}
 	body, err := translate.RestAPI(p.Handle, p.restAPI(), nil, "")
 	framework.Must(w.t, err)
-	w.created = append(w.created, p.APIKeyParent)
 	_, err = w.client.CreateRestAPI(w.ctx, body)
 	framework.Must(w.t, err)
 }
@@ -161,6 +164,8 @@ func (w *world) tidy() {
 		switch p.Kind {
 		case gateway.KindLLMProvider:
 			remove = w.client.LLMProviders().Delete
+		case gateway.KindMCP:
+			remove = w.client.MCPs().Delete
 		case gateway.KindGraphQLAPI:
 			remove = w.graphQLAPIs().Delete
 		default:

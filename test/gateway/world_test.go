@@ -87,6 +87,9 @@ type world struct {
 	consumers []*consumer
 	pacer     *consumer
 
+	// sellsMCP gives a story an MCP proxy for each REST API that asks for a token.
+	sellsMCP bool
+
 	// prefix begins the handles of this run, which are in created.
 	prefix         string
 	created        []gateway.APIKeyParent

@@ -97,6 +97,9 @@ func (subscriptions) Manifest(s Spec) object {
 	cr := &v1alpha1.Subscription{}
 	cr.Spec.AdoptionPolicy, cr.Spec.ReplacementPolicy = v1alpha1.SubscriptionAdoptIfUnique, s.Replacement
 	cr.Spec.ForProvider = v1alpha1.SubscriptionParameters{APIID: &s.Parent, ApplicationID: &s.Application, SubscriptionPlanName: s.Plan}
+	if s.ParentKind == v1alpha1.McpKind {
+		cr.Spec.ForProvider.APIKind = v1alpha1.SubscriptionAPIKind(s.ParentKind)
+	}
 	if s.OwnSecret != "" {
 		cr.Spec.ForProvider.SubscriptionTokenSecretRef = &v1alpha1.TokenSecretReference{Name: s.OwnSecret}
 	}

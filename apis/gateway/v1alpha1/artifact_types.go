@@ -260,4 +260,12 @@ type ArtifactObservation struct {
 	// +optional
 	// +listType=atomic
 	UnknownFields []string `json:"unknownFields,omitempty"`
+	// Only for an Mcp: names of the plans that it offers on the gateway.
+	// +optional
+	// +listType=atomic
+	SubscriptionPlans []string `json:"subscriptionPlans,omitempty"`
+	// Only for a deployed Mcp: which calls the policy subscription-validation checks. Enforced
+	// means all calls, Conditional those that meet an executionCondition, and Missing none.
+	// +optional
+	SubscriptionValidation SubscriptionValidation `json:"subscriptionValidation,omitempty"`
 }

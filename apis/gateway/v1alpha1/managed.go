@@ -44,6 +44,24 @@ type KeyParent interface {
 	KeyParentSpec() ([]byte, error)
 }
 
+// A SubscribedAPI is a managed resource that a Subscription can refer to.
+// +kubebuilder:object:generate=false
+type SubscribedAPI interface {
+	Managed
+
+	// SubscriptionTerms returns what status shows of the API's plans and token check.
+	SubscriptionTerms() SubscriptionTerms
+}
+
+// SubscriptionTerms are the fields of status.atProvider that a SubscribedAPI's subscriptions depend on.
+// +kubebuilder:object:generate=false
+type SubscriptionTerms struct {
+	Kind             string
+	Plans            []string
+	Validation       SubscriptionValidation
+	PublicOperations []string
+}
+
 // A SecretUser is a managed resource that can send the value of a ManagedSecret to a backend. An
 // LlmProxy is none, because its backend is the gateway itself.
 // +kubebuilder:object:generate=false

@@ -176,6 +176,14 @@ type McpParameters struct {
 	// +listType=atomic
 	Policies []Policy `json:"policies,omitempty"`
 
+	// Plans that subscriptions to this MCP proxy may use, by their names on the gateway. If
+	// unset, every plan is allowed. The gateway does not check that the named plans exist.
+	// Needs gateway 2.0.0-alpha.
+	// +optional
+	// +kubebuilder:validation:MaxItems=100
+	// +listType=set
+	SubscriptionPlans []PlanName `json:"subscriptionPlans,omitempty"`
+
 	// Tools of the server, for information. The list does not limit which tools clients can call.
 	// +optional
 	// +kubebuilder:validation:MaxItems=1000
@@ -252,7 +260,9 @@ type McpStatus struct {
 // An Mcp is a proxy for a Model Context Protocol server, which the gateway serves at
 // <context>/mcp. The proxy's handle, its unique name on the gateway, is the
 // crossplane.io/external-name annotation or, if that is unset, metadata.name. The handle
-// cannot be changed.
+// cannot be changed. Deleting an Mcp also deletes its subscriptions on the gateway. If nobody
+// could create one of them again, the proxy is only undeployed and stays at the gateway, unless
+// the annotation gateway.apiplatform.crossplane.io/delete-credentials is "true".
 // +kubebuilder:object:root=true
 // +kubebuilder:storageversion
 // +kubebuilder:subresource:status
@@ -313,4 +323,10 @@ func (mg *Mcp) SetLastHandledReconcileAt(token string) { mg.Status.SetLastHandle
 // SecretBackends makes this Mcp a SecretUser.
 func (mg *Mcp) SecretBackends() (Upstream, []UpstreamDefinition) {
 	return mg.Spec.ForProvider.Upstream.Upstream, mg.Spec.ForProvider.UpstreamDefinitions
+}
+
+// SubscriptionTerms makes this Mcp a SubscribedAPI.
+func (mg *Mcp) SubscriptionTerms() SubscriptionTerms {
+	at := &mg.Status.AtProvider
+	return SubscriptionTerms{Kind: McpKind, Plans: at.SubscriptionPlans, Validation: at.SubscriptionValidation}
 }

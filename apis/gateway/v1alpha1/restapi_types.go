@@ -700,3 +700,9 @@ func (mg *RestApi) SetLastHandledReconcileAt(token string) {
 
 // KeyParentSpec makes this RestApi a KeyParent.
 func (mg *RestApi) KeyParentSpec() ([]byte, error) { return json.Marshal(mg.Spec.ForProvider) }
+
+// SubscriptionTerms makes this RestApi a SubscribedAPI.
+func (mg *RestApi) SubscriptionTerms() SubscriptionTerms {
+	at := &mg.Status.AtProvider
+	return SubscriptionTerms{Kind: RestApiKind, Plans: at.SubscriptionPlans, Validation: at.SubscriptionValidation, PublicOperations: at.PublicOperations}
+}

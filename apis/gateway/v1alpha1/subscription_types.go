@@ -76,6 +76,10 @@ type TokenSecretReference struct {
 	Key string `json:"key,omitempty"`
 }
 
+// A SubscriptionAPIKind is a kind of API that takes subscriptions.
+// +kubebuilder:validation:Enum=RestApi;Mcp
+type SubscriptionAPIKind string
+
 // SubscriptionParameters are the desired settings of a subscription on the
 // gateway.
 // +kubebuilder:validation:XValidation:rule="[has(self.apiId), has(self.apiIdRef), has(self.apiIdSelector)].filter(x, x).size() == 1",message="exactly one of apiId, apiIdRef and apiIdSelector must be given"
@@ -92,6 +96,12 @@ type SubscriptionParameters struct {
 	// +kubebuilder:validation:XValidation:rule="self.matches('^[A-Za-z0-9][A-Za-z0-9._-]*$')",message="externalRefId must be 1 to 64 letters, digits, dots, underscores and hyphens, and begin with a letter or digit"
 	ExternalRefID *string `json:"externalRefId,omitempty"`
 
+	// Kind of the API that apiId, apiIdRef or apiIdSelector names: RestApi, which applies if
+	// unset, or Mcp. Mcp needs gateway 2.0.0-alpha. Cannot be changed once the subscription
+	// exists.
+	// +optional
+	APIKind SubscriptionAPIKind `json:"apiKind,omitempty"`
+
 	// Handle of the API to subscribe to, which is the API's unique name on the
 	// gateway. Cannot be changed once the subscription exists.
 	// +optional
@@ -100,17 +110,17 @@ type SubscriptionParameters struct {
 	// +kubebuilder:validation:XValidation:rule="!self.matches('[\\\\s\\\\v\\\\p{Z}\\\\x{85}/]')",message="apiId must be the handle of an API, without white space and slashes"
 	APIID *string `json:"apiId,omitempty"`
 
-	// Reference to the RestApi to subscribe to, which must be on the same gateway.
+	// Reference to the RestApi or Mcp to subscribe to, which must be on the same gateway.
 	// Once the subscription exists, the reference must keep resolving to the same API.
 	// If that API is gone, the subscription is created again on the API that the
 	// reference names.
 	// +optional
 	APIIDRef *Reference `json:"apiIdRef,omitempty"`
 
-	// Selector for the RestApi to subscribe to, in the same namespace. If several
-	// RestApis match, the provider selects the first by name and keeps it as long as
+	// Selector for the RestApi or Mcp to subscribe to, in the same namespace. If several
+	// match, the provider selects the first by name and keeps it as long as
 	// it matches. If that API is removed, the subscription moves with its token only
-	// to a matching RestApi with the same context and hosts.
+	// to a matching API with the same context and hosts.
 	// +optional
 	APIIDSelector *Selector `json:"apiIdSelector,omitempty"`
 
@@ -238,6 +248,10 @@ type SubscriptionObservation struct {
 	// +optional
 	APIID string `json:"apiId,omitempty"`
 
+	// Kind of the subscribed API. Unset for a RestApi.
+	// +optional
+	APIKind SubscriptionAPIKind `json:"apiKind,omitempty"`
+
 	// Internal ID that the gateway assigned to the API.
 	// +optional
 	APIInternalID string `json:"apiInternalId,omitempty"`
@@ -275,7 +289,7 @@ type SubscriptionObservation struct {
 
 	// True if the subscription is not ACTIVE, but its API lets some or all calls pass
 	// without a token. The RestApi's status.atProvider.publicOperations do not count. Known
-	// only for an API that has a RestApi.
+	// only for an API that has a RestApi or an Mcp.
 	// +optional
 	UnprotectedAPI bool `json:"unprotectedApi,omitempty"`
 
@@ -549,6 +563,7 @@ type TokenCheck struct {
 //
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.externalRefId) || !has(self.spec.forProvider.externalRefId) || self.spec.forProvider.externalRefId == oldSelf.spec.forProvider.externalRefId",fieldPath=".spec.forProvider.externalRefId",reason=FieldValueForbidden,message="externalRefId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That keeps the token. But if no Secret has it, as after an import, it ends for good",messageExpression="'externalRefId cannot be changed from \"' + oldSelf.spec.forProvider.externalRefId + '\" to \"' + self.spec.forProvider.externalRefId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That keeps the token. But if no Secret has it, as after an import, it ends for good'"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId) || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId == oldSelf.spec.forProvider.apiId",fieldPath=".spec.forProvider.apiId",reason=FieldValueForbidden,message="apiId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That ends the token, unless you supply it yourself",messageExpression="'apiId cannot be changed from \"' + oldSelf.spec.forProvider.apiId + '\" to \"' + self.spec.forProvider.apiId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That ends the token, unless you supply it yourself'"
+// +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || (self.spec.forProvider.?apiKind.orValue('') == 'Mcp') == (oldSelf.spec.forProvider.?apiKind.orValue('') == 'Mcp')",fieldPath=".spec.forProvider.apiKind",reason=FieldValueForbidden,message="apiKind cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That ends the token, unless you supply it yourself"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.applicationId) || !has(self.spec.forProvider.applicationId) || self.spec.forProvider.applicationId == oldSelf.spec.forProvider.applicationId",fieldPath=".spec.forProvider.applicationId",reason=FieldValueForbidden,message="applicationId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That ends the token, unless you supply it yourself",messageExpression="'applicationId cannot be changed from \"' + oldSelf.spec.forProvider.applicationId + '\" to \"' + self.spec.forProvider.applicationId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That ends the token, unless you supply it yourself'"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingCustomerId) || !has(self.spec.forProvider.billingCustomerId) || self.spec.forProvider.billingCustomerId == oldSelf.spec.forProvider.billingCustomerId",fieldPath=".spec.forProvider.billingCustomerId",reason=FieldValueForbidden,message="billingCustomerId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That keeps the token. But if no Secret has it, as after an import, it ends for good",messageExpression="'billingCustomerId cannot be changed from \"' + oldSelf.spec.forProvider.billingCustomerId + '\" to \"' + self.spec.forProvider.billingCustomerId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That keeps the token. But if no Secret has it, as after an import, it ends for good'"
 // +kubebuilder:validation:XValidation:rule="!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.billingSubscriptionId) || !has(self.spec.forProvider.billingSubscriptionId) || self.spec.forProvider.billingSubscriptionId == oldSelf.spec.forProvider.billingSubscriptionId",fieldPath=".spec.forProvider.billingSubscriptionId",reason=FieldValueForbidden,message="billingSubscriptionId cannot be changed once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That keeps the token. But if no Secret has it, as after an import, it ends for good",messageExpression="'billingSubscriptionId cannot be changed from \"' + oldSelf.spec.forProvider.billingSubscriptionId + '\" to \"' + self.spec.forProvider.billingSubscriptionId + '\" once the subscription exists at the gateway; rename the Subscription: apply a copy with a new name, the new value, the same Secrets and no external-name, and then delete this one. That keeps the token. But if no Secret has it, as after an import, it ends for good'"

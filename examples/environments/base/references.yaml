@@ -93,6 +93,10 @@ nameReference:
   - {group: gateway.apiplatform.crossplane.io, kind: LlmProxy, path: spec/forProvider/additionalProviders/auth/valueManagedSecretRef/name}
   - {group: gateway.apiplatform.crossplane.io, kind: LlmProxy, path: spec/forProvider/provider/auth/valueManagedSecretRef/name}
   - {group: gateway.apiplatform.crossplane.io, kind: Mcp, path: spec/forProvider/upstream/auth/valueManagedSecretRef/name}
+- kind: Mcp
+  group: gateway.apiplatform.crossplane.io
+  fieldSpecs:
+  - {group: gateway.apiplatform.crossplane.io, kind: Subscription, path: spec/forProvider/apiIdRef/name}
 - kind: ProviderConfig
   group: apiplatform.crossplane.io
   fieldSpecs:

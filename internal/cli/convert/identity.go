@@ -65,8 +65,11 @@ func newIndex(g *inventory.Gateway) *index {
 		x.ids[gateway.KindSubscriptionPlan][p.ID] = true
 		x.planIDs[p.PlanName] = p.ID
 	}
-	for _, api := range g.APIs {
-		x.handles[api.Metadata.Name] = api.Metadata.Name
+	for _, a := range g.Artifacts {
+		// REST APIs come first, and the gateway too prefers them to an MCP proxy with the same handle.
+		if handle := a.Metadata.Name; a.Kind().TakesSubscriptions() && x.handles[handle] == "" {
+			x.handles[handle] = gateway.APIKeyParent{Kind: a.Kind(), Handle: handle}.APIName()
+		}
 	}
 	for _, s := range g.Subscriptions {
 		x.ids[gateway.KindSubscription][s.ID] = true
@@ -186,19 +189,24 @@ func (o *object) identifyAs(id string) {
 	}
 }
 
-// findAPI sets the handle of a subscription's API. The gateway also accepts its internal ID.
+// findAPI sets the name of a subscription's API. The gateway takes the handle of a REST API, or else that of an MCP
+// proxy, or an internal ID.
 func (o *object) findAPI() {
 	o.api = o.text("apiId")
 	switch x := o.batch.atGateway; {
 	case o.api == "":
 		o.refuse(o.path("apiId"), "is missing; set it to the API's handle")
-	case !uuid.MatchString(o.api), o.batch.byHandle[key{gateway.KindRestAPI, o.namespace, o.api}] != nil:
+	case o.batch.byHandle[key{gateway.KindRestAPI, o.namespace, o.api}] != nil:
+	case x != nil && x.handles[o.api] != "":
+		o.api = x.handles[o.api]
+	case o.batch.byHandle[key{gateway.KindMCP, o.namespace, o.api}] != nil:
+		o.api = gateway.APIKeyParent{Kind: gateway.KindMCP, Handle: o.api}.APIName()
+		o.note(o.path("apiId"), "is the handle of an Mcp in the input, so the Subscription gets apiKind: Mcp; remove that field if you mean a RestApi with the same handle")
+	case !uuid.MatchString(o.api):
 	case x == nil:
 		o.refuse(o.path("apiId"), "is an internal ID; replace it with the API's handle, or %s", askGateway)
-	case x.handles[o.api] == "":
-		o.refuse(o.path("apiId"), "is an internal ID that no subscription at the gateway has; replace it with the API's handle")
 	default:
-		o.api = x.handles[o.api]
+		o.refuse(o.path("apiId"), "is an internal ID that no subscription at the gateway has; replace it with the API's handle")
 	}
 }
 

@@ -120,8 +120,11 @@ func (o *object) subscription() draft {
 		o.note(o.path("status"), "is dropped, because applying ACTIVE would undo a revocation at the gateway or by kubectl")
 	}
 	d := draft{forProvider: o.copySpec(except...), externalName: o.id}
-	d.forProvider["apiId"] = o.api
-	o.refer(d.forProvider, "apiId", gateway.KindRestAPI)
+	api := gateway.ParseAPIName(o.api)
+	if d.forProvider["apiId"] = api.Handle; api.Kind != gateway.KindRestAPI {
+		d.forProvider["apiKind"] = string(api.Kind)
+	}
+	o.refer(d.forProvider, "apiId", api.Kind)
 	if !o.batch.create {
 		// The external name has the ID, which a legacy gateway did not take from externalRefId.
 		if requested := o.text("externalRefId"); requested != "" && requested != o.id {

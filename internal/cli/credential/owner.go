@@ -32,6 +32,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/withdrawal"
 )
 
@@ -127,7 +128,7 @@ func Describe(object client.Object) Owner {
 	case *v1alpha1.Subscription:
 		at := r.Status.AtProvider
 		kind, o.Leaks, o.Overlaps = v1alpha1.SubscriptionGroupVersionKind, r.Status.Leaks, at.Retiring != nil
-		o.API, o.Plan, o.State = at.APIID, cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID), withdrawal.Judge(r, time.Now()).Show(at.Status)
+		o.API, o.Plan, o.State = translate.APINameInStatus(r), cmp.Or(at.SubscriptionPlanName, at.SubscriptionPlanID), withdrawal.Judge(r, time.Now()).Show(at.Status)
 		if ref := r.Spec.ForProvider.SubscriptionTokenSecretRef; ref != nil {
 			o.OwnSecret, o.ownKey = ref.Name, cmp.Or(ref.Key, v1alpha1.DefaultTokenKey)
 		}

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/irreplaceable"
 )
 
 const callersRefused = "CALLERS ARE REFUSED: "
@@ -91,10 +92,10 @@ func (p *preview) noteNewChecks(ctx context.Context, it *item) {
 
 // mayHaveSubscribers is also true if the gateway does not list the subscriptions to this user.
 func mayHaveSubscribers(ctx context.Context, it *item, id routing.ID) bool {
-	if id.Kind != gateway.KindRestAPI {
+	if !id.Kind.TakesSubscriptions() {
 		return false
 	}
-	listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: id.Handle})
+	listed, err := irreplaceable.Subscriptions(ctx, it.connection, gateway.APIKeyParent{Kind: id.Kind, Handle: id.Handle})
 	return err != nil || slices.ContainsFunc(listed, func(s gateway.Subscription) bool { return s.Status == gateway.SubscriptionActive })
 }
 

@@ -41,7 +41,7 @@ func (p *preview) noteClosedPlans(ctx context.Context) {
 		switch it.Kind {
 		case v1alpha1.SubscriptionPlanKind:
 			p.noteClosedByPlan(ctx, it)
-		case v1alpha1.RestApiKind:
+		case v1alpha1.RestApiKind, v1alpha1.McpKind:
 			p.noteClosedByAPI(ctx, it)
 		}
 	}
@@ -72,7 +72,7 @@ func (p *preview) noteClosedByPlan(ctx context.Context, it *item) {
 }
 
 func (p *preview) noteClosedByAPI(ctx context.Context, it *item) {
-	s, api := it.site, it.plan.ID
+	s, api := it.site, gateway.APIKeyParent{Kind: gateway.Kind(it.Kind), Handle: it.plan.ID}.APIName()
 	// A user who may not read plans gets no warning.
 	if slices.Equal(s.offeredBefore[api], s.offered[api]) || s.readPlans(ctx, it.connection.Client) != nil {
 		return

@@ -194,7 +194,7 @@ func (p *preview) readCredentials(ctx context.Context, it *item, api string) {
 	}
 	p.listed[scope] = true
 	for _, r := range p.stored.Resources {
-		if s, ok := r.Managed.(*v1alpha1.Subscription); string(r.Kind) != it.Kind || !r.Owns || p.deleted.Has(managedName(it.Kind, r)) || !it.site.has(r) || ok && s.Status.AtProvider.APIID != api {
+		if s, ok := r.Managed.(*v1alpha1.Subscription); string(r.Kind) != it.Kind || !r.Owns || p.deleted.Has(managedName(it.Kind, r)) || !it.site.has(r) || ok && translate.APINameInStatus(s) != api {
 			continue
 		}
 		p.readCredential(ctx, it, r, api)

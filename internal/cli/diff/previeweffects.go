@@ -28,6 +28,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/routing"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -122,10 +123,12 @@ func (p *preview) showResult(ctx context.Context, it *item) {
 	}
 	// The checks in previewfacts.go need these three kinds, and an LLM proxy the value of its key.
 	switch mg := it.result.Resource.(type) {
-	case *v1alpha1.RestApi:
+	case v1alpha1.SubscribedAPI:
 		s.readOffers(ctx, it.connection.Client)
-		if s.offered[mg.Status.AtProvider.ID] = mg.Status.AtProvider.SubscriptionPlans; created {
-			p.snapshot.show(at, "subscriptions?apiId="+url.QueryEscape(mg.Status.AtProvider.ID), fields{"subscriptions": nil})
+		name := translate.APINameOf(mg)
+		s.offered[name] = mg.SubscriptionTerms().Plans
+		if created && !s.isShadowed(name) {
+			p.snapshot.show(at, "subscriptions?apiId="+url.QueryEscape(mg.CommonStatus().ID), fields{"subscriptions": nil})
 		}
 	case *v1alpha1.SubscriptionPlan:
 		after := mg.Status.AtProvider

@@ -90,11 +90,37 @@ func (s *site) readOffers(ctx context.Context, at *gateway.Client) {
 		return
 	}
 	s.offered = map[string][]string{}
-	listed, _ := gateway.ArtifactsOf[gateway.RestAPISpec](at).List(ctx) // A user may be allowed to read only subscriptions.
-	for _, api := range listed {
-		s.offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
+	for _, kind := range gateway.SubscribedKinds() {
+		listed, _ := at.ListArtifacts(ctx, kind) // A user may be allowed to read only subscriptions.
+		for _, api := range listed {
+			s.offered[gateway.APIKeyParent{Kind: kind, Handle: api.Metadata.Name}.APIName()] = gateway.OfferedPlans(api.Spec)
+		}
 	}
 	s.offeredBefore = maps.Clone(s.offered)
+}
+
+// isShadowed reports whether the name is that of an MCP proxy whose handle a REST API has too. It needs readOffers.
+func (s *site) isShadowed(name string) bool {
+	api := gateway.ParseAPIName(name)
+	_, isTaken := s.offered[api.Handle]
+	return api.Kind == gateway.KindMCP && isTaken
+}
+
+// listSubscribers returns the subscriptions of an API, or the problem with which a create for that API would fail.
+func (it *item) listSubscribers(ctx context.Context, name string) ([]gateway.Subscription, *rules.Problem) {
+	listed, err := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: name})
+	switch api := gateway.ParseAPIName(name); {
+	case gateway.IsAPIMissing(err) && api.Kind == gateway.KindMCP:
+		return nil, rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no MCP proxy %q, or is older than 2.0.0-alpha and takes no subscriptions to it; "+
+			"add its Mcp to the files, correct spec.forProvider.apiId, or upgrade the gateway", api.Handle)
+	case gateway.IsAPIMissing(err):
+		return nil, rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", name)
+	case api.Kind == gateway.KindMCP && len(listed) == 0:
+		if it.site.readOffers(ctx, it.connection.Client); it.site.isShadowed(name) {
+			return nil, rules.Problemf(v1alpha1.ReasonRefused, "%s", gateway.ShadowedMCP(api.Handle))
+		}
+	}
+	return listed, nil
 }
 
 // planName returns the name of the plan with an ID, or else the ID.
@@ -111,9 +137,9 @@ func (p *preview) checkSubscription(ctx context.Context, it *item, s *writeplan.
 	creates, id := it.plan.Has(writeplan.Create), it.plan.ID
 	var listed []gateway.Subscription
 	if creates {
-		var err error
-		if listed, err = it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: s.API}); gateway.IsAPIMissing(err) {
-			return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway has no API %q; add its RestApi to the files, or correct spec.forProvider.apiId", s.API)
+		var refusal *rules.Problem
+		if listed, refusal = it.listSubscribers(ctx, s.API); refusal != nil {
+			return refusal
 		}
 		it.unique = append(it.unique, uniqueValue{it.Kind, writeplan.Unique{Field: "ID", Value: id}})
 		if s.Immutable != nil {

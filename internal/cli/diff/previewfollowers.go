@@ -23,6 +23,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/cli/inventory"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -33,7 +34,7 @@ import (
 func parentInStatus(mg managedResource) gateway.APIKeyParent {
 	switch mg := mg.(type) {
 	case *v1alpha1.Subscription:
-		return gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: mg.Status.AtProvider.APIID}
+		return gateway.ParseAPIName(translate.APINameInStatus(mg))
 	case *v1alpha1.ApiKey:
 		return gateway.APIKeyParent{Kind: gateway.Kind(mg.Status.AtProvider.ParentKind), Handle: mg.Status.AtProvider.ParentID}
 	}
@@ -44,7 +45,7 @@ func parentInStatus(mg managedResource) gateway.APIKeyParent {
 func (it *item) parentInPlan() gateway.APIKeyParent {
 	switch {
 	case it.plan.Subscription != nil:
-		return gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: it.plan.Subscription.API}
+		return gateway.ParseAPIName(it.plan.Subscription.API)
 	case it.plan.Key != nil:
 		return it.plan.Key.Parent
 	}

@@ -189,7 +189,7 @@ func (w *world) reconcile(kind, name string) (accepted bool) {
 			isMarked := func(a emulator.Artifact) bool {
 				return a.Handle == r.ID && a.Annotations[v1alpha1.AnnotationSoftDeleted] != ""
 			}
-			if r.Method == http.MethodPut && gateway.Kind(kind).HasKeys() && slices.ContainsFunc(w.Gateway.Artifacts(r.Kind), isMarked) {
+			if r.Method == http.MethodPut && gateway.Kind(kind).HasCredentials() && slices.ContainsFunc(w.Gateway.Artifacts(r.Kind), isMarked) {
 				w.softDeleted[kind+"/"+name] = true
 			}
 		}

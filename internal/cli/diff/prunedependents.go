@@ -88,21 +88,21 @@ func (d *deletions) hide(ctx context.Context, it *item) error {
 		it.site.readSpecs(ctx, it.connection.Client)
 	}
 	d.gone.add(it.collection(kind), it.handle)
-	if !kind.HasKeys() {
+	if !kind.HasCredentials() {
 		return nil
 	}
 	var all irreplaceable.Credentials
 	var err error
-	if kind == gateway.KindRestAPI {
-		if all.Subscriptions, err = it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: it.handle}); err != nil {
-			return fmt.Errorf("it would be deleted, but its subscriptions cannot be listed: %w", err)
-		}
+	if all.Subscriptions, err = irreplaceable.Subscriptions(ctx, it.connection, it.asParent()); err != nil {
+		return fmt.Errorf("it would be deleted, but its subscriptions cannot be listed: %w", err)
 	}
 	for _, s := range all.Subscriptions {
 		d.gone.add(it.collection(gateway.KindSubscription), s.ID)
 	}
-	keys, err := it.connection.ListAPIKeys(ctx, it.asParent())
-	all.Keys = translate.WithoutPlaceholders(keys)
+	if kind.HasKeys() {
+		all.Keys, err = it.connection.ListAPIKeys(ctx, it.asParent())
+		all.Keys = translate.WithoutPlaceholders(all.Keys)
+	}
 	it.Dependents = d.dependentsOf(it, all)
 	for _, dependent := range it.Dependents {
 		for _, owner := range d.ownersOf(it, dependent) {

@@ -44,7 +44,7 @@ func (it *item) asParent() gateway.APIKeyParent {
 // also returns "" if only the provider can tell. The result then lists all that a deletion may take along.
 func (d *deletions) whyItStays(ctx context.Context, it *item) string {
 	parent := it.asParent()
-	if !parent.Kind.HasKeys() || withdrawal.DeletesCredentials(it.mg) || it.isKeptAPI() {
+	if !parent.Kind.HasCredentials() || withdrawal.DeletesCredentials(it.mg) || it.isKeptAPI() {
 		return ""
 	}
 	finder := irreplaceable.Finder{Kube: d.overlay, Cache: d.overlay, Gateway: it.connection, Endpoint: it.mg.CommonStatus().Endpoint, Now: d.options.Clock.Now()}
@@ -135,14 +135,14 @@ func (d *deletions) softDeletedUsers(ctx context.Context, it *item, holders map[
 	stays := func(user gatewayObject) bool { return holders[user] == nil || !holders[user].leaves(it) }
 	if it.Kind != v1alpha1.SubscriptionPlanKind {
 		for _, user := range d.users[it] {
-			if api := (gateway.APIKeyParent{Kind: gateway.Kind(user.kind), Handle: user.id}); api.Kind.HasKeys() && stays(user) && it.connection.IsSoftDeleted(ctx, api, true) {
+			if api := (gateway.APIKeyParent{Kind: gateway.Kind(user.kind), Handle: user.id}); api.Kind.HasCredentials() && stays(user) && it.connection.IsSoftDeleted(ctx, api, true) {
 				apis = append(apis, api)
 			}
 		}
 		return apis
 	}
-	for _, api := range it.connection.SoftDeleted(ctx, gateway.KindRestAPI) {
-		listed, _ := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.Handle}) // The list only improves a note.
+	for _, api := range it.connection.SoftDeleted(ctx, gateway.SubscribedKinds()...) {
+		listed, _ := it.connection.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.APIName()}) // The list only improves a note.
 		if slices.ContainsFunc(listed, func(s gateway.Subscription) bool {
 			return s.SubscriptionPlanID == it.handle && stays(it.object(v1alpha1.SubscriptionKind, s.ID))
 		}) {

@@ -42,6 +42,7 @@ type reference struct {
 var referringFields = map[string]*regexp.Regexp{
 	"":                               regexp.MustCompile(`\.parent\.id`),
 	v1alpha1.RestApiKind:             regexp.MustCompile(`\.apiId`),
+	v1alpha1.McpKind:                 regexp.MustCompile(`\.apiId`),
 	v1alpha1.SubscriptionPlanKind:    regexp.MustCompile(`\.subscriptionPlan`),
 	v1alpha1.LlmProviderTemplateKind: regexp.MustCompile(`\.forProvider\.(template|inboundTemplate)`),
 	v1alpha1.LlmProviderKind:         regexp.MustCompile(`\.(provider\.id|additionalProviders\[\d+\]\.id|providerRef)`),
@@ -74,7 +75,8 @@ func valueReferences(mg managedResource) (all []reference) {
 func referencesIn(spec fields, namespace string) (all []reference) {
 	eachText("spec", spec, func(path, text string) {
 		for kind, field := range referringFields {
-			if !field.MatchString(path) {
+			isOtherAPI := gateway.Kind(kind).TakesSubscriptions() && kind != cmp.Or(textAt(spec, "forProvider", "apiKind"), v1alpha1.RestApiKind)
+			if !field.MatchString(path) || isOtherAPI {
 				continue
 			}
 			ref := reference{kind: cmp.Or(kind, textAt(spec, "forProvider", "parent", "kind")), namespace: namespace, name: text}

@@ -24,6 +24,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/grant"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
@@ -104,6 +105,9 @@ func (p *preview) refersToMissingObject(it *item, targets []target) bool {
 	kind, isMissing := missingKinds[reason]
 	if !isMissing || it.unknowns.has(referringFields[kind].MatchString) {
 		return false
+	}
+	if s, ok := it.mg.(*v1alpha1.Subscription); ok && kind == v1alpha1.RestApiKind {
+		kind = string(translate.APIKindOf(s))
 	}
 	refs := slices.DeleteFunc(referencesIn(ownSpec(fieldsOf(it.mg)), it.Namespace), func(ref reference) bool { return kind != "" && ref.kind != kind })
 	if kind != v1alpha1.SubscriptionPlanKind {

@@ -54,8 +54,8 @@ func planOffers(f *facts) func(inventory.Subscription) translate.PlanOffer {
 	for _, p := range f.Plans {
 		plans[p.ID] = p
 	}
-	for _, api := range f.APIs {
-		offered[api.Metadata.Name] = api.Spec.SubscriptionPlans
+	for _, a := range f.Artifacts {
+		offered[gateway.APIKeyParent{Kind: a.Kind(), Handle: a.Metadata.Name}.APIName()] = gateway.OfferedPlans(a.Spec)
 	}
 	return func(s inventory.Subscription) translate.PlanOffer {
 		plan := plans[s.SubscriptionPlanID]

@@ -99,16 +99,16 @@ func (e *exporter) subscriptions() (all []candidate) {
 	for _, p := range e.objects.Plans {
 		planNames[p.ID] = p.PlanName
 	}
-	for _, api := range e.objects.APIs {
-		if c := artifactCandidate(&api); e.cluster.Owner(gateway.KindRestAPI, c.id, c.created) == nil {
-			elsewhere[c.id] = c.owner
+	for _, a := range e.objects.Artifacts {
+		if c := byHandle(a.Metadata.Name, a.Metadata.Annotations[v1alpha1.AnnotationOwner], a.Status); e.cluster.Owner(a.Kind(), c.id, c.created) == nil {
+			elsewhere[gateway.APIKeyParent{Kind: a.Kind(), Handle: c.id}.APIName()] = c.owner
 		}
 	}
 	for i := range e.objects.Subscriptions {
 		s := &e.objects.Subscriptions[i]
 		all = append(all, candidate{
 			id: s.ID, externalName: s.ID, title: fmt.Sprintf("%q of API %q", s.ID, s.API),
-			name: s.API + "-" + s.ApplicationID, hashed: true, created: s.CreatedAt, partOf: e.partOfSoftDeleted(s.Parent()),
+			name: s.Parent().Handle + "-" + s.ApplicationID, hashed: true, created: s.CreatedAt, partOf: e.partOfSoftDeleted(s.Parent()),
 			build: func(d *draft) error {
 				mg := &v1alpha1.Subscription{Spec: v1alpha1.SubscriptionSpec{ForProvider: e.subscriptionParameters(s, planNames)}}
 				d.resource = mg
@@ -128,15 +128,17 @@ func (e *exporter) subscriptions() (all []candidate) {
 }
 
 func (e *exporter) subscriptionParameters(s *inventory.Subscription, planNames map[string]string) v1alpha1.SubscriptionParameters {
+	kind, handle := translate.APIFields(s.API)
 	p := v1alpha1.SubscriptionParameters{
-		APIIDRef:              e.reference(gateway.KindRestAPI, s.API),
+		APIKind:               kind,
+		APIIDRef:              e.reference(s.Parent().Kind, handle),
 		SubscriptionPlanIDRef: e.reference(gateway.KindSubscriptionPlan, s.SubscriptionPlanID),
 		ApplicationID:         optional(strings.TrimSpace(s.ApplicationID)), // As the provider compares it.
 		BillingCustomerID:     optional(s.BillingCustomerID),
 		BillingSubscriptionID: optional(s.BillingSubscriptionID),
 	}
 	if p.APIIDRef == nil {
-		p.APIID = &s.API
+		p.APIID = &handle
 	}
 	switch name := planNames[s.SubscriptionPlanID]; {
 	case p.SubscriptionPlanIDRef != nil:

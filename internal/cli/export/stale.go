@@ -144,7 +144,7 @@ func (e *exporter) namespaceOf(doc *input.Document) string {
 // parentOf returns the parent of a subscription or key. The handle is empty if the folder does not tell it.
 func (c folderCheck) parentOf(l leftover) gateway.APIKeyParent {
 	field := func(keys ...string) string { return l.doc.Text(append([]string{"spec", "forProvider"}, keys...)...) }
-	kind, handle, ref := gateway.KindRestAPI, field("apiId"), field("apiIdRef", "name")
+	kind, handle, ref := cmp.Or(gateway.Kind(field("apiKind")), gateway.KindRestAPI), field("apiId"), field("apiIdRef", "name")
 	if l.kind == gateway.KindAPIKey {
 		kind, handle, ref = cmp.Or(gateway.Kind(field("parent", "kind")), kind), field("parent", "id"), field("parent", "idRef", "name")
 	}

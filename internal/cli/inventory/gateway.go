@@ -57,7 +57,7 @@ type Gateway struct {
 	Lacks []gateway.Kind
 }
 
-// A Subscription comes with the handle of its API, which the gateway's response lacks.
+// A Subscription comes with the name of its API (see gateway.APIKeyParent.APIName), which the gateway's response lacks.
 type Subscription struct {
 	gateway.Subscription
 
@@ -65,9 +65,7 @@ type Subscription struct {
 }
 
 // Parent returns the subscription's API.
-func (s Subscription) Parent() gateway.APIKeyParent {
-	return gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: s.API}
-}
+func (s Subscription) Parent() gateway.APIKeyParent { return gateway.ParseAPIName(s.API) }
 
 // A Key comes with its parent.
 type Key struct {
@@ -189,7 +187,7 @@ func (r *reader) lists() []request {
 		list(gateway.KindLLMProviderTemplate, &r.Templates, c.ListLLMProviderTemplates),
 	}, func(q request) bool { return !r.options.reads(q.kind) })
 	for _, kind := range gateway.RoutedKinds() {
-		if r.options.reads(kind) || kind.HasKeys() && r.options.reads(gateway.KindAPIKey) || kind == gateway.KindRestAPI && r.options.reads(gateway.KindSubscription) {
+		if r.options.reads(kind) || kind.HasKeys() && r.options.reads(gateway.KindAPIKey) || kind.TakesSubscriptions() && r.options.reads(gateway.KindSubscription) {
 			requests = append(requests, r.artifacts(kind))
 		}
 	}
@@ -208,9 +206,9 @@ func (r *reader) details() (requests []request) {
 		}
 	}
 	for _, kind := range gateway.RoutedKinds() {
-		if kind == gateway.KindRestAPI && r.options.reads(gateway.KindSubscription) {
+		if kind.TakesSubscriptions() && r.options.reads(gateway.KindSubscription) {
 			for _, p := range r.parents(gateway.KindSubscription, kind) {
-				requests = append(requests, r.subscriptions(p.Handle))
+				requests = append(requests, r.subscriptions(p.APIName()))
 			}
 		}
 		if kind.HasKeys() && r.options.reads(gateway.KindAPIKey) {

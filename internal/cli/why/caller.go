@@ -112,7 +112,11 @@ func overlapEnd(m credential.Match) time.Time {
 // port-forward, a creation time shows that it is the same gateway.
 func (g guard) isFor(m credential.Match) bool {
 	mg, ok := m.Object.(v1alpha1.Managed)
-	if key, isKey := mg.(*v1alpha1.ApiKey); !ok || m.API != g.artifact.Metadata.Name || isKey && key.Status.AtProvider.ParentKind != string(g.artifact.Kind) {
+	api := gateway.ParseAPIName(m.API)
+	if key, isKey := mg.(*v1alpha1.ApiKey); isKey {
+		api.Kind = gateway.Kind(key.Status.AtProvider.ParentKind)
+	}
+	if !ok || api != g.artifact.parent() {
 		return false
 	}
 	s := mg.CommonStatus()

@@ -133,8 +133,8 @@ func (c *Command) gather(ctx context.Context, env *command.Env, asked call) (*fa
 	f.mayBe120 = !f.is110 && !all.HasAgents()
 	if best, _ := takers(asked, routesOf(f.artifacts)); len(best) > 0 && f.caller != nil {
 		a := best[0].of
-		if a.Kind == gateway.KindRestAPI {
-			f.subscriptions, f.subscriptionsErr = gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: a.Metadata.Name})
+		if a.Kind.TakesSubscriptions() {
+			f.subscriptions, f.subscriptionsErr = gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: a.parent().APIName()})
 			f.plans, _ = gw.ListSubscriptionPlans(ctx) // The report says so if it lacks the plan.
 		}
 		if a.Kind.HasKeys() {

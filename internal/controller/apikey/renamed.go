@@ -80,8 +80,8 @@ func evidenceOf(cr apiKey) successor.Evidence {
 // keepsSuspension is true if the successor of an ApiKey is suspended too, because an emergency suspension is not in Git.
 func keepsSuspension(cr apiKey) bool { return cr.Spec.Suspended && !cr.Status.SuspendedByRename }
 
-func resolveAPI(ctx context.Context, kube client.Reader, cr apiKey, issued selection.Issued) (v1alpha1.KeyParent, error) {
-	return rules.ResolveAPI[apiKey, v1alpha1.KeyParent](ctx, kube, parentReferences[cr.Spec.ForProvider.Parent.Kind], cr, issued)
+func resolveAPI(ctx context.Context, kube client.Reader, cr apiKey, issued selection.Issued) (v1alpha1.Managed, error) {
+	return rules.ResolveAPI[apiKey, v1alpha1.Managed](ctx, kube, parentReferences[cr.Spec.ForProvider.Parent.Kind], cr, issued)
 }
 
 // fits is false if the successor asks for another name or issuer, which the gateway cannot give an existing key.

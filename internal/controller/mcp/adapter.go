@@ -46,3 +46,14 @@ func (a adapter) Desired(ctx context.Context, mg managed, in lifecycle.Input[obj
 	}
 	return gatewaysecrets.Attach(ctx, set, routeguard.HideUndeployed(a.Env, state, in.Observed), in.Observed, a.Diff)
 }
+
+func (a adapter) SetAtProvider(mg managed, observed *object, p lifecycle.Provenance) {
+	a.shared.SetAtProvider(mg, observed, p)
+	if observed == nil {
+		return
+	}
+	at := &mg.Status.AtProvider
+	if at.SubscriptionPlans = observed.Spec.SubscriptionPlans; observed.Routed().Deployed {
+		at.SubscriptionValidation = translate.SubscriptionValidation(observed.Spec)
+	}
+}

@@ -120,7 +120,7 @@ func (a adapter) SetAtProvider(mg *v1alpha1.RestApi, observed *connection.Observ
 		at.State, at.UpdatedAt, at.DeployedAt = s.State, conditions.Seconds(s.UpdatedAt), conditions.Seconds(s.DeployedAt)
 	}
 	if cmp.Or(at.State, observed.Spec.DeploymentState) != gateway.StateUndeployed {
-		at.SubscriptionValidation = subscriptionValidation(observed.Spec)
+		at.SubscriptionValidation = translate.SubscriptionValidation(observed.Spec)
 		at.PublicOperations = translate.PublicOperations(observed.Spec)
 		at.AcceptedCAs = mutualtls.AcceptedCAs(apiOf(observed), tlsOf(&mg.Spec.ForProvider), mg.Status.AtProvider.AcceptedCAs)
 	}

@@ -102,14 +102,3 @@ func (a adapter) notServed(s gateway.RestAPISpec) *rules.Problem {
 	}
 	return nil
 }
-
-// subscriptionValidation is for status, where Subscriptions read it. They warn even if the API offers no plans.
-func subscriptionValidation(s gateway.RestAPISpec) v1alpha1.SubscriptionValidation {
-	switch everyOperation, everyCall := translate.ChecksSubscriptions(s); {
-	case !everyOperation:
-		return v1alpha1.SubscriptionValidationMissing
-	case !everyCall:
-		return v1alpha1.SubscriptionValidationConditional
-	}
-	return v1alpha1.SubscriptionValidationEnforced
-}

@@ -146,8 +146,9 @@ func TestDeletedAPIIsCheckedOncePerPoll(t *testing.T) {
 			cr, err := w.reconcile(name)
 			wantRefused(t, cr, err, v1alpha1.ReasonAPIMissing)
 		}
-		if is := w.Count(emulator.Match{}); is != n+1 {
-			t.Errorf("%d calls in %d polls", is, n+1)
+		// All APIs share the question for the gateway's version.
+		if checks, all := w.Count(emulator.Match{Kind: emulator.Subscriptions}), w.Count(emulator.Match{}); checks != n+1 || all > 2*checks {
+			t.Errorf("%d checks of the API and %d calls in %d polls", checks, all, n+1)
 		}
 	}
 	w.addAPI("books")

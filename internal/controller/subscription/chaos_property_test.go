@@ -41,6 +41,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec/spectest"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/emulator"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 	"github.com/crossplane-contrib/provider-apiplatform/test/framework/scenario"
@@ -61,11 +62,14 @@ import (
 //
 // contract: S6, S10, S11, S12, S13, S15, S17, S22, S23, S30, S31, S32, S33, S36, A2, A5, A10, A11, A19
 func TestChaos(t *testing.T) {
-	for name, g := range generations() {
+	for name, o := range map[string]emulator.Options{
+		"InPlace": {Generation: emulator.InPlace}, "Legacy": {Generation: emulator.Legacy},
+		"Mcp": {Generation: emulator.InPlace, Version: emulator.Version200Alpha},
+	} {
 		t.Run(name, func(t *testing.T) {
 			t.Parallel()
 			rapid.Check(t, func(t *rapid.T) {
-				c := newChaos(t, g)
+				c := newChaos(t, o)
 				t.Repeat(map[string]func(*rapid.T){
 					"declare":        c.declare,
 					"edit":           c.edit,
@@ -169,8 +173,13 @@ type declared struct {
 	late bool
 }
 
-func newChaos(t *rapid.T, g emulator.Generation) *chaos {
-	c := &chaos{world: newWorld(t, g), wanted: map[string]*declared{}}
+func newChaos(t *rapid.T, o emulator.Options) *chaos {
+	g := o.Generation
+	c := &chaos{world: newWorldWith(t, scenario.Options{Gateway: o}), wanted: map[string]*declared{}}
+	if c.sellsMCP = o.Version == emulator.Version200Alpha; c.sellsMCP {
+		// This proxy gets each request for books while that API is lost.
+		c.AddMCP("books")
+	}
 	if c.generationDeclared = rapid.Bool().Draw(t, "generation is declared"); c.generationDeclared {
 		c.declareReal(g)
 	}
@@ -196,7 +205,7 @@ func newChaos(t *rapid.T, g emulator.Generation) *chaos {
 
 // use a gateway, which strangers use as well.
 func (c *chaos) use(s testGateway, g emulator.Generation, config xpv2.ProviderConfigReference) {
-	s.addAPI("films")
+	s.addSubscribed("films")
 	for _, p := range []string{"Gold", "Silver"} {
 		s.addPlan(p)
 	}
@@ -219,6 +228,17 @@ func (c *chaos) use(s testGateway, g emulator.Generation, config xpv2.ProviderCo
 		}
 	}
 	c.places = append(c.places, p)
+}
+
+// isMCP reports whether an API of the chaos is an MCP proxy.
+func (s testGateway) isMCP(api string) bool { return s.sellsMCP && api == "films" }
+
+func (s testGateway) addSubscribed(api string) {
+	if s.isMCP(api) {
+		s.AddMCP(api)
+	} else {
+		s.addAPI(api)
+	}
 }
 
 // somewhere is one of the places, the world's own being the busier one.
@@ -283,7 +303,9 @@ func (d *declared) spec() change {
 	return func(cr *v1alpha1.Subscription) {
 		cr.SetProviderConfigReference(&d.at.config)
 		p := &cr.Spec.ForProvider
-		p.APIID = &d.api
+		if p.APIID, p.APIKind = &d.api, ""; d.at.isMCP(d.api) {
+			p.APIKind = "Mcp"
+		}
 		p.ApplicationID, p.ExternalRefID, p.Status = nil, nil, nil
 		p.SubscriptionPlanID, p.SubscriptionPlanIDRef, p.SubscriptionPlanName = nil, nil, nil
 		if d.status != "" {
@@ -639,10 +661,14 @@ func (c *chaos) deleteThere(t *rapid.T) {
 func (c *chaos) loseAPI(t *rapid.T) {
 	p, api := c.somewhere(t), rapid.SampledFrom([]string{"books", "films"}).Draw(t, "api")
 	c.allowOnePoll()
-	p.DeleteAPI(api)
+	if p.isMCP(api) {
+		p.Do(http.MethodDelete, "/mcp-proxies/"+api, nil)
+	} else {
+		p.DeleteAPI(api)
+	}
 	c.delayed = nil
 	c.reconcileRepeatedly(rapid.SampledFrom(customers).Draw(t, "meanwhile"), 1)
-	p.addAPI(api)
+	p.addSubscribed(api)
 	p.strangers = slices.DeleteFunc(p.strangers, func(s emulator.Subscription) bool {
 		_, there := p.Subscription(s.ID)
 		return !there
@@ -773,7 +799,7 @@ func (c *chaos) calm() {
 		cr := c.stored(name)
 		if b := baselineOf(c.t, cr); d.late && b != nil && cr.GetCondition(v1alpha1.TypeApplied).Reason == v1alpha1.ReasonImmutableField {
 			// The edit came too late; the user sets it back, as the message says.
-			d.api, d.app, d.ref, edited = b.Fields[fieldAPIID], b.Fields[fieldApplicationID], b.Fields[fieldExternalRefID], true
+			d.api, d.app, d.ref, edited = gateway.ParseAPIName(b.Fields[fieldAPIID]).Handle, b.Fields[fieldApplicationID], b.Fields[fieldExternalRefID], true
 			c.world.edit(name, d.spec())
 		}
 	}
@@ -865,7 +891,7 @@ func (c *chaos) checkOwned(name string, d *declared, id string, ready bool, appl
 		c.t.Errorf("%s holds %s, which is not there: %s %s", name, id, applied.Reason, applied.Message)
 		return
 	}
-	if s.APIHandle != d.api || s.ApplicationID != d.app || s.Status != cmp.Or(string(d.status), "ACTIVE") || s.BillingCustomerID+s.BillingSubscriptionID != "" && !(d.imported && s.BillingCustomerID == customer) {
+	if s.APIHandle != d.api || s.OnMCP != d.at.isMCP(d.api) || s.ApplicationID != d.app || s.Status != cmp.Or(string(d.status), "ACTIVE") || s.BillingCustomerID+s.BillingSubscriptionID != "" && !(d.imported && s.BillingCustomerID == customer) {
 		c.t.Errorf("%s wants %+v and has %+v", name, d, s)
 	}
 	if !d.at.legacy && d.ref != "" && s.ID != d.ref {

@@ -78,20 +78,21 @@ func (e *external) followRenamedAPI(ctx context.Context, in spec.Inputs) (spec.I
 	return in, nil
 }
 
-func (e *external) isAPIDeleted(ctx context.Context, handle string) (bool, error) {
-	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: handle}); gateway.IsAPIMissing(err) {
+func (e *external) isAPIDeleted(ctx context.Context, name string) (bool, error) {
+	if _, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: name}); gateway.IsAPIMissing(err) {
 		return true, nil
 	} else if err != nil {
 		return false, err
 	}
-	return e.Gateway.ConfirmSoftDeleted(ctx, remote.APIParent(handle))
+	return e.Gateway.ConfirmSoftDeleted(ctx, remote.APIParent(name))
 }
 
 // observeSoftDeletedAPI is the phase for a subscription whose API may be soft-deleted. If the reference now leads to a
 // renamed API, or back to a former API, the subscription is deleted, so that followRenamedAPI creates it there. Otherwise
 // the phase only explains why calls fail.
 func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, live *gateway.Subscription) (spec.Inputs, *observation) {
-	d, api := in.Desired, remote.APIParent(in.Baseline.Fields[spec.FieldAPIID])
+	d, name := in.Desired, in.Baseline.Fields[spec.FieldAPIID]
+	api := remote.APIParent(name)
 	unresolved := d.APIProblem != nil && d.APIProblem.Reason == v1alpha1.ReasonAPIMissing
 	mayFollow := leadsElsewhere(in) && e.CR.Spec.ForProvider.APIID == nil
 	suspected := unresolved || mayFollow || e.Previous.Reason == v1alpha1.ReasonAPIMissing
@@ -100,7 +101,7 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 		return in, nil
 	}
 	lead, status := e.leadOf(ctx, d), e.CR.CredentialStatus()
-	if lead.IsBack(status, api.Handle) && e.CR.Spec.ForProvider.APIID == nil {
+	if lead.IsBack(status, name) && e.CR.Spec.ForProvider.APIID == nil {
 		obstacle := e.whyTokenStays(ctx, in)
 		if obstacle == "" {
 			return in, e.leaving(live)
@@ -112,7 +113,7 @@ func (e *external) observeSoftDeletedAPI(ctx context.Context, in spec.Inputs, li
 	if !e.Gateway.IsSoftDeleted(ctx, api, suspected) {
 		return in, nil
 	}
-	lead.NoteLoss(status, api.Handle)
+	lead.NoteLoss(status, name)
 
 	if mayFollow && d.APIRefusal == nil {
 		obstacle := e.whyTokenStays(ctx, in)

@@ -34,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -204,7 +205,7 @@ func (e *external) findImport(ctx context.Context, in spec.Inputs, id string) (*
 // listForImport lists the subscriptions on an API. For an observe-only resource that found its
 // subscription there before, a cached read is enough.
 func (e *external) listForImport(ctx context.Context, api, id string) ([]gateway.Subscription, error) {
-	if was := e.CR.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && was.APIID == api && was.Endpoint == e.Target.Endpoint {
+	if was := e.CR.Status.AtProvider; e.Policies.ShouldOnlyObserve() && was.ID == id && translate.APINameInStatus(e.CR) == api && was.Endpoint == e.Target.Endpoint {
 		live, err := e.Gateway.ObserveSubscription(ctx, e.Read, id)
 		switch {
 		case err == nil && live.APIID == was.APIInternalID:

@@ -29,6 +29,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/secrets"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -71,5 +72,5 @@ func sameAPIAndApplication(a, b *v1alpha1.Subscription) bool {
 		p := cr.Spec.ForProvider
 		return v1alpha1.SubscriptionParameters{APIID: p.APIID, APIIDRef: p.APIIDRef, APIIDSelector: p.APIIDSelector, ApplicationID: p.ApplicationID}
 	}
-	return scheduling.ConfigOf(a) == scheduling.ConfigOf(b) && equality.Semantic.DeepEqual(access(a), access(b))
+	return scheduling.ConfigOf(a) == scheduling.ConfigOf(b) && translate.APIKindOf(a) == translate.APIKindOf(b) && equality.Semantic.DeepEqual(access(a), access(b))
 }

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/replacement"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
@@ -93,7 +94,7 @@ func (o *observation) choice() (phase, why string) {
 // Plan implements writeplan.Planner.
 func (e *external) Plan(cr *v1alpha1.Subscription) writeplan.Plan {
 	o, at := e.observation, cr.Status.AtProvider
-	p := writeplan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &writeplan.Subscription{API: at.APIID}}
+	p := writeplan.Plan{ID: cmp.Or(at.ID, meta.GetExternalName(cr)), Subscription: &writeplan.Subscription{API: translate.APINameInStatus(cr)}}
 	p.Phase, p.Cause = o.choice()
 	if o.adopted != "" {
 		p.Steps = []writeplan.Step{{Action: writeplan.Adopt, Reason: o.adopted}}

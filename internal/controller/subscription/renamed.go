@@ -36,6 +36,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/update"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/selection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/succession"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/writeplan"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
@@ -75,7 +76,7 @@ func newRename(k *scheduling.Kind[*v1alpha1.Subscription]) rename {
 func evidenceOf(cr *v1alpha1.Subscription) successor.Evidence {
 	p, kept := cr.Spec.ForProvider, statusToPassOn(cr)
 	e := successor.Evidence{
-		Application: strings.TrimSpace(spec.Value(p.ApplicationID)), APIKind: v1alpha1.RestApiKind, APIHandle: spec.Value(p.APIID), Referenced: p.APIID == nil,
+		Application: strings.TrimSpace(spec.Value(p.ApplicationID)), APIKind: string(translate.APIKindOf(cr)), APIHandle: spec.Value(p.APIID), Referenced: p.APIID == nil,
 		KeepsStatus: kept != "", Revoked: kept == gateway.SubscriptionRevoked,
 	}
 	if ref := p.SubscriptionTokenSecretRef; ref != nil {
@@ -86,7 +87,8 @@ func evidenceOf(cr *v1alpha1.Subscription) successor.Evidence {
 	e.Revives = name == "" && p.Status != nil && *p.Status != v1alpha1.SubscriptionRevoked
 	switch b, err := kubestore.LoadBaseline(cr); {
 	case b != nil:
-		e.Owns, e.Application, e.APIHandle = true, b.Fields[spec.FieldApplicationID], b.Fields[spec.FieldAPIID]
+		api := remote.APIParent(b.Fields[spec.FieldAPIID])
+		e.Owns, e.Application, e.APIKind, e.APIHandle = true, b.Fields[spec.FieldApplicationID], string(api.Kind), api.Handle
 		e.IDs = append([]string{b.ID}, b.FormerIDs...)
 		if second := kubestore.SecondID(cr); second != "" {
 			e.IDs = append(e.IDs, second)
@@ -101,8 +103,8 @@ func evidenceOf(cr *v1alpha1.Subscription) successor.Evidence {
 	return e
 }
 
-func resolveAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription, issued selection.Issued) (v1alpha1.KeyParent, error) {
-	return rules.ResolveAPI[*v1alpha1.Subscription, v1alpha1.KeyParent](ctx, kube, references.API(), cr, issued)
+func resolveAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription, issued selection.Issued) (v1alpha1.Managed, error) {
+	return rules.ResolveAPI[*v1alpha1.Subscription, v1alpha1.Managed](ctx, kube, references.APIOf(cr), cr, issued)
 }
 
 // fits is false if the successor asks for a value that a gateway cannot give an existing subscription.
@@ -114,7 +116,9 @@ func fits(ctx context.Context, kube client.Reader, old, next *v1alpha1.Subscript
 	p := next.Spec.ForProvider
 	named := v.Link == succession.ByName
 	switch {
-	case p.APIID != nil && *p.APIID != b.Fields[spec.FieldAPIID]:
+	case translate.APIKindOf(next) != remote.APIParent(b.Fields[spec.FieldAPIID]).Kind:
+		return false, nil
+	case p.APIID != nil && translate.APINameFor(next, *p.APIID) != b.Fields[spec.FieldAPIID]:
 		// Only a reference follows a renamed API.
 		return false, nil
 	case named && kubestore.Imported(b):

@@ -41,6 +41,9 @@ func newCachingWorld(t *testing.T, g emulator.Generation, changes ...change) *wo
 	return w
 }
 
+// askVersion is the request without a login that all creates and lists of a minute share.
+const askVersion = "GET /ready"
+
 // wantRequests reconciles "s" once after a moment, and checks the requests to the gateway.
 func (w *world) wantRequests(step string, want ...string) {
 	w.t.Helper()
@@ -51,6 +54,8 @@ func (w *world) wantRequests(step string, want ...string) {
 	for _, r := range w.Requests(emulator.Match{}) {
 		if r.IsList() {
 			r.Method = "list " + string(r.Kind)
+		} else if r.Kind == "" {
+			r.Method = askVersion
 		}
 		got = append(got, r.Method)
 	}
@@ -65,9 +70,9 @@ func TestOneRequestPerChange(t *testing.T) {
 		t.Run(name, func(t *testing.T) {
 			w := newCachingWorld(t, g)
 			if g == emulator.Legacy {
-				w.wantRequests("create", "list subscriptions", "POST")
+				w.wantRequests("create", askVersion, "list subscriptions", "POST")
 			} else {
-				w.wantRequests("create", "POST")
+				w.wantRequests("create", askVersion, "POST")
 			}
 			wantApplied(t, w.stored("s"))
 			w.wantRequests("after the create")
@@ -106,7 +111,7 @@ func TestOneRequestPerChange(t *testing.T) {
 // contract: S17
 func TestChosenIDIsReadFirst(t *testing.T) {
 	w := newCachingWorld(t, emulator.InPlace, externalRef("acme"))
-	w.wantRequests("create", "GET", "POST")
+	w.wantRequests("create", "GET", askVersion, "POST")
 	w.edit("s", status(v1alpha1.SubscriptionRevoked))
 	w.wantRequests("revocation", "GET", "PUT")
 	w.remove("s")

@@ -95,7 +95,7 @@ func (e *external) apiSurvived(ctx context.Context, in spec.Inputs, secret kubes
 		_, err := e.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: b.APIInternalID, ApplicationID: in.Desired.ApplicationID})
 		return err == nil, resource.Ignore(gateway.IsAPIMissing, err)
 	}
-	return e.Gateway.ParentPredates(ctx, gateway.APIKeyParent{Kind: gateway.KindRestAPI, Handle: in.Desired.APIID}, secret.APISeenAt())
+	return e.Gateway.ParentPredates(ctx, gateway.ParseAPIName(in.Desired.APIID), secret.APISeenAt())
 }
 
 func (e *external) dropToken(ctx context.Context, secret kubestore.RestoredSecret) error {

@@ -76,7 +76,7 @@ func newKind(c *controller, kube client.Reader) *scheduling.Kind[*v1alpha1.Subsc
 				references.IndexOffers(ctx, indexer), references.IndexFormerPlans(ctx, indexer), references.IndexUnprotectedAPIs(ctx, indexer))
 		},
 	}
-	rules.AddReferences(k, kube, references.API(), references.Plan())
+	rules.AddReferences(k, kube, append(references.APIs(), references.Plan())...)
 	references.WatchOffers(k, kube)
 	rules.AddReferences(k, kube, references.KeysOnlyAPIs()...)
 	references.WatchUnprotectedAPIs(k, kube)

@@ -31,6 +31,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -54,7 +55,7 @@ func occupies(cr *v1alpha1.Subscription) scheduling.UniqueValues {
 	}
 	values := scheduling.UniqueValues{uniqueID(at.ID): ""}
 	if cr.Status.Deployed {
-		values[uniqueToken(at.APIID)] = fmt.Sprint(at.Token)
+		values[uniqueToken(translate.APINameInStatus(cr))] = fmt.Sprint(at.Token)
 	}
 	return values
 }
@@ -66,7 +67,7 @@ func awaitOwners(ctx context.Context, cr *v1alpha1.Subscription, p *rules.Proble
 	if !rules.IsConflict(p) && !refusedImport {
 		return
 	}
-	api := cr.Status.AtProvider.APIID
+	api := translate.APINameInStatus(cr)
 	if a, err := record.ReadAttempt(cr); err == nil && a != nil {
 		api = cmp.Or(api, a.APIID)
 	}

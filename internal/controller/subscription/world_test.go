@@ -70,7 +70,8 @@ type tester = scenario.TB
 type testGateway struct {
 	*emulator.Server
 
-	t tester
+	t        tester
+	sellsMCP bool
 }
 
 // A world is a scenario of Subscriptions. Its methods take the names of resources.

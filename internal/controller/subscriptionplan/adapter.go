@@ -183,9 +183,9 @@ func (a adapter) Delete(ctx context.Context, observed *gateway.SubscriptionPlan)
 // softDeletedUsers returns the soft-deleted APIs with a subscription to a plan. They only improve a message, so a
 // failed list does not matter.
 func (a adapter) softDeletedUsers(ctx context.Context, observed *gateway.SubscriptionPlan) (users []gateway.APIKeyParent) {
-	for _, api := range a.Gateway.SoftDeleted(ctx, gateway.KindRestAPI) {
+	for _, api := range a.Gateway.SoftDeleted(ctx, gateway.SubscribedKinds()...) {
 		// A subscription has only the internal ID of its API, so each API needs its own list.
-		listed, _ := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.Handle})
+		listed, _ := a.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: api.APIName()})
 		if slices.ContainsFunc(listed, func(s gateway.Subscription) bool { return s.SubscriptionPlanID == observed.ID }) {
 			users = append(users, api)
 		}

@@ -52,7 +52,7 @@ func (r Reader) HandleTaken(noun, kind string, isManaged bool) string {
 		return "for a second API, give the entry of spec.apis another name, and no externalName. " + OfferExisting()
 	case isManaged:
 		return fmt.Sprintf("%sdelete the %s that this object replaces, which passes the %s on if both have the same provider config", other, kind, noun)
-	case gateway.Kind(kind).HasKeys():
+	case gateway.Kind(kind).HasCredentials():
 		return fmt.Sprintf("%sreplace the %s that has the handle: %s%s", other, kind, ObserveFirst(kind), takeover)
 	}
 	return fmt.Sprintf("%sdelete the %s that this object replaces%s", other, kind, takeover)
@@ -64,7 +64,7 @@ func (r Reader) DisplayNameTaken(kind string) string {
 		return "for a second API, change the displayName or the version, and use another context. " + OfferExisting()
 	}
 	advice := "change the displayName or the version, or set the annotation crossplane.io/external-name to that object's handle if this resource is to replace or import it"
-	if gateway.Kind(kind).HasKeys() {
+	if gateway.Kind(kind).HasCredentials() {
 		advice += fmt.Sprintf(". Another %s of this namespace and provider config then passes it on when it is deleted. "+
 			"If any other manages it, also set spec.adoptionPolicy to Takeover, and %s", kind, ObserveFirst(kind))
 	}
@@ -136,7 +136,7 @@ func Recreate(kind string) string {
 	case k == gateway.KindAPIKey:
 		// An orphaned key would go on working, out of reach of a suspension.
 		return rename(kind) + "That keeps the key"
-	case k.HasKeys():
+	case k.HasCredentials():
 		return another + observe
 	}
 	return another

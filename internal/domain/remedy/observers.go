@@ -36,7 +36,7 @@ func InsteadOfObserving(kind string) string {
 	case v1alpha1.CertificateKind:
 		return "give the namespace a Certificate of its own, with the same source and all management policies"
 	case v1alpha1.McpKind:
-		return "delete this observe-only Mcp"
+		instead = "the MCP proxy's handle in a Subscription's apiId"
 	default:
 		instead = "its handle in an ApiKey's parent.id"
 	}

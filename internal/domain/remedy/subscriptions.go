@@ -27,16 +27,18 @@ import (
 
 // APIElsewhere comes first in its messages. A reference does not leave its namespace, and a second RestApi for
 // another namespace's API would only report a Conflict.
-const APIElsewhere = "for an API of another namespace, replace the reference by apiId with the API's handle (by default its RestApi's name), and any reference to a plan by subscriptionPlanName"
+func APIElsewhere(kind string) string {
+	return "for an API of another namespace, replace the reference by apiId with the API's handle (by default its " + kind + "'s name), and any reference to a plan by subscriptionPlanName"
+}
 
 const (
 	askForAPI   = "if this lasts, ask the platform team to look at the product's condition ApisReady"
 	anotherPlan = "choose another plan in the APIAccess, or ask the platform team to "
 )
 
-// APIReferenceMissing is for an apiIdRef that names no RestApi.
-func (r Reader) APIReferenceMissing() string {
-	return r.choose(APIElsewhere+". Otherwise correct the name, or create the RestApi", askForAPI)
+// APIReferenceMissing is for an apiIdRef that names no resource of its kind.
+func (r Reader) APIReferenceMissing(kind string) string {
+	return r.choose(APIElsewhere(kind)+". Otherwise correct the name, or create the "+kind, askForAPI)
 }
 
 // APIMissing is for an API that the gateway does not have.

@@ -94,19 +94,28 @@ func literalOnly(text string) string {
 
 // NameInSpec returns the display name and version that a spec asks for, as in CommonStatus.Name, or "" if only the
 // gateway can tell.
-func NameInSpec(api v1alpha1.KeyParent) string {
+func NameInSpec(api v1alpha1.Managed) string {
 	var s struct{ DisplayName, Version string }
-	spec, _ := api.KeyParentSpec()
-	if json.Unmarshal(spec, &s) != nil || s.DisplayName == "" {
+	if json.Unmarshal(specOf(api), &s) != nil || s.DisplayName == "" {
 		return ""
 	}
 	return literalOnly(s.DisplayName + "/" + s.Version)
 }
 
 // ContextInSpec returns the path at which a spec asks the gateway to serve an API, or "" if only the gateway can tell.
-func ContextInSpec(api v1alpha1.KeyParent) string {
+func ContextInSpec(api v1alpha1.Managed) string {
 	var s struct{ Context, Version string }
-	spec, _ := api.KeyParentSpec()
-	_ = json.Unmarshal(spec, &s) // A field that cannot be read stays empty.
+	_ = json.Unmarshal(specOf(api), &s) // A field that cannot be read stays empty.
 	return literalOnly(gateway.RestAPISpec{Context: s.Context, Version: s.Version}.ResolvedContext())
+}
+
+// specOf returns spec.forProvider of a kind with keys or subscriptions in JSON, or nil.
+func specOf(api v1alpha1.Managed) (spec []byte) {
+	switch api := api.(type) {
+	case v1alpha1.KeyParent:
+		spec, _ = api.KeyParentSpec()
+	case *v1alpha1.Mcp:
+		spec, _ = json.Marshal(api.Spec.ForProvider.ArtifactParameters) //nolint:errchkjson // Strings always encode.
+	}
+	return spec
 }

@@ -25,8 +25,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 )
 
-// An opt-in field has the tag since in package gateway: tls, fault policies and a template's price
-// fields. Earlier releases of the provider left these fields alone, so people have set them at the
+// An opt-in field has the tag since in package gateway: tls, fault policies, a template's price
+// fields and an Mcp's plans. Earlier releases of the provider left these fields alone, so people have set them at the
 // gateway. If they counted as drift, an upgrade of the provider would erase them at once. An opt-in field
 // therefore stays an unknown field, unless the spec sets it or v1alpha1.AnnotationFields lists its path.
 
@@ -116,6 +116,17 @@ func DroppedOptIns[S any](desired, written S) string {
 	for i, path := range paths {
 		paths[i] = "spec.forProvider" + strings.TrimPrefix(path, "spec")
 	}
-	newest := slices.MaxFunc(dropped, func(a, b optIn) int { return strings.Compare(a.since, b.since) })
+	newest := slices.MaxFunc(dropped, func(a, b optIn) int { return compareReleases(a.since, b.since) })
 	return fmt.Sprintf("the gateway drops fields that it does not know: %s; upgrade the gateway to %s, or remove these fields", strings.Join(paths, ", "), newest.since)
+}
+
+// compareReleases orders the values of the tag since. Gateway 2.0.0 follows the releases that are named by a date.
+func compareReleases(a, b string) int {
+	const dated = "2026."
+	if isDated := strings.HasPrefix(a, dated); isDated == strings.HasPrefix(b, dated) {
+		return strings.Compare(a, b)
+	} else if isDated {
+		return -1
+	}
+	return 1
 }

@@ -59,7 +59,7 @@ const NoPolicyVersion = "no version"
 // ChecksSubscriptions reports whether every operation of an API has the policy
 // subscription-validation, without which the gateway checks neither tokens nor limits, and whether
 // every operation has it without an execution condition.
-func ChecksSubscriptions(s gateway.RestAPISpec) (everyOperation, everyCall bool) {
+func ChecksSubscriptions(s gateway.AnySpec) (everyOperation, everyCall bool) {
 	everyCall = true
 	for _, o := range s.Served() {
 		g := subscriptionGuardOf(o)

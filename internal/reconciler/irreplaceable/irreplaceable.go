@@ -61,15 +61,27 @@ func (c Credentials) String() string {
 // List returns the credentials of an artifact that callers may have. A suspended or revoked subscription counts,
 // because its token can be made to work again.
 func List(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) (c Credentials, err error) {
-	if parent.Kind == gateway.KindRestAPI {
-		if c.Subscriptions, err = gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.Handle}); err != nil {
-			return c, err
-		}
-		c.Subscriptions = slices.DeleteFunc(c.Subscriptions, isTokenCheck)
+	if c.Subscriptions, err = Subscriptions(ctx, gw, parent); err != nil {
+		return c, err
+	}
+	if c.Subscriptions = slices.DeleteFunc(c.Subscriptions, isTokenCheck); !parent.Kind.HasKeys() {
+		return c, nil
 	}
 	keys, err := gw.ListAPIKeys(ctx, parent)
 	c.Keys = slices.DeleteFunc(translate.WithoutPlaceholders(keys), func(k gateway.APIKey) bool { return k.Held() != "" })
 	return c, err
+}
+
+// Subscriptions returns the subscriptions that the gateway deletes together with an artifact.
+func Subscriptions(ctx context.Context, gw *connection.Gateway, parent gateway.APIKeyParent) ([]gateway.Subscription, error) {
+	if !parent.Kind.TakesSubscriptions() {
+		return nil, nil
+	}
+	listed, err := gw.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.APIName()})
+	if parent.Kind == gateway.KindMCP && gateway.IsAPIMissing(err) {
+		return nil, nil // The gateway is older than subscriptions to MCP proxies.
+	}
+	return listed, err
 }
 
 // A Finder compares a gateway with the cluster.
@@ -96,8 +108,11 @@ func (f Finder) Find(ctx context.Context, parent gateway.APIKeyParent) (found Fi
 	// Read the cluster first. A resource that is deleted together with the artifact could otherwise disappear after
 	// the gateway has listed its credential, which would then look unowned.
 	subscriptions, keys := &v1alpha1.SubscriptionList{}, &v1alpha1.ApiKeyList{}
-	lists := []client.ObjectList{keys}
-	if parent.Kind == gateway.KindRestAPI {
+	var lists []client.ObjectList
+	if parent.Kind.HasKeys() {
+		lists = append(lists, keys)
+	}
+	if parent.Kind.TakesSubscriptions() {
 		lists = append(lists, subscriptions)
 	}
 	for _, l := range lists {

@@ -27,6 +27,7 @@ import (
 	"sigs.k8s.io/controller-runtime/pkg/reconcile"
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
@@ -39,7 +40,9 @@ func indexOf(kind gateway.Kind) string { return "credentialOf." + string(kind) }
 func handleOf(o client.Object, kind gateway.Kind) string {
 	switch o := o.(type) {
 	case *v1alpha1.Subscription:
-		return o.Status.AtProvider.APIID
+		if api := gateway.ParseAPIName(translate.APINameInStatus(o)); api.Kind == kind {
+			return api.Handle
+		}
 	case *v1alpha1.ApiKey:
 		if at := &o.Status.AtProvider; at.ParentKind == string(kind) {
 			return at.ParentID
@@ -48,13 +51,16 @@ func handleOf(o client.Object, kind gateway.Kind) string {
 	return ""
 }
 
-// Watch gives a kind with keys the indexes that a Finder needs. It also retries a waiting deletion when a
+// Watch gives a kind with keys or subscriptions the indexes that a Finder needs. It also retries a waiting deletion when a
 // Subscription or ApiKey of the artifact goes. waiting returns the deleted resources that have a handle.
 func Watch[M resource.ModernManaged](k *scheduling.Kind[M], waiting func(ctx context.Context, handle string) []reconcile.Request) {
 	kind, others := gateway.Kind(k.GroupVersionKind.Kind), k.Index
-	owners := []client.Object{&v1alpha1.ApiKey{}}
-	k.Needs = append(k.Needs, v1alpha1.ApiKeyGroupVersionKind)
-	if kind == gateway.KindRestAPI {
+	var owners []client.Object
+	if kind.HasKeys() {
+		owners = append(owners, &v1alpha1.ApiKey{})
+		k.Needs = append(k.Needs, v1alpha1.ApiKeyGroupVersionKind)
+	}
+	if kind.TakesSubscriptions() {
 		owners = append(owners, &v1alpha1.Subscription{})
 		k.Needs = append(k.Needs, v1alpha1.SubscriptionGroupVersionKind)
 	}

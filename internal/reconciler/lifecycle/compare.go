@@ -114,7 +114,7 @@ func (e *external[M, O, D]) compare(ctx context.Context, mg M, o observation[M, 
 // validate an annotation.
 func (e *external[M, O, D]) desired(ctx context.Context, mg M, in Input[O]) (Desired[D], error) {
 	desired, err := e.adapter.Desired(ctx, mg, in)
-	if invalid := withdrawal.CheckDeleteCredentials(mg); invalid != nil && e.parent(in.Handle).Kind.HasKeys() {
+	if invalid := withdrawal.CheckDeleteCredentials(mg); invalid != nil && e.parent(in.Handle).Kind.HasCredentials() {
 		desired.Unresolved = rules.Problemf(v1alpha1.ReasonRefused, "%v", invalid).Final()
 	}
 	return desired, err

@@ -212,7 +212,7 @@ func newKind[M resource.ModernManaged, O, D any](
 	rules.AddReferences(k, kube, def.References...)
 	rules.WakeObservers(k, kube)
 	addUsers(k, kube, def.Users...)
-	if gateway.Kind(def.GroupVersionKind.Kind).HasKeys() {
+	if gateway.Kind(def.GroupVersionKind.Kind).HasCredentials() {
 		irreplaceable.Watch(k, func(ctx context.Context, handle string) []reconcile.Request {
 			return beingDeleted(ctx, kube, def.NewList(), client.MatchingFields{indexOwns: handle})
 		})

@@ -80,7 +80,7 @@ func (s handleScheme[M, O, D]) maySucceed(mg M, o observation[M, O]) bool {
 // already names mg, as after a rebuild of the cluster. Otherwise it returns "".
 func (s handleScheme[M, O, D]) inheritedHandle(ctx context.Context, mg M, o observation[M, O]) (string, error) {
 	kind := gateway.Kind(s.def.GroupVersionKind.Kind)
-	if !kind.HasKeys() || !s.maySucceed(mg, o) || meta.GetExternalName(mg) != "" {
+	if !kind.HasCredentials() || !s.maySucceed(mg, o) || meta.GetExternalName(mg) != "" {
 		return "", nil
 	}
 	listed, err := s.Gateway.Namesake(ctx, kind, s.def.Name(mg))

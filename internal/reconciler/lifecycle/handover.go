@@ -52,7 +52,7 @@ const (
 // nameOf returns the key of a resource in indexNames, or "".
 func (d *Definition[M]) nameOf(mg M) string {
 	switch {
-	case !gateway.Kind(d.GroupVersionKind.Kind).HasKeys():
+	case !gateway.Kind(d.GroupVersionKind.Kind).HasCredentials():
 		return ""
 	case meta.WasDeleted(mg):
 		return d.Status(mg).Name
@@ -104,7 +104,9 @@ func (d *Definition[M]) findHandover(ctx context.Context, kube client.Reader, mg
 func Handover(old, next v1alpha1.Managed) *writeplan.Handover {
 	h := successor.New(next)
 	successor.PassObject(h, old)
-	if _, isAPI := old.(v1alpha1.KeyParent); isAPI && meta.GetExternalName(next) != "" && old.CommonStatus().ID != old.GetName() {
+	_, hasKeys := old.(v1alpha1.KeyParent)
+	_, hasSubscriptions := old.(v1alpha1.SubscribedAPI)
+	if (hasKeys || hasSubscriptions) && meta.GetExternalName(next) != "" && old.CommonStatus().ID != old.GetName() {
 		names := successor.UniqueNames(old)
 		meta.AddAnnotations(h.After, map[string]string{v1alpha1.AnnotationFormerName: names[len(names)-1]})
 	}

@@ -69,11 +69,11 @@ func (s scope[M]) parent(handle string) gateway.APIKeyParent {
 func (s scope[M]) checkCredentials(ctx context.Context, mg M, handle string) (*event.Event, error) {
 	parent := s.parent(handle)
 	switch consents := withdrawal.DeletesCredentials(mg); {
-	case !parent.Kind.HasKeys(), consents && parent.Kind != gateway.KindRestAPI:
+	case !parent.Kind.HasCredentials(), consents && !parent.Kind.TakesSubscriptions():
 		return nil, nil
 	case consents:
 		// The list only serves the warning, so its failure must not block the deletion.
-		listed, _ := s.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: handle})
+		listed, _ := s.Gateway.ListSubscriptions(ctx, gateway.SubscriptionFilter{APIID: parent.APIName()})
 		return warnOfSubscriptions(listed), nil
 	}
 
@@ -103,7 +103,7 @@ func warnOfSubscriptions(listed []gateway.Subscription) *event.Event {
 		return nil
 	}
 	return new(event.Warning("DeletesSubscriptions",
-		fmt.Errorf("the gateway deletes %s, and the API's keys, together with the API", conditions.Count(len(listed), "subscription"))))
+		fmt.Errorf("the gateway deletes %s, and any keys, together with the API", conditions.Count(len(listed), "subscription"))))
 }
 
 // softDelete undeploys the artifact and leaves it at the gateway, with the secrets that it uses.

@@ -64,7 +64,7 @@ type Credentials[T v1alpha1.Credential] struct {
 
 	Evidence func(cr T) Evidence
 	// ResolveAPI returns the resource that a reference or selector leads to, or nil.
-	ResolveAPI func(ctx context.Context, kube client.Reader, cr T, issued selection.Issued) (v1alpha1.KeyParent, error)
+	ResolveAPI func(ctx context.Context, kube client.Reader, cr T, issued selection.Issued) (v1alpha1.Managed, error)
 	// Fits reports whether the gateway's object can serve the successor's spec. Otherwise it is created again.
 	Fits func(ctx context.Context, kube client.Reader, old, next T, v succession.Verdict) (bool, error)
 	// Complete adds the kind's own part to a hand-over. inherits is true if next, which is h.After, has just got

@@ -149,7 +149,7 @@ func (r *reader[T]) apiOf(ctx context.Context, cr T, e Evidence) (succession.API
 		api.Hosts, api.Context = hosts, "/"+path
 	}
 	var (
-		parent v1alpha1.KeyParent
+		parent v1alpha1.Managed
 		err    error
 	)
 	if e.Referenced {
@@ -179,13 +179,13 @@ func (r *reader[T]) apiOf(ctx context.Context, cr T, e Evidence) (succession.API
 	return api, nil
 }
 
-func handleOf(api v1alpha1.KeyParent) string {
+func handleOf(api v1alpha1.Managed) string {
 	return cmp.Or(api.CommonStatus().ID, meta.GetExternalName(api), api.GetName())
 }
 
 // withHandle returns the resource of the namespace that has an API's handle or asks for it, or nil.
-func (r *reader[T]) withHandle(ctx context.Context, api succession.API) (found v1alpha1.KeyParent, _ error) {
-	for _, kind := range rules.KindsThatAre[v1alpha1.KeyParent]() {
+func (r *reader[T]) withHandle(ctx context.Context, api succession.API) (found v1alpha1.Managed, _ error) {
+	for _, kind := range rules.KindsThatAre[v1alpha1.Managed]() {
 		if kind.Kind != api.Kind {
 			continue
 		}
@@ -194,7 +194,7 @@ func (r *reader[T]) withHandle(ctx context.Context, api succession.API) (found v
 			return nil, errors.Wrapf(err, "cannot list the resources of kind %s", kind.Kind)
 		}
 		for _, item := range l.GetItems() {
-			if o, ok := item.(v1alpha1.KeyParent); ok && handleOf(o) == api.Handle && (found == nil || o.CommonStatus().ID != "") {
+			if o, ok := item.(v1alpha1.Managed); ok && handleOf(o) == api.Handle && (found == nil || o.CommonStatus().ID != "") {
 				found = o
 			}
 		}

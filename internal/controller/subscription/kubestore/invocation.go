@@ -65,7 +65,7 @@ func WatchInvocations(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Re
 		if cr.Spec.Invocation == nil {
 			return nil
 		}
-		return []string{cr.Status.AtProvider.APIID}
+		return []string{translate.APINameInStatus(cr)}
 	}
 	rules.AddIndex(k, indexInvokes, keys)
 	k.AddWatchByStatus(&v1alpha1.RestApi{}, keys, func(ctx context.Context, api client.Object) []reconcile.Request {

@@ -28,7 +28,7 @@ func (r RestoredSecret) IssuedFor() selection.Issued {
 	if r.secret == nil {
 		return selection.Issued{}
 	}
-	return selection.Issued{Handle: string(r.secret.Data[KeyAPIID]), Address: r.secret.Annotations[v1alpha1.AnnotationAPIAddress]}
+	return selection.Issued{Handle: apiNameIn(r.secret), Address: r.secret.Annotations[v1alpha1.AnnotationAPIAddress]}
 }
 
 // OwnedByAnother reports whether another Subscription than cr controls the Secret.

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/remote"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -98,7 +99,7 @@ func baselineFromStatus(cr *v1alpha1.Subscription) *record.Baseline {
 		ManagesStatus: cr.Status.ManagesStatus, TokenLostAt: cr.Status.TokenLostAt,
 		Fields: spec.Desired{
 			ExternalRefID:         requested,
-			APIID:                 at.APIID,
+			APIID:                 translate.APINameInStatus(cr),
 			ApplicationID:         strings.TrimSpace(at.ApplicationID),
 			BillingCustomerID:     at.BillingCustomerID,
 			BillingSubscriptionID: at.BillingSubscriptionID,

@@ -70,7 +70,7 @@ func (r RestoredSecret) IsOfRename(cr *v1alpha1.Subscription) bool {
 // ReadRestoredSecret reads the connection Secret, if that exists and names a subscription on this API.
 func (w Writer) ReadRestoredSecret(ctx context.Context, in spec.Inputs) (RestoredSecret, error) {
 	r, err := w.ReadSecretIDs(ctx)
-	if r.secret == nil || string(r.secret.Data[KeyAPIID]) != in.Desired.APIID {
+	if r.secret == nil || apiNameIn(r.secret) != in.Desired.APIID {
 		return RestoredSecret{}, err
 	}
 	return r, nil

@@ -35,6 +35,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -46,6 +48,7 @@ const (
 	KeyPreviousToken  = "previousToken"
 	KeySubscriptionID = "subscriptionId"
 	KeyAPIID          = "apiId"
+	KeyAPIKind        = "apiKind"
 	KeyURL            = "url"
 	KeyAPIURL         = "apiUrl"
 	KeyHeader         = "header"
@@ -129,7 +132,7 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 	default:
 		before = VersionOf(was, KeyToken)
 	}
-	change := connectionsecret.Change{Data: details, Annotations: map[string]string{}}
+	change := connectionsecret.Change{Data: withAPIKind(details), Annotations: map[string]string{}}
 	if !issuedAt.IsZero() {
 		change.Annotations = issueAnnotations(cr, issuedAt)
 	}
@@ -145,6 +148,25 @@ func writeSecret(ctx context.Context, kube client.Client, cr *v1alpha1.Subscript
 	}
 	s, err := connectionsecret.Write(ctx, kube, cr, v1alpha1.SubscriptionGroupVersionKind, was, change)
 	return before, VersionOf(s, KeyToken), err
+}
+
+// withAPIKind splits the name of the API in details into its handle and its kind. A RestApi has no key apiKind.
+func withAPIKind(details map[string][]byte) map[string][]byte {
+	name, ok := details[KeyAPIID]
+	if !ok {
+		return details
+	}
+	kind, handle := translate.APIFields(string(name))
+	details = maps.Clone(details)
+	if details[KeyAPIID], details[KeyAPIKind] = []byte(handle), nil; kind != "" {
+		details[KeyAPIKind] = []byte(kind)
+	}
+	return details
+}
+
+// apiNameIn is the reverse of withAPIKind.
+func apiNameIn(s *corev1.Secret) string {
+	return gateway.APIKeyParent{Kind: gateway.Kind(s.Data[KeyAPIKind]), Handle: string(s.Data[KeyAPIID])}.APIName()
 }
 
 // issueAnnotations describe a new token, on its connection Secret.

@@ -30,6 +30,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/ownerindex"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/conditions"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/persist"
@@ -117,13 +118,15 @@ func (w Writer) reportLive(ctx context.Context, in spec.Inputs, s *gateway.Subsc
 		at.ExternalRefID = ""
 	}
 	at.ID, at.ApplicationID = s.ID, s.ApplicationID
-	at.APIID, at.APIInternalID = in.Desired.APIID, s.APIID
+	api := in.Desired.APIID
 	if in.Baseline != nil {
 		// The spec may have a refused edit.
-		at.APIID = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], at.APIID)
+		api = cmp.Or(in.Baseline.Fields[spec.FieldAPIID], api)
 		w.CR.Status.FormerIDs, w.CR.Status.ManagesStatus = in.Baseline.FormerIDs, in.Baseline.ManagesStatus
 		w.CR.Status.TokenLostAt = in.Baseline.TokenLostAt
 	}
+	at.APIKind, at.APIID = translate.APIFields(api)
+	at.APIInternalID = s.APIID
 	at.BillingCustomerID, at.BillingSubscriptionID = s.BillingCustomerID, s.BillingSubscriptionID
 	at.GatewayID, at.Endpoint, at.Missing = s.GatewayID, w.Target.Endpoint, false
 	if !(ownerindex.Candidate{ObjectCreatedAt: at.CreationStamp}).HasObserved(s.CreatedAt) {

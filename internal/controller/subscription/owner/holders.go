@@ -26,6 +26,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
@@ -39,14 +40,14 @@ func (j *Judge) DescribeHolder(ctx context.Context) string {
 		return fmt.Sprintf("Subscription %q in the same namespace owns the subscription %q", name, id)
 	}
 
-	api := j.CR.Status.AtProvider.APIID
+	api := translate.APINameInStatus(j.CR)
 	if a, _ := record.ReadAttempt(j.CR); a != nil {
 		api = cmp.Or(api, a.APIID)
 	}
 	secret, key := spec.TokenSource(j.CR)
 	sharesToken := func(o *v1alpha1.Subscription) bool {
 		theirSecret, theirKey := spec.TokenSource(o)
-		return theirSecret == secret && theirKey == key && o.Status.AtProvider.APIID == api
+		return theirSecret == secret && theirKey == key && translate.APINameInStatus(o) == api
 	}
 	if name := j.neighbour(ctx, scheduling.IndexSecret, j.CR.GetNamespace()+"/"+secret, sharesToken); name != "" {
 		return fmt.Sprintf("Subscription %q in the same namespace also uses the token in Secret %q for this API", name, secret)

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
@@ -109,7 +110,7 @@ func (j *Judge) hasRival(ctx context.Context, d spec.Desired, s gateway.Subscrip
 			return false, err
 		}
 		// A rival whose RestApi is not deployed yet may mean this API, unless this resource has a RestApi for that handle.
-		api = cmp.Or(o.Status.AtProvider.APIID, api)
+		api = cmp.Or(translate.APINameInStatus(o), api)
 		if api != d.APIID && (api != "" || j.CR.Spec.ForProvider.APIID == nil) && meta.GetExternalName(o) != s.ID {
 			continue
 		}

@@ -47,7 +47,7 @@ func (r Resolver) AwaitPlan(ctx context.Context, d spec.Desired, refusal *rules.
 }
 
 // WhyClosedAt says why a gateway refuses new subscriptions to an API with a plan, or returns "".
-func WhyClosedAt(ctx context.Context, c *gateway.Client, handle, planID string) (string, error) {
+func WhyClosedAt(ctx context.Context, c *gateway.Client, apiName, planID string) (string, error) {
 	plan, err := c.GetSubscriptionPlan(ctx, planID)
 	if gateway.IsNotFound(err) {
 		return fmt.Sprintf("the gateway has no plan %q", planID), nil
@@ -55,9 +55,10 @@ func WhyClosedAt(ctx context.Context, c *gateway.Client, handle, planID string) 
 	if err != nil {
 		return "", err
 	}
-	api, err := c.GetRestAPI(ctx, handle)
+	named := gateway.ParseAPIName(apiName)
+	api, err := c.GetArtifact(ctx, named.Kind, named.Handle)
 	if err != nil {
 		return "", err
 	}
-	return translate.PlanOffer{API: handle, Offered: api.Spec.SubscriptionPlans, PlanName: plan.PlanName, PlanStatus: plan.Status}.WhyClosed(), nil
+	return translate.PlanOffer{API: apiName, Offered: gateway.OfferedPlans(api.Spec), PlanName: plan.PlanName, PlanStatus: plan.Status}.WhyClosed(), nil
 }

@@ -32,16 +32,15 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
 )
 
-// indexOffer finds a RestApi or a SubscriptionPlan by its endpoint and ID. Under the same values, it finds the
+// indexOffer finds an API's resource or a SubscriptionPlan by its endpoint and ID. Under the same values, it finds the
 // Subscriptions that have that API or plan.
 const indexOffer = "references.offer"
 
-// offerOf returns the index value of a RestApi or a SubscriptionPlan, and a text that changes when a plan closes or opens.
+// offerOf returns the index value of an API's resource or a SubscriptionPlan, and a text that changes when a plan closes or opens.
 func offerOf(o client.Object) (key, terms string) {
 	switch o := o.(type) {
-	case *v1alpha1.RestApi:
-		at := &o.Status.AtProvider
-		return offerKey(at.Endpoint, at.ID), fmt.Sprint(at.SubscriptionPlans)
+	case v1alpha1.SubscribedAPI:
+		return keyOfAPI(o), fmt.Sprint(o.SubscriptionTerms().Plans)
 	case *v1alpha1.SubscriptionPlan:
 		at := &o.Status.AtProvider
 		return offerKey(at.Endpoint, at.ID), at.PlanName + " " + at.Status
@@ -51,8 +50,37 @@ func offerOf(o client.Object) (key, terms string) {
 
 func offerKey(endpoint, id string) string { return endpoint + " " + id }
 
+func keyOfAPI(o client.Object) string {
+	if api, ok := o.(v1alpha1.SubscribedAPI); ok {
+		return offerKey(api.CommonStatus().Endpoint, translate.APINameOf(api))
+	}
+	return ""
+}
+
+// keyOfSubscribed returns the keyOfAPI of the API in a Subscription's status.
+func keyOfSubscribed(cr *v1alpha1.Subscription) string {
+	return offerKey(cr.Status.AtProvider.Endpoint, translate.APINameInStatus(cr))
+}
+
+// findAPIs returns the resources that an index has for the API in a Subscription's status. A failed read returns none,
+// because it costs only a warning, and must not hold up a revocation.
+func findAPIs(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription, index string) (found []v1alpha1.SubscribedAPI) {
+	l := APIOf(cr).NewList()
+	_ = kube.List(ctx, l, client.MatchingFields{index: keyOfSubscribed(cr)}, client.UnsafeDisableDeepCopy)
+	for _, o := range l.GetItems() {
+		if api, ok := o.(v1alpha1.SubscribedAPI); ok {
+			found = append(found, api)
+		}
+	}
+	return found
+}
+
 func offerKinds() []client.Object {
-	return []client.Object{&v1alpha1.RestApi{}, &v1alpha1.SubscriptionPlan{}}
+	kinds := []client.Object{&v1alpha1.SubscriptionPlan{}}
+	for _, kind := range subscribedKinds {
+		kinds = append(kinds, kind.New())
+	}
+	return kinds
 }
 
 // IndexOffers adds the indexes that whyPlanIsClosed reads.
@@ -76,7 +104,7 @@ func WatchOffers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader)
 		if at.SubscriptionPlanID == "" {
 			return nil
 		}
-		return []string{offerKey(at.Endpoint, at.APIID), offerKey(at.Endpoint, at.SubscriptionPlanID)}
+		return []string{keyOfSubscribed(cr), offerKey(at.Endpoint, at.SubscriptionPlanID)}
 	}
 	rules.AddIndex(k, indexOffer, keys)
 	for _, kind := range offerKinds() {
@@ -95,22 +123,21 @@ func WatchOffers(k *scheduling.Kind[*v1alpha1.Subscription], kube client.Reader)
 }
 
 // whyPlanIsClosed says why the gateway would refuse to create a subscription again, or returns "". It reads the
-// cached status of RestApis and SubscriptionPlans, so it costs no request, and knows only what those resources show.
+// cached status of APIs and SubscriptionPlans, so it costs no request, and knows only what those resources show.
 func whyPlanIsClosed(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
 	at := &cr.Status.AtProvider
 	if at.SubscriptionPlanID == "" {
 		return ""
 	}
-	apis, plans := &v1alpha1.RestApiList{}, &v1alpha1.SubscriptionPlanList{}
+	plans := &v1alpha1.SubscriptionPlanList{}
 	// A failed read costs only the warning.
-	_ = kube.List(ctx, apis, client.MatchingFields{indexOffer: offerKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy)
 	_ = kube.List(ctx, plans, client.MatchingFields{indexOffer: offerKey(at.Endpoint, at.SubscriptionPlanID)}, client.UnsafeDisableDeepCopy)
 
 	// Several resources can observe one object. Its owner has the latest state.
-	offer := translate.PlanOffer{API: at.APIID, PlanName: at.SubscriptionPlanName}
-	for i := range apis.Items {
-		if s := &apis.Items[i].Status; i == 0 || s.Deployed {
-			offer.Offered = s.AtProvider.SubscriptionPlans
+	offer := translate.PlanOffer{API: translate.APINameInStatus(cr), PlanName: at.SubscriptionPlanName}
+	for i, api := range findAPIs(ctx, kube, cr, indexOffer) {
+		if i == 0 || *api.CommonStatus().Deployed {
+			offer.Offered = api.SubscriptionTerms().Plans
 		}
 	}
 	for i := range plans.Items {

@@ -20,6 +20,7 @@ package references
 import (
 	"cmp"
 	"context"
+	"fmt"
 	"strings"
 
 	"github.com/crossplane/crossplane-runtime/v2/pkg/meta"
@@ -33,6 +34,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -73,56 +75,57 @@ func (r Resolver) DesiredStatus(b *record.Baseline) string {
 	return cmp.Or(spec.Status(r.CR, r.Now(), r.Veto), gateway.SubscriptionActive)
 }
 
-// ResolveAPI returns the handle of the API that a spec names, or "".
+// ResolveAPI returns the name of the API that a spec names, or "".
 func (r Resolver) ResolveAPI(ctx context.Context, cr *v1alpha1.Subscription, in spec.Inputs) (string, *rules.Problem, error) {
 	if id := cr.Spec.ForProvider.APIID; id != nil {
-		return *id, nil, nil
+		return translate.APINameFor(cr, *id), nil, nil
 	}
-	api, err := rules.ResolveAPI[*v1alpha1.Subscription, *v1alpha1.RestApi](ctx, r.Kube, API(), cr, recordedAPI(cr, in))
+	api, err := rules.ResolveAPI[*v1alpha1.Subscription, v1alpha1.SubscribedAPI](ctx, r.Kube, APIOf(cr), cr, recordedAPI(cr, in))
 	if err != nil {
 		return "", nil, err
 	}
-	handle, problem := r.handleOf(ctx, cr, api)
-	return handle, problem, nil
+	name, problem := r.nameOf(ctx, cr, api)
+	return name, problem, nil
 }
 
-// handleOf returns the handle of the RestApi that a spec has led to, which may be nil.
-func (r Resolver) handleOf(ctx context.Context, cr *v1alpha1.Subscription, api *v1alpha1.RestApi) (string, *rules.Problem) {
-	p := cr.Spec.ForProvider
+// nameOf returns the name of the API that a spec has led to. Its resource may be nil.
+func (r Resolver) nameOf(ctx context.Context, cr *v1alpha1.Subscription, api v1alpha1.SubscribedAPI) (string, *rules.Problem) {
 	missing := func(format string, args ...any) (string, *rules.Problem) {
 		scheduling.RetryAtEachPoll(ctx)
 		return "", rules.Problemf(v1alpha1.ReasonAPIMissing, format, args...)
 	}
 	if api == nil {
-		if why := r.explainKeysOnly(ctx, cr); why != "" {
-			return missing("%s", why)
-		}
+		return missing("%s", cmp.Or(r.explainOtherKind(ctx, cr), explainUnresolved(cr)))
 	}
-	switch {
-	case api == nil && p.APIIDRef != nil:
-		return missing("spec.forProvider.apiIdRef names RestApi %q, which does not exist in namespace %q; %s", p.APIIDRef.Name, cr.GetNamespace(), remedy.ReaderOf(cr).APIReferenceMissing())
-	case api == nil && p.APIIDSelector != nil:
-		return missing("spec.forProvider.apiIdSelector matches no RestApi in namespace %q; %s. Otherwise correct the selector, or create a matching RestApi", cr.GetNamespace(), remedy.APIElsewhere)
-	case api == nil:
-		return missing("the spec names no API; set one of spec.forProvider.apiId, apiIdRef and apiIdSelector")
-	case api.Status.AtProvider.ID == "":
-		return missing("waiting for RestApi %q in namespace %q to be deployed; if this lasts, check its conditions", api.GetName(), api.GetNamespace())
-	case !r.DeployedHere(api.Status.AtProvider.Endpoint):
-		return "", rules.Problemf(v1alpha1.ReasonRefused, "RestApi %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", api.GetName(), api.GetNamespace(), api.Status.AtProvider.Endpoint, r.Target.Endpoint)
-	case !r.Target.Matches(r.Target.Endpoint, api.Status.AtProvider.GatewayID):
+	switch at, kind := api.CommonStatus(), translate.APIKindOf(cr); {
+	case at.ID == "":
+		return missing("waiting for %s %q in namespace %q to be deployed; if this lasts, check its conditions", kind, api.GetName(), api.GetNamespace())
+	case !r.DeployedHere(at.Endpoint):
+		return "", rules.Problemf(v1alpha1.ReasonRefused, "%s %q in namespace %q is deployed at %s but this Subscription uses %s; give both a provider config with the same endpoint", kind, api.GetName(), api.GetNamespace(), at.Endpoint, r.Target.Endpoint)
+	case !r.Target.Matches(r.Target.Endpoint, at.GatewayID):
 		// An API with that handle on this gateway has another owner.
-		return missing("RestApi %q in namespace %q is not deployed on the gateway that answers at %s now; see the RestApi's condition Applied", api.GetName(), api.GetNamespace(), r.Target.Endpoint)
+		return missing("%s %q in namespace %q is not deployed on the gateway that answers at %s now; see the %[1]s's condition Applied", kind, api.GetName(), api.GetNamespace(), r.Target.Endpoint)
 	}
-	return api.Status.AtProvider.ID, nil
+	return translate.APINameOf(api), nil
 }
 
-// AwaitedAPI returns the handle that the spec's RestApi asks for, while that RestApi is not deployed. Otherwise it returns "".
+func explainUnresolved(cr *v1alpha1.Subscription) string {
+	switch p, kind := cr.Spec.ForProvider, string(translate.APIKindOf(cr)); {
+	case p.APIIDRef != nil:
+		return fmt.Sprintf("spec.forProvider.apiIdRef names %s %q, which does not exist in namespace %q; %s", kind, p.APIIDRef.Name, cr.GetNamespace(), remedy.ReaderOf(cr).APIReferenceMissing(kind))
+	case p.APIIDSelector != nil:
+		return fmt.Sprintf("spec.forProvider.apiIdSelector matches no %s in namespace %q; %s. Otherwise correct the selector, or create a matching %[1]s", kind, cr.GetNamespace(), remedy.APIElsewhere(kind))
+	}
+	return "the spec names no API; set one of spec.forProvider.apiId, apiIdRef and apiIdSelector"
+}
+
+// AwaitedAPI returns the name that the resource of the spec's API asks for, while that is not deployed. Otherwise it returns "".
 func (r Resolver) AwaitedAPI(ctx context.Context) string {
-	api, err := rules.Resolve(ctx, r.Kube, API(), r.CR, func(*v1alpha1.RestApi) bool { return false })
-	if err != nil || api == nil || api.Status.AtProvider.ID != "" {
+	api, err := rules.Resolve(ctx, r.Kube, APIOf(r.CR), r.CR, func(v1alpha1.SubscribedAPI) bool { return false })
+	if err != nil || api == nil || api.CommonStatus().ID != "" {
 		return ""
 	}
-	return cmp.Or(meta.GetExternalName(api), api.GetName())
+	return translate.APINameFor(r.CR, cmp.Or(meta.GetExternalName(api), api.GetName()))
 }
 
 // ResolvePlan returns the plan that a spec names.
@@ -192,18 +195,6 @@ func (r Resolver) planNamedForRevocation(ctx context.Context, opts connection.Re
 		plan.Problem = rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "the gateway did not list its plans within %s; the provider looks up spec.forProvider.subscriptionPlanName again; if this lasts, read the gateway's log", remote.ListPatience)
 	}
 	return plan
-}
-
-// API describes apiIdRef and apiIdSelector.
-func API() rules.Reference[*v1alpha1.Subscription] {
-	return rules.Reference[*v1alpha1.Subscription]{
-		GroupVersionKind: v1alpha1.RestApiGroupVersionKind,
-		New:              func() client.Object { return &v1alpha1.RestApi{} },
-		NewList:          func() resource.ManagedList { return &v1alpha1.RestApiList{} },
-		NameOrSelector: func(cr *v1alpha1.Subscription) (*v1alpha1.Reference, *v1alpha1.Selector) {
-			return cr.Spec.ForProvider.APIIDRef, cr.Spec.ForProvider.APIIDSelector
-		},
-	}
 }
 
 // Plan describes subscriptionPlanIdRef and subscriptionPlanIdSelector.

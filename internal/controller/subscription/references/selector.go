@@ -24,6 +24,8 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/kubestore"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/selection"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/connectionsecret"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -53,12 +55,12 @@ func (r Resolver) withAPI(ctx context.Context, in spec.Inputs, d spec.Desired) (
 			return d, err
 		}
 	}
-	if d.APIID, d.APIProblem = r.handleOf(ctx, r.CR, api); d.APIProblem != nil {
+	if d.APIID, d.APIProblem = r.nameOf(ctx, r.CR, api); d.APIProblem != nil {
 		return d, nil //nolint:nilerr // The problem is in the result.
 	}
 	switch at := api.CommonStatus(); {
 	case issued.FitOf(at) == selection.Other:
-		d.APIRefusal = rules.Problemf(v1alpha1.ReasonImmutableField, "%s", issued.Refusal(selectorWords, d.APIID)).Final()
+		d.APIRefusal = rules.Problemf(v1alpha1.ReasonImmutableField, "%s", issued.Refusal(selectorWords, at.ID)).Final()
 		if foreign {
 			d.APIRefusal = kubestore.ForeignSecret(r.CR, connectionsecret.Name(r.CR))
 		}
@@ -71,8 +73,8 @@ func (r Resolver) withAPI(ctx context.Context, in spec.Inputs, d spec.Desired) (
 	return d, nil
 }
 
-func (r Resolver) selectAPI(ctx context.Context, issued selection.Issued) (*v1alpha1.RestApi, error) {
-	return rules.ResolveAPI[*v1alpha1.Subscription, *v1alpha1.RestApi](ctx, r.Kube, API(), r.CR, issued)
+func (r Resolver) selectAPI(ctx context.Context, issued selection.Issued) (v1alpha1.SubscribedAPI, error) {
+	return rules.ResolveAPI[*v1alpha1.Subscription, v1alpha1.SubscribedAPI](ctx, r.Kube, APIOf(r.CR), r.CR, issued)
 }
 
 // recordedAPI returns what the resource itself records about the API of its token.
@@ -82,6 +84,18 @@ func recordedAPI(cr *v1alpha1.Subscription, in spec.Inputs) selection.Issued {
 		issued.Handle = in.Baseline.Fields[spec.FieldAPIID]
 	} else if in.Attempt != nil {
 		issued.Handle = in.Attempt.APIID
+	}
+	return amongKind(cr, issued)
+}
+
+// amongKind turns the name of an API into a handle that a selector can compare. An API of another kind than apiKind
+// gets a text that no handle has.
+func amongKind(cr *v1alpha1.Subscription, issued selection.Issued) selection.Issued {
+	switch api := gateway.ParseAPIName(issued.Handle); {
+	case api.Kind == translate.APIKindOf(cr):
+		issued.Handle = api.Handle
+	case api.Handle != "":
+		issued.Handle = api.Path()
 	}
 	return issued
 }
@@ -93,7 +107,7 @@ func (r Resolver) withSecret(ctx context.Context, in spec.Inputs, issued selecti
 	case in.Baseline == nil:
 		// A create that was only tried has issued nothing. Another Subscription's Secret counts, because that
 		// Subscription may pass it on at any moment.
-		return s.IssuedFor(), s.OwnedByAnother(r.CR), err
+		return amongKind(r.CR, s.IssuedFor()), s.OwnedByAnother(r.CR), err
 	case in.Baseline.HasID(s.ID) && !s.OwnedByAnother(r.CR):
 		issued.Address = s.IssuedFor().Address
 	}

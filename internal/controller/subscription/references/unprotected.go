@@ -35,34 +35,27 @@ import (
 
 // Both indexes have the values of offerKey.
 const (
-	// indexUnprotectedAPI finds the RestApis that let some calls pass without a subscription.
+	// indexUnprotectedAPI finds the APIs that let some calls pass without a subscription.
 	indexUnprotectedAPI = "references.unprotectedAPI"
 	// indexEndedOn finds the Subscriptions that deny access to an API.
 	indexEndedOn = "references.endedOn"
 )
 
-// openCalls says which calls of a RestApi need no subscription, and how to change that. It returns "" if there are none.
+// openCalls says which calls of an API need no subscription, and how to change that. It returns "" if there are none.
 func openCalls(o client.Object) string {
-	api, ok := o.(*v1alpha1.RestApi)
+	api, ok := o.(v1alpha1.SubscribedAPI)
 	if !ok {
 		return ""
 	}
-	switch at := &api.Status.AtProvider; {
-	case len(at.PublicOperations) > 0:
-		return fmt.Sprintf("these operations of API %q need no subscription: %s", at.ID, strings.Join(at.PublicOperations, ", "))
-	case at.SubscriptionValidation == v1alpha1.SubscriptionValidationConditional:
+	switch terms, handle := api.SubscriptionTerms(), api.CommonStatus().ID; {
+	case len(terms.PublicOperations) > 0:
+		return fmt.Sprintf("these operations of API %q need no subscription: %s", handle, strings.Join(terms.PublicOperations, ", "))
+	case terms.Validation == v1alpha1.SubscriptionValidationConditional:
 		return fmt.Sprintf("calls to API %q still pass if they do not meet the executionCondition of its policy subscription-validation; "+
-			"remove the condition from the API's RestApi", at.ID)
-	case at.SubscriptionValidation == v1alpha1.SubscriptionValidationMissing:
+			"remove the condition from the API's %s", handle, terms.Kind)
+	case terms.Validation == v1alpha1.SubscriptionValidationMissing:
 		return fmt.Sprintf("calls to API %q still pass, because some or all of its operations lack the policy subscription-validation; "+
-			"add that policy to spec.forProvider.policies of the API's RestApi", at.ID)
-	}
-	return ""
-}
-
-func keyOfAPI(o client.Object) string {
-	if api, ok := o.(*v1alpha1.RestApi); ok {
-		return offerKey(api.Status.AtProvider.Endpoint, api.Status.AtProvider.ID)
+			"add that policy to spec.forProvider.policies of the API's %s", handle, terms.Kind)
 	}
 	return ""
 }
@@ -74,12 +67,17 @@ func deniesAccess(cr *v1alpha1.Subscription) bool {
 
 // IndexUnprotectedAPIs adds the index that ExplainUnprotectedAPI reads.
 func IndexUnprotectedAPIs(ctx context.Context, indexer client.FieldIndexer) error {
-	return errors.Wrap(indexer.IndexField(ctx, &v1alpha1.RestApi{}, indexUnprotectedAPI, func(o client.Object) []string {
-		if openCalls(o) == "" {
-			return nil
+	for _, kind := range subscribedKinds {
+		if err := indexer.IndexField(ctx, kind.New(), indexUnprotectedAPI, func(o client.Object) []string {
+			if openCalls(o) == "" {
+				return nil
+			}
+			return []string{keyOfAPI(o)}
+		}); err != nil {
+			return errors.Wrap(err, "cannot index the APIs that need no subscription")
 		}
-		return []string{keyOfAPI(o)}
-	}), "cannot index the RestApis that need no subscription")
+	}
+	return nil
 }
 
 // WatchUnprotectedAPIs reconciles the Subscriptions that deny access when the result of ExplainUnprotectedAPI changes.
@@ -89,20 +87,22 @@ func WatchUnprotectedAPIs(k *scheduling.Kind[*v1alpha1.Subscription], kube clien
 		if !deniesAccess(cr) {
 			return nil
 		}
-		return []string{offerKey(cr.Status.AtProvider.Endpoint, cr.Status.AtProvider.APIID)}
+		return []string{keyOfSubscribed(cr)}
 	}
 	rules.AddIndex(k, indexEndedOn, keys)
-	k.AddWatchByStatus(&v1alpha1.RestApi{}, keys, func(ctx context.Context, api client.Object) []reconcile.Request {
-		return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
-	}, predicate.Funcs{
-		CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && openCalls(e.Object) != "" },
-		UpdateFunc: func(e event.UpdateEvent) bool { return openCalls(e.ObjectOld) != openCalls(e.ObjectNew) },
-		DeleteFunc: func(e event.DeleteEvent) bool { return openCalls(e.Object) != "" },
-	})
+	for _, kind := range subscribedKinds {
+		k.AddWatchByStatus(kind.New(), keys, func(ctx context.Context, api client.Object) []reconcile.Request {
+			return k.Find(ctx, kube, indexEndedOn, keyOfAPI(api))
+		}, predicate.Funcs{
+			CreateFunc: func(e event.CreateEvent) bool { return !e.IsInInitialList && openCalls(e.Object) != "" },
+			UpdateFunc: func(e event.UpdateEvent) bool { return openCalls(e.ObjectOld) != openCalls(e.ObjectNew) },
+			DeleteFunc: func(e event.DeleteEvent) bool { return openCalls(e.Object) != "" },
+		})
+	}
 }
 
 // ExplainUnprotectedAPI returns a warning if the subscription denies access, but its API lets calls pass without
-// a subscription. It does not name the RestApi, which may be another tenant's.
+// a subscription. It does not name the API's resource, which may be another tenant's.
 func ExplainUnprotectedAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) string {
 	api := findUnprotectedAPI(ctx, kube, cr)
 	if api == nil {
@@ -114,19 +114,17 @@ func ExplainUnprotectedAPI(ctx context.Context, kube client.Reader, cr *v1alpha1
 // IsAPIUnprotected reports whether that warning is about more than the API's public operations.
 func IsAPIUnprotected(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) bool {
 	api := findUnprotectedAPI(ctx, kube, cr)
-	return api != nil && len(api.Status.AtProvider.PublicOperations) == 0
+	return api != nil && len(api.SubscriptionTerms().PublicOperations) == 0
 }
 
-// findUnprotectedAPI reads the cached status of RestApis, so it costs no request, and knows nothing of an API that has
-// no RestApi.
-func findUnprotectedAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) *v1alpha1.RestApi {
+// findUnprotectedAPI reads the cached status of APIs, so it costs no request, and knows nothing of an API that has
+// no resource.
+func findUnprotectedAPI(ctx context.Context, kube client.Reader, cr *v1alpha1.Subscription) v1alpha1.SubscribedAPI {
 	if !deniesAccess(cr) {
 		return nil
 	}
-	at, open := &cr.Status.AtProvider, &v1alpha1.RestApiList{}
-	// A failed read must not hold up a revocation.
-	if err := kube.List(ctx, open, client.MatchingFields{indexUnprotectedAPI: offerKey(at.Endpoint, at.APIID)}, client.UnsafeDisableDeepCopy); err != nil || len(open.Items) == 0 {
-		return nil
+	if open := findAPIs(ctx, kube, cr, indexUnprotectedAPI); len(open) > 0 {
+		return open[0]
 	}
-	return &open.Items[0]
+	return nil
 }

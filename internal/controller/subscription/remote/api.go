@@ -28,14 +28,14 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/connection/gatewaycache"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/spec"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
 
 // FollowAPI has the resource reconciled as soon as the provider learns that its API was deleted or deployed.
 func (e *Env) FollowAPI(in spec.Inputs) {
-	at := e.CR.Status.AtProvider
-	api, internalID := cmp.Or(in.Desired.APIID, at.APIID), at.APIInternalID
+	api, internalID := cmp.Or(in.Desired.APIID, translate.APINameInStatus(e.CR)), e.CR.Status.AtProvider.APIInternalID
 	if b := in.Baseline; b != nil {
 		api, internalID = b.Fields[spec.FieldAPIID], b.APIInternalID
 	}
@@ -51,9 +51,7 @@ func (e *Env) FollowAPI(in spec.Inputs) {
 }
 
 // APIParent identifies an API to the gateway's cache.
-func APIParent(api string) connection.Parent {
-	return connection.Parent{Kind: gateway.KindRestAPI, Handle: api}
-}
+func APIParent(api string) connection.Parent { return gateway.ParseAPIName(api) }
 
 // APIWentSince reports whether the API was deleted after a create was sent. A 404 for the created
 // subscription is then real, and not a read that lags.
@@ -99,8 +97,12 @@ func (e *Env) NoteMissingAPI(d spec.Desired, err error) error {
 }
 
 func (e *Env) apiMissing(d spec.Desired) *rules.Problem {
+	if api := APIParent(d.APIID); api.Kind == gateway.KindMCP {
+		return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the MCP proxy %q, or is older than 2.0.0-alpha and takes no subscriptions to it; "+
+			"deploy the proxy on such a gateway, or correct %s; the provider checks again once per poll", api.Handle, spec.APIField(e.CR))
+	}
 	return rules.Problemf(v1alpha1.ReasonAPIMissing, "the gateway does not know the API %q; deploy the API or correct %s; "+
-		"an API of another kind than RestApi takes no subscriptions, and needs an ApiKey; the provider checks again once per poll", d.APIID, spec.APIField(e.CR))
+		"an Mcp needs spec.forProvider.apiKind, and an API of another kind than RestApi takes no subscriptions, and needs an ApiKey; the provider checks again once per poll", d.APIID, spec.APIField(e.CR))
 }
 
 // missingAPIs remembers when each API that a gateway lacks was last checked, so that all resources

@@ -25,6 +25,7 @@ import (
 
 	"github.com/crossplane-contrib/provider-apiplatform/apis/gateway/v1alpha1"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/remedy"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/scheduling"
@@ -50,15 +51,16 @@ func (e *Env) ProblemOf(err error) *rules.Problem {
 	return rules.Problemf(v1alpha1.ReasonGatewayUnavailable, "%v", remedy.Complete(err))
 }
 
-// describeAPI names the RestApi as the spec does. A RestApi of another namespace is known only by its handle.
+// describeAPI names the API's resource as the spec does. One of another namespace is known only by its handle.
 func (e *Env) describeAPI() string {
-	switch p := e.CR.Spec.ForProvider; {
+	switch p, kind := e.CR.Spec.ForProvider, translate.APIKindOf(e.CR); {
 	case p.APIID != nil:
-		return fmt.Sprintf("the RestApi that manages the API %q", *p.APIID)
+		return fmt.Sprintf("the %s that manages the API %q", kind, *p.APIID)
 	case p.APIIDRef != nil:
-		return fmt.Sprintf("RestApi %q", p.APIIDRef.Name)
+		return fmt.Sprintf("%s %q", kind, p.APIIDRef.Name)
+	default:
+		return fmt.Sprintf("the %s that spec.forProvider.apiIdSelector selects", kind)
 	}
-	return "the RestApi that spec.forProvider.apiIdSelector selects"
 }
 
 // retryAfterLegacyAnswer is short, because the end of an overlap may have left the published token without a subscription.

@@ -28,6 +28,7 @@ import (
 	"github.com/crossplane-contrib/provider-apiplatform/internal/controller/subscription/token"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/leak"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/record"
+	"github.com/crossplane-contrib/provider-apiplatform/internal/domain/translate"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/gateway"
 	"github.com/crossplane-contrib/provider-apiplatform/internal/reconciler/rules"
 )
@@ -133,7 +134,7 @@ func (k *Keeper) readOtherTokens(ctx context.Context, owned *record.Baseline) (o
 	for i := range all.Items {
 		o := &all.Items[i]
 		at := o.Status.AtProvider
-		if name, _ := spec.TokenSource(o); name == "" || !o.Status.Deployed || at.ID == owned.ID || at.APIID != owned.Fields[spec.FieldAPIID] || at.Endpoint != owned.Endpoint {
+		if name, _ := spec.TokenSource(o); name == "" || !o.Status.Deployed || at.ID == owned.ID || translate.APINameInStatus(o) != owned.Fields[spec.FieldAPIID] || at.Endpoint != owned.Endpoint {
 			continue
 		}
 		if read, err := ReadAnyToken(ctx, k.Kube, o); err == nil && read.Value != "" {

@@ -67,7 +67,8 @@ func (in Inputs) Busy(cr *v1alpha1.Subscription) bool {
 
 // A Desired is a spec with its references resolved.
 type Desired struct {
-	// APIID is the API's handle. If it is empty, APIProblem says why.
+	// APIID is the API's handle, after Mcp/ for an MCP proxy: see gateway.APIKeyParent.APIName. Records have it in the
+	// same form, so that no comparison can mistake one kind for the other. If it is empty, APIProblem says why.
 	APIID      string
 	APIProblem *rules.Problem
 	// APIRefusal is set if a selector has chosen an API that the token must not open.

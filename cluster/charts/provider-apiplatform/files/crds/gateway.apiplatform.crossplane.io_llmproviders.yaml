@@ -1067,6 +1067,18 @@ spec:
                       or undeployed. The gateway''s routers apply a change a few seconds
                       later.'
                     type: string
+                  subscriptionPlans:
+                    description: 'Only for an Mcp: names of the plans that it offers
+                      on the gateway.'
+                    items:
+                      type: string
+                    type: array
+                    x-kubernetes-list-type: atomic
+                  subscriptionValidation:
+                    description: 'Only for a deployed Mcp: which calls the policy
+                      subscription-validation checks. Enforced means all calls, Conditional
+                      those that meet an executionCondition, and Missing none.'
+                    type: string
                   template:
                     description: Handle of the template that the LLM provider has
                       on the gateway.

@@ -165,11 +165,11 @@ spec:
                         and slashes
                       rule: '!self.matches(''[\\s\\v\\p{Z}\\x{85}/]'')'
                   apiIdRef:
-                    description: Reference to the RestApi to subscribe to, which must
-                      be on the same gateway. Once the subscription exists, the reference
-                      must keep resolving to the same API. If that API is gone, the
-                      subscription is created again on the API that the reference
-                      names.
+                    description: Reference to the RestApi or Mcp to subscribe to,
+                      which must be on the same gateway. Once the subscription exists,
+                      the reference must keep resolving to the same API. If that API
+                      is gone, the subscription is created again on the API that the
+                      reference names.
                     properties:
                       name:
                         description: Name of the managed resource, in the same namespace.
@@ -180,11 +180,11 @@ spec:
                     - name
                     type: object
                   apiIdSelector:
-                    description: Selector for the RestApi to subscribe to, in the
-                      same namespace. If several RestApis match, the provider selects
+                    description: Selector for the RestApi or Mcp to subscribe to,
+                      in the same namespace. If several match, the provider selects
                       the first by name and keeps it as long as it matches. If that
                       API is removed, the subscription moves with its token only to
-                      a matching RestApi with the same context and hosts.
+                      a matching API with the same context and hosts.
                     properties:
                       matchControllerRef:
                         description: If true, the selected resource must have the
@@ -203,6 +203,14 @@ spec:
                         an empty one would match everything
                       rule: has(self.matchLabels) && size(self.matchLabels) > 0 ||
                         has(self.matchControllerRef) && self.matchControllerRef
+                  apiKind:
+                    description: 'Kind of the API that apiId, apiIdRef or apiIdSelector
+                      names: RestApi, which applies if unset, or Mcp. Mcp needs gateway
+                      2.0.0-alpha. Cannot be changed once the subscription exists.'
+                    enum:
+                    - RestApi
+                    - Mcp
+                    type: string
                   applicationId:
                     description: ID of the subscribing application, as other clients
                       of the gateway know it. The provider ignores surrounding white
@@ -537,6 +545,12 @@ spec:
                   apiInternalId:
                     description: Internal ID that the gateway assigned to the API.
                     type: string
+                  apiKind:
+                    description: Kind of the subscribed API. Unset for a RestApi.
+                    enum:
+                    - RestApi
+                    - Mcp
+                    type: string
                   applicationId:
                     description: Application ID of the subscription on the gateway.
                     type: string
@@ -698,7 +712,8 @@ spec:
                   unprotectedApi:
                     description: True if the subscription is not ACTIVE, but its API
                       lets some or all calls pass without a token. The RestApi's status.atProvider.publicOperations
-                      do not count. Known only for an API that has a RestApi.
+                      do not count. Known only for an API that has a RestApi or an
+                      Mcp.
                     type: boolean
                   updatedAt:
                     description: Last update time of the subscription that the provider
@@ -1134,6 +1149,14 @@ spec:
           rule: '!oldSelf.?status.deployed.orValue(false) || !has(oldSelf.spec.forProvider.apiId)
             || !has(self.spec.forProvider.apiId) || self.spec.forProvider.apiId ==
             oldSelf.spec.forProvider.apiId'
+        - fieldPath: .spec.forProvider.apiKind
+          message: 'apiKind cannot be changed once the subscription exists at the
+            gateway; rename the Subscription: apply a copy with a new name, the new
+            value, the same Secrets and no external-name, and then delete this one.
+            That ends the token, unless you supply it yourself'
+          reason: FieldValueForbidden
+          rule: '!oldSelf.?status.deployed.orValue(false) || (self.spec.forProvider.?apiKind.orValue('''')
+            == ''Mcp'') == (oldSelf.spec.forProvider.?apiKind.orValue('''') == ''Mcp'')'
         - fieldPath: .spec.forProvider.applicationId
           message: 'applicationId cannot be changed once the subscription exists at
             the gateway; rename the Subscription: apply a copy with a new name, the
